@@ -200,7 +200,7 @@ spec:
         whenUnsatisfiable: "DoNotSchedule"
       volumes:
       - configMap:
-          name: "pets-config-qx8wfhzgql"
+          name: "pets-config-4lwlvhwj2b"
         name: "config"
       - configMap:
           name: "pets-membership"

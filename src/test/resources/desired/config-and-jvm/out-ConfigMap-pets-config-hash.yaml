@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/managed-by: "quorate"
     app.kubernetes.io/name: "zookeeper"
     zookeeper.quorate.dev/cluster: "pets"
-  name: "pets-config-sskdqtsv4c"
+  name: "pets-config-rknnw7skxh"
   namespace: "shop"
   ownerReferences:
   - apiVersion: "zookeeper.quorate.dev/v1alpha1"
@@ -54,6 +54,7 @@ data:
     db.autocreate=false
     electionPortBindRetry=0
     extendedTypesEnabled=true
+    fastleader.minNotificationInterval=50
     forceSync=yes
     initLimit=60
     jvm.pause.monitor=true

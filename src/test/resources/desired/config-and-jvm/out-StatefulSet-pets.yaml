@@ -195,7 +195,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-sskdqtsv4c"
+          name: "pets-config-rknnw7skxh"
         name: "config"
       - configMap:
           name: "pets-membership"

@@ -193,7 +193,7 @@ spec:
       - emptyDir: {}
         name: "data"
       - configMap:
-          name: "pets-config-rmcth8bhbm"
+          name: "pets-config-5b7kqp6mct"
         name: "config"
       - configMap:
           name: "pets-membership"

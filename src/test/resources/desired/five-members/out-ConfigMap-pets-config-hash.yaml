@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/managed-by: "quorate"
     app.kubernetes.io/name: "zookeeper"
     zookeeper.quorate.dev/cluster: "pets"
-  name: "pets-config-qx8wfhzgql"
+  name: "pets-config-4lwlvhwj2b"
   namespace: "shop"
   ownerReferences:
   - apiVersion: "zookeeper.quorate.dev/v1alpha1"
@@ -53,6 +53,7 @@ data:
     connectToLearnerMasterLimit=5
     db.autocreate=false
     electionPortBindRetry=0
+    fastleader.minNotificationInterval=50
     forceSync=yes
     initLimit=10
     jvm.pause.monitor=true

@@ -194,7 +194,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-qh5wphnbv4"
+          name: "pets-config-szbnbkwvbf"
         name: "config"
       - configMap:
           name: "pets-membership"

@@ -194,7 +194,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-9mfwxvpvvk"
+          name: "pets-config-79gp5jltjr"
         name: "config"
       - configMap:
           name: "pets-membership"

@@ -194,7 +194,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-qx8wfhzgql"
+          name: "pets-config-4lwlvhwj2b"
         name: "config"
       - configMap:
           name: "pets-membership"

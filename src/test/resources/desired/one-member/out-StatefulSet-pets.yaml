@@ -194,7 +194,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-rmcth8bhbm"
+          name: "pets-config-5b7kqp6mct"
         name: "config"
       - configMap:
           name: "pets-membership"

@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/managed-by: "quorate"
     app.kubernetes.io/name: "zookeeper"
     zookeeper.quorate.dev/cluster: "pets"
-  name: "pets-config-87jsqz9tl2"
+  name: "pets-config-nq8k44fb6t"
   namespace: "shop"
   ownerReferences:
   - apiVersion: "zookeeper.quorate.dev/v1alpha1"
@@ -56,6 +56,7 @@ data:
     connectToLearnerMasterLimit=5
     db.autocreate=false
     electionPortBindRetry=0
+    fastleader.minNotificationInterval=50
     fips-mode=true
     forceSync=yes
     initLimit=10

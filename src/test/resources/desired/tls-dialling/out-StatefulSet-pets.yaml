@@ -202,7 +202,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-87jsqz9tl2"
+          name: "pets-config-nq8k44fb6t"
         name: "config"
       - configMap:
           name: "pets-membership"

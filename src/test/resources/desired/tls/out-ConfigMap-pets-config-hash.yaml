@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/managed-by: "quorate"
     app.kubernetes.io/name: "zookeeper"
     zookeeper.quorate.dev/cluster: "pets"
-  name: "pets-config-zpt2cbgh6n"
+  name: "pets-config-dqzmmqxn4h"
   namespace: "shop"
   ownerReferences:
   - apiVersion: "zookeeper.quorate.dev/v1alpha1"
@@ -58,6 +58,7 @@ data:
     electionPortBindRetry=0
     enforce.auth.enabled=true
     enforce.auth.schemes=x509
+    fastleader.minNotificationInterval=50
     fips-mode=true
     forceSync=yes
     initLimit=10

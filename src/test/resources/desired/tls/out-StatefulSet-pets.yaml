@@ -203,7 +203,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-zpt2cbgh6n"
+          name: "pets-config-dqzmmqxn4h"
         name: "config"
       - configMap:
           name: "pets-membership"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Starts one ZooKeeper member. It decides two things and then becomes the server: who this member is, and
+# Starts one ZooKeeper member. It decides two things and then runs the server: who this member is, and
 # which list of servers it may start with. A volume is only believed when it and the membership list agree.
 # It holds no membership logic beyond that: the operator changes the ensemble, ZooKeeper owns the list.
 #
@@ -484,13 +484,15 @@ main() {
   if [[ -n ${QUORATE_ADMIN_ADDRESS:-} ]]; then tell_clients & fi
   say "starting ZooKeeper as server.$id"
   export ZOOCFGDIR=$conf
-  exec zkServer.sh start-foreground
+  run_server
 }
 
 # shellcheck source-path=SCRIPTDIR
 source "${BASH_SOURCE[0]%/*}/client-port.sh"
 # shellcheck source-path=SCRIPTDIR
 source "${BASH_SOURCE[0]%/*}/bootstrap.sh"
+# shellcheck source-path=SCRIPTDIR
+source "${BASH_SOURCE[0]%/*}/server.sh"
 # shellcheck source-path=SCRIPTDIR
 [[ -z ${QUORATE_ADMIN_ADDRESS:-} ]] || source "${BASH_SOURCE[0]%/*}/clients.sh"
 main

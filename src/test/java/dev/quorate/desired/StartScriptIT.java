@@ -74,6 +74,28 @@ class StartScriptIT {
   }
 
   @Test
+  void aServerTellsItsThreadsAndGoesOn() throws Exception {
+    var server = follower().process();
+
+    server.signal("QUIT");
+
+    server.awaitOutput("Full thread dump");
+    await(voters, "follower", "follower", "leader");
+    assertThat(server.stop()).isEqualTo(143);
+  }
+
+  @Test
+  void aServerWhoseHeapIsFullSaysSoByItsExitCode() throws Exception {
+    var victim = follower();
+    victim.kill();
+
+    var start = victim.with("SERVER_JVMFLAGS", "-Xmx4m -XX:+ExitOnOutOfMemoryError").startAndEnd();
+
+    assertThat(start.output()).contains("OutOfMemoryError");
+    assertThat(start.exitCode()).isEqualTo(3);
+  }
+
+  @Test
   void aPodThatJoinsHasNoVoteUntilItIsAdmittedAlsoAcrossRestarts() throws Exception {
     var joiner = ensemble.voter(3);
     joiner.start();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.local.LocalCluster;
 import dev.quorate.model.AdminServerAddress;
 import dev.quorate.testing.MemberModes;
+import dev.quorate.testing.ServerJvm;
 import dev.quorate.zookeeper.Word;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,7 +65,7 @@ record EffectiveSettings(LocalCluster cluster, String address, String pod) {
   }
 
   private Stream<String> ofProcess(String file) {
-    long pid = cluster.kubelet().pid("default", pod).orElseThrow();
+    long pid = ServerJvm.of(cluster.kubelet().pid("default", pod).orElseThrow());
     return Stream.of(read(Path.of("/proc", Long.toString(pid), file)).split("\0"));
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.local.controllers.Directories;
 import dev.quorate.local.kubelet.Kubelet;
 import dev.quorate.model.ServerLine;
+import dev.quorate.testing.ServerJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -166,9 +167,9 @@ final class Mishaps {
     return "data-" + pod;
   }
 
-  /** The process that a member runs in, which is a JVM as soon as it serves. */
+  /** The JVM of a member that serves. */
   long process(String pod) {
-    return kubelet.pid(NAMESPACE, pod).orElseThrow();
+    return ServerJvm.of(kubelet.pid(NAMESPACE, pod).orElseThrow());
   }
 
   /** From now on each write of their logs that waits for the disk waits so much longer. */

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** One start of a member: the start script, and the server that it becomes. */
+/** One start of a member: the start script, and the server that it runs. */
 public final class MemberProcess {
   private final Process process;
   private final Path output;
@@ -57,14 +57,19 @@ public final class MemberProcess {
     return process.isAlive();
   }
 
+  /** Of the server, once that runs. */
   public long pid() {
-    return process.pid();
+    return ServerJvm.of(process.pid());
   }
 
-  /** SIGKILL, as when a node loses power. */
+  /** Sends a signal to the script alone, as to process 1 of a container. */
+  public void signal(String name) throws IOException, InterruptedException {
+    new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor();
+  }
+
+  /** Ends the server as a loss of power would: the script answers SIGTERM with SIGKILL. */
   public void kill() {
-    process.destroyForcibly();
-    exitCode();
+    stop();
   }
 
   /** SIGTERM, as when a pod is deleted. */

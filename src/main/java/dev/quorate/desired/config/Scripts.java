@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * The programs that run in a member's containers, by the names of their files: {@code start.sh}
- * prepares the volume and becomes the server, {@code probe-loop.sh} answers the kubelet.
+ * prepares the volume and runs the server, {@code probe-loop.sh} answers the kubelet.
  *
  * @param files what each member gets with its next pod
  * @param counted what stands for them in a revision: what the first release counted. Any change of
@@ -32,6 +32,7 @@ public record Scripts(SortedMap<String, String> files, SortedMap<String, String>
             "certificates.sh",
             "client-port.sh",
             "clients.sh",
+            "server.sh",
             PROBE,
             PROBES);
     return new Scripts(

@@ -36,7 +36,10 @@ public final class ZooCfg {
 
   /** Defaults that came when ensembles ran already: nobody is restarted for them. */
   private static final Set<String> LATER =
-      Set.of("leaderConnectDelayDuringRetryMs", "leader.maxTimeToWaitForEpoch");
+      Set.of(
+          "fastleader.minNotificationInterval",
+          "leaderConnectDelayDuringRetryMs",
+          "leader.maxTimeToWaitForEpoch");
 
   /** The first release left it out, so it may stand in the resource of an ensemble that runs. */
   private static final String ONCE_IGNORED = "jute.maxbuffer.extrasize";

@@ -33,7 +33,7 @@ public final class JvmFlags {
 
   private static final List<String> FIXED =
       List.of(
-          // zkServer.sh sends SIGKILL from inside, which process 1 of a container does not get.
+          // With an exit code that tells why, unlike the SIGKILL of zkServer.sh.
           "-XX:+ExitOnOutOfMemoryError",
           // zkServer.sh wants a dump, and the working directory is read-only.
           "-XX:HeapDumpPath=" + Mount.LOGS.path(),

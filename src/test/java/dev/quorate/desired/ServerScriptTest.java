@@ -1,0 +1,70 @@
+package dev.quorate.desired;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.testing.MemberProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How the server ends. */
+class ServerScriptTest extends OneOfThreeVoters {
+  private static final String LAST_WORK = "some last work";
+
+  private MemberProcess startServerThatWorksAtExit() throws IOException {
+    var server = "trap 'echo %s; exit 143' TERM; echo server $$ runs; while sleep 0.1; do :; done";
+    var start =
+        member.withProgram("zkServer.sh", server.formatted(LAST_WORK)).bootstrapping().start();
+    start.awaitOutput(" runs");
+    return start;
+  }
+
+  @Test
+  void aServerThatIsToldToStopIsGoneAtOnce() throws Exception {
+    var start = startServerThatWorksAtExit();
+    long server = Long.parseLong(start.output().replaceAll("(?s).*server (\\d+) runs.*", "$1"));
+
+    assertThat(start.stop()).isEqualTo(143);
+    assertThat(ProcessHandle.of(server)).isEmpty();
+    assertThat(start.output()).endsWith(" runs\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SERVER_JVMFLAGS, -Xmx1g -javaagent:/agents/tracing.jar",
+    "SERVER_JVMFLAGS, -XX:StartFlightRecording=dumponexit=true",
+    "SERVER_JVMFLAGS, -Dzookeeper.audit.enable=true",
+    "JAVA_TOOL_OPTIONS, -javaagent:/injected/agent.jar",
+    "JDK_JAVA_OPTIONS, -agentpath:/profiler.so"
+  })
+  void agentsAndRecordingsGetTheirTime(String variable, String options) throws Exception {
+    member.with(variable, options);
+    var start = startServerThatWorksAtExit();
+
+    assertThat(start.stop()).isEqualTo(143);
+    assertThat(start.output()).contains(LAST_WORK);
+  }
+
+  @Test
+  void soDoesTheAuditLog() throws Exception {
+    Files.writeString(
+        ensemble.config().resolve("zoo.cfg"), "\naudit.enable=true\n", StandardOpenOption.APPEND);
+    var start = startServerThatWorksAtExit();
+
+    assertThat(start.stop()).isEqualTo(143);
+    assertThat(start.output()).contains(LAST_WORK);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"exit 0, 0", "exit 3, 3", "exit 14, 14", "kill -KILL $$, 137"})
+  void theExitCodeAndTheLastWordsAreTheServers(String end, int code) throws Exception {
+    var start =
+        member.withProgram("zkServer.sh", "echo last words; " + end).bootstrapping().startAndEnd();
+
+    assertThat(start.exitCode()).isEqualTo(code);
+    assertThat(start.output()).endsWith("last words\n");
+  }
+}
