@@ -1317,6 +1317,9 @@
         <bench.rolls>20</bench.rolls>
         <bench.members>3,5</bench.members>
         <bench.options/>
+        <bench.java>${java.home}</bench.java>
+        <bench.namespaces>quorate-bench</bench.namespaces>
+        <bench.timelines>5</bench.timelines>
         <compiled>${project.build.directory}/quick</compiled>
         <javac.jvm>-J-XX:TieredStopAtLevel=1</javac.jvm>
         <javac.check>-g</javac.check>
@@ -1368,6 +1371,9 @@
                     <argument>-Dquorate.bench.rolls=${bench.rolls}</argument>
                     <argument>-Dquorate.bench.members=${bench.members}</argument>
                     <argument>-Dquorate.bench.options=${bench.options}</argument>
+                    <argument>-Dquorate.bench.java=${bench.java}</argument>
+                    <argument>-Dquorate.bench.namespaces=${bench.namespaces}</argument>
+                    <argument>-Dquorate.bench.timelines=${bench.timelines}</argument>
                     <argument>-Dquorate.operator.classes=${project.build.outputDirectory}</argument>
                     <argument>-Dquorate.operator.libraries=${operator.libraries}</argument>
                     <argument>-classpath</argument>

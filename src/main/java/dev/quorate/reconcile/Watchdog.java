@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Watchdog implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Watchdog.class);
-  private static final Duration PERIOD = Duration.ofSeconds(5);
+  private static final int LOOKS_WITHIN_LIMIT = 12;
 
   /** What it watches. */
   interface Loop {
@@ -67,9 +67,8 @@ final class Watchdog implements AutoCloseable {
     forgotten.look(List.of(), false, nanos.getAsLong());
     lastTick = nanos.getAsLong();
     watching = true;
-    var _ =
-        timer.scheduleWithFixedDelay(
-            this::tick, PERIOD.toMillis(), PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+    long period = limit.dividedBy(LOOKS_WITHIN_LIMIT).toMillis();
+    var _ = timer.scheduleWithFixedDelay(this::tick, period, period, TimeUnit.MILLISECONDS);
   }
 
   void reconciled(ResourceID id) {

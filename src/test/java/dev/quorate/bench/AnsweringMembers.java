@@ -18,7 +18,9 @@ import java.util.Map;
  * servers did, with the names of the cluster in the membership. The third member leads.
  */
 final class AnsweringMembers implements AutoCloseable {
-  private static final Path RECORDED = Path.of("src/test/resources/zookeeper/words/3.9.5");
+  static final String VERSION = "3.9.5";
+
+  private static final Path RECORDED = Path.of("src/test/resources/zookeeper/words", VERSION);
   private static final int CLIENT_PORT = 2181;
   private static final int LEADER = 2;
   private static final int BACKLOG = 16;

@@ -46,14 +46,16 @@ final class Fleet implements AutoCloseable {
       int first = size;
       size = Math.min(clusters, size + STEP);
       for (int i = first; i < size; i++) {
-        client.resource(QuickStart.named(name(i))).inNamespace(NAMESPACE).create();
+        var cluster =
+            QuickStart.named(name(i)) + "  version: %s\n".formatted(AnsweringMembers.VERSION);
+        client.resource(cluster).inNamespace(NAMESPACE).create();
       }
       for (int i = first; i < size; i++) {
         populate(i);
       }
       between.run();
     }
-    Until.holds("all Ready", () -> ready() == clusters);
+    Until.holdsAtLast("all Ready", () -> ready() == clusters);
   }
 
   private static String name(int cluster) {

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
 
 /** A real cluster that the operator is installed in, with a namespace for what is measured. */
 final class InstalledNode implements AutoCloseable {
-  private static final String NAMESPACE = "quorate-bench";
+  static final String USUAL_NAMESPACE = "quorate-bench";
 
   /** What a watch can tell of an ensemble. */
   enum News {
@@ -42,40 +43,59 @@ final class InstalledNode implements AutoCloseable {
   private final KubernetesClient client = new KubernetesClientBuilder().build();
   private final Map<String, CompletableFuture<Long>> told = new ConcurrentHashMap<>();
   private final Kubectl kubectl;
+  private final String namespace;
 
-  private InstalledNode(Kubectl kubectl) {
+  private InstalledNode(Kubectl kubectl, String namespace) {
     this.kubectl = kubectl;
+    this.namespace = namespace;
   }
 
   /** Measures in the cluster of the present {@code KUBECONFIG}; without one, the table says so. */
   static void measure(Table table, Consumer<InstalledNode> measurement) {
+    measure(table, List.of(USUAL_NAMESPACE), nodes -> measurement.accept(nodes.getFirst()));
+  }
+
+  /** The same in several namespaces, each of which may have an operator of its own. */
+  static void measure(
+      Table table, List<String> namespaces, Consumer<List<InstalledNode>> measurement) {
     var kubeconfig = Optional.ofNullable(System.getenv("KUBECONFIG"));
     if (kubeconfig.isEmpty()) {
       table.note("Not measured: KUBECONFIG names no cluster with the operator.");
       return;
     }
-    try (var node = new InstalledNode(new Kubectl(Path.of(kubeconfig.get())))) {
-      node.makeNamespace();
-      node.watch();
-      measurement.accept(node);
+    List<InstalledNode> nodes = new ArrayList<>();
+    try {
+      for (String namespace : namespaces) {
+        var node = new InstalledNode(new Kubectl(Path.of(kubeconfig.get())), namespace);
+        node.makeNamespace();
+        nodes.add(node);
+        node.watch();
+      }
+      measurement.accept(nodes);
+    } finally {
+      nodes.forEach(InstalledNode::close);
     }
   }
 
+  String namespace() {
+    return namespace;
+  }
+
   private void makeNamespace() {
-    var namespace = new NamespaceBuilder().withNewMetadata().withName(NAMESPACE).endMetadata();
-    client.resource(namespace.build()).create();
-    var account = client.serviceAccounts().inNamespace(NAMESPACE).withName("default");
+    var own = new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata();
+    client.resource(own.build()).create();
+    var account = client.serviceAccounts().inNamespace(namespace).withName("default");
     Until.holds("default service account", () -> account.get() != null);
   }
 
   private void watch() {
-    var resources = client.resources(ZookeeperCluster.class).inNamespace(NAMESPACE).inform();
+    var resources = client.resources(ZookeeperCluster.class).inNamespace(namespace).inform();
     resources.addEventHandler(on(News.RESOURCE_EXISTS, _ -> true));
     resources.addEventHandler(on(News.ALL_READY, r -> ToldStatus.by(r).isReady()));
     client
         .apps()
         .statefulSets()
-        .inNamespace(NAMESPACE)
+        .inNamespace(namespace)
         .inform(on(News.STATEFUL_SET_EXISTS, _ -> true));
   }
 
@@ -110,32 +130,39 @@ final class InstalledNode implements AutoCloseable {
   }
 
   void apply(String name) {
-    kubectl.succeed(QuickStart.named(name), "-n", NAMESPACE, "apply", "-f", "-");
+    kubectl.succeed(QuickStart.named(name), "-n", namespace, "apply", "-f", "-");
   }
 
   private void kubectl(String... command) {
     kubectl.succeed(
-        "", Stream.concat(Stream.of("-n", NAMESPACE), Stream.of(command)).toArray(String[]::new));
+        "", Stream.concat(Stream.of("-n", namespace), Stream.of(command)).toArray(String[]::new));
   }
 
   FilterWatchListDeletable<Pod, PodList, PodResource> pods(String name) {
-    return client.pods().inNamespace(NAMESPACE).withLabels(Labels.cluster(name));
+    return client.pods().inNamespace(namespace).withLabels(Labels.cluster(name));
   }
 
-  /** Of the pods that have one, by their names. */
+  /** Of the voters' own Services, where the published connect string leads; by their pods. */
   Map<String, String> addresses(String name) {
-    return pods(name).list().getItems().stream()
-        .filter(pod -> pod.getStatus().getPodIP() != null)
+    var services = client.services().inNamespace(namespace);
+    return members(name).stream()
+        .map(MemberStatus::name)
         .collect(
             Collectors.toMap(
-                pod -> pod.getMetadata().getName(), pod -> pod.getStatus().getPodIP()));
+                pod -> pod,
+                pod ->
+                    services
+                        .withName(pod.replace(name, name + "-member"))
+                        .get()
+                        .getSpec()
+                        .getClusterIP()));
   }
 
   /** Each line begins with the time at which the node got it. */
   List<String> log(String pod) {
     return client
         .pods()
-        .inNamespace(NAMESPACE)
+        .inNamespace(namespace)
         .withName(pod)
         .usingTimestamps()
         .getLog()
@@ -187,7 +214,7 @@ final class InstalledNode implements AutoCloseable {
         "no pods", () -> resource(name).get() == null && pods(name).list().getItems().isEmpty());
     client
         .persistentVolumeClaims()
-        .inNamespace(NAMESPACE)
+        .inNamespace(namespace)
         .withLabels(Labels.cluster(name))
         .delete();
     Until.holds("no volumes", () -> volumes() == 0);
@@ -196,19 +223,19 @@ final class InstalledNode implements AutoCloseable {
   private long volumes() {
     return client.persistentVolumes().list().getItems().stream()
         .map(volume -> volume.getSpec().getClaimRef())
-        .filter(claim -> claim != null && NAMESPACE.equals(claim.getNamespace()))
+        .filter(claim -> claim != null && namespace.equals(claim.getNamespace()))
         .count();
   }
 
   private Resource<ZookeeperCluster> resource(String name) {
-    return client.resources(ZookeeperCluster.class).inNamespace(NAMESPACE).withName(name);
+    return client.resources(ZookeeperCluster.class).inNamespace(namespace).withName(name);
   }
 
   @Override
   public void close() {
-    var namespace = client.namespaces().withName(NAMESPACE);
-    namespace.delete();
-    Until.holdsAtLast("no namespace", () -> namespace.get() == null);
+    var own = client.namespaces().withName(namespace);
+    own.delete();
+    Until.holdsAtLast("no namespace", () -> own.get() == null);
     client.close();
   }
 }

@@ -1,18 +1,14 @@
 package dev.quorate.e2e;
 
+import dev.quorate.scenario.load.WriteGaps;
 import dev.quorate.testing.Eventually;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
@@ -31,7 +27,7 @@ final class Sequencer implements AutoCloseable {
 
   private final ZooKeeper client;
   private final List<String> drawn = new CopyOnWriteArrayList<>();
-  private final Queue<Instant> times = new ConcurrentLinkedQueue<>();
+  private final WriteGaps gaps = new WriteGaps();
   private final AtomicBoolean ended = new AtomicBoolean();
   private final FutureTask<Void> draws = new FutureTask<>(this::draw);
 
@@ -49,7 +45,7 @@ final class Sequencer implements AutoCloseable {
                 new byte[0],
                 ZooDefs.Ids.OPEN_ACL_UNSAFE,
                 CreateMode.PERSISTENT_SEQUENTIAL));
-        times.add(Instant.now());
+        gaps.acknowledged();
       } catch (KeeperException.ConnectionLossException _) {
         // The session goes on.
       } catch (KeeperException.NoNodeException _) {
@@ -68,16 +64,9 @@ final class Sequencer implements AutoCloseable {
     }
   }
 
-  /** The longest time without a number, from a moment until now. */
+  /** The longest time without a number, since a moment. */
   Duration longestPause(Instant since) {
-    return Stream.of(
-            Stream.of(since), times.stream().filter(since::isBefore), Stream.of(Instant.now()))
-        .flatMap(moments -> moments)
-        .sorted()
-        .gather(Gatherers.windowSliding(2))
-        .map(two -> Duration.between(two.getFirst(), two.getLast()))
-        .max(Comparator.naturalOrder())
-        .orElseThrow();
+    return gaps.longest(since);
   }
 
   /** Draws one more, and returns all; fails when its session was lost. */

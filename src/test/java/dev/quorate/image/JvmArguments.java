@@ -13,7 +13,8 @@ public final class JvmArguments {
   /**
    * An operator waits far more than it computes: small and predictable beats fast at its peak. The
    * heap follows what is live, up and down. The cache lies where it was made to lie: anywhere else,
-   * each process would rewrite its addresses, and so have a copy of it of its own.
+   * each process would rewrite its addresses, and so have a copy of it of its own. The JVM's own
+   * threads would wake up five times a second to find nothing to clean up.
    */
   public static final List<String> GENERAL =
       List.of(
@@ -23,11 +24,16 @@ public final class JvmArguments {
           "-XX:MinHeapFreeRatio=10",
           "-XX:MaxHeapFreeRatio=20",
           "-XX:-ShrinkHeapInSteps",
+          "-XX:NewRatio=8",
+          "-XX:MarkSweepAlwaysCompactCount=1",
+          "-XX:TrimNativeHeapInterval=60000",
           "-XX:+UseStringDeduplication",
           "-XX:+UseCompactObjectHeaders",
           "-XX:+ExitOnOutOfMemoryError",
           "-XX:-UsePerfData",
           "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:AsyncDeflationInterval=30000",
+          "-XX:ServiceThreadCleanupInterval=30000",
           "-XX:ArchiveRelocationMode=0");
 
   private JvmArguments() {}

@@ -134,6 +134,11 @@ public final class BareServer implements AutoCloseable {
     return process != null && process.isAlive();
   }
 
+  /** Sends the JVM a signal, such as {@code STOP}. */
+  public void signal(String name) throws IOException, InterruptedException {
+    new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor();
+  }
+
   /** Ends the JVM the hard way and returns when it is gone. */
   public void kill() {
     if (process != null) {

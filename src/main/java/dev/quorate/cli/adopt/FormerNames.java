@@ -181,7 +181,7 @@ public final class FormerNames {
         .withNamespace(namespace)
         .withName(set.getSpec().getServiceName() + "-moved")
         .addToLabels("kubernetes.io/service-name", set.getSpec().getServiceName())
-        .addToLabels("endpointslice.kubernetes.io/managed-by", Labels.GROUP)
+        .addToLabels(Labels.SLICE_MANAGED_BY, Labels.GROUP)
         .endMetadata()
         .addNewPort()
         .withName("client")

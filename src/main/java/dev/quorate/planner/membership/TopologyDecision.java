@@ -37,23 +37,28 @@ public final class TopologyDecision {
   public static Optional<Topology> decide(
       Ensemble ensemble, ObservedState state, Formation formation) {
     return servers(ensemble, state, formation)
-        .map(servers ->
-            new Topology(
-                replicas(Role.VOTER, servers, ensemble, state),
-                replicas(Role.OBSERVER, servers, ensemble, state),
-                servers,
-                formation.isFormed(),
-                maxUnavailable(ensemble, state),
-                VoterAddresses.of(ensemble, state),
-                NextTlsStage.of(ensemble, state),
-                hasServerCertificate(ensemble, state),
-                state.tls().trustStore() == TrustStore.PRESENT,
-                state.history(),
-                HistoryChange.isRestoring(ensemble, state),
-                FirstAdminAddress.isLoopback(state),
-                state.lastVersion(),
-                VoterAddresses.podNames(
-                    ensemble, state, replicas(Role.VOTER, servers, ensemble, state))));
+        .map(servers -> topology(servers, ensemble, state, formation));
+  }
+
+  private static Topology topology(
+      List<ServerLine> servers, Ensemble ensemble, ObservedState state, Formation formation) {
+    int voters = replicas(Role.VOTER, servers, ensemble, state);
+    var addresses = VoterAddresses.of(ensemble, state);
+    return new Topology(
+        voters,
+        replicas(Role.OBSERVER, servers, ensemble, state),
+        servers,
+        formation.isFormed(),
+        maxUnavailable(ensemble, state),
+        addresses,
+        NextTlsStage.of(ensemble, state),
+        hasServerCertificate(ensemble, state),
+        state.tls().trustStore() == TrustStore.PRESENT,
+        state.history(),
+        HistoryChange.isRestoring(ensemble, state),
+        FirstAdminAddress.isLoopback(state),
+        state.lastVersion(),
+        VoterAddresses.podNames(ensemble, state, voters, addresses.keySet()));
   }
 
   /** Pods that mount what is not there do not start. */

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -40,14 +41,15 @@ final class VoterAddresses {
    * source may be where no address of a Service is reached.
    *
    * @param voters how many pods there are to be
+   * @param addressed who has an address that lasts
    */
-  static PodNames podNames(Ensemble ensemble, ObservedState state, int voters) {
+  static PodNames podNames(
+      Ensemble ensemble, ObservedState state, int voters, Set<MemberId> addressed) {
     var names = ensemble.names();
     if (!state.podNames().wanted() || names.origin().move().isPresent()) {
       return PodNames.TO_PODS;
     }
-    boolean eachHasOne =
-        of(ensemble, state).keySet().containsAll(names.numbering().between(Role.VOTER, 0, voters));
+    boolean eachHasOne = addressed.containsAll(names.numbering().between(Role.VOTER, 0, voters));
     return state.podNames().answered() && eachHasOne ? PodNames.LASTING : PodNames.TO_BOTH;
   }
 

@@ -116,7 +116,7 @@ public final class ClientLoad implements AutoCloseable {
 
   /** The longest time since a moment in which no write was acknowledged to anybody. */
   public Duration longestWriteGap(Instant since) {
-    return acknowledged.longestGap(since);
+    return acknowledged.gaps().longest(since);
   }
 
   /** How long it has taken since a moment, and how long nobody could write in that time. */

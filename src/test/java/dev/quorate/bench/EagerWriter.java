@@ -1,0 +1,102 @@
+package dev.quorate.bench;
+
+import dev.quorate.local.process.BareServer;
+import dev.quorate.scenario.load.WriteGaps;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.apache.jute.BinaryInputArchive;
+import org.apache.jute.BinaryOutputArchive;
+import org.apache.jute.Record;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.proto.ConnectRequest;
+import org.apache.zookeeper.proto.ConnectResponse;
+import org.apache.zookeeper.proto.ReplyHeader;
+import org.apache.zookeeper.proto.RequestHeader;
+import org.apache.zookeeper.proto.SetDataRequest;
+
+/**
+ * A client that writes, and turns to the next member at once when that fails: its gap is the
+ * ensemble's alone. It speaks the protocol itself, because the library pauses for up to a second.
+ */
+final class EagerWriter implements AutoCloseable {
+  private static final int PAUSE_MILLIS = 20;
+  private static final int CONNECT_MILLIS = 50;
+  private static final int SESSION_MILLIS = 10_000;
+
+  private final WriteGaps gaps = new WriteGaps();
+  private final Thread thread;
+  private ConnectResponse session = new ConnectResponse(0, 0, 0, new byte[16], false);
+
+  EagerWriter(List<String> addresses) {
+    thread = Thread.startVirtualThread(() -> write(addresses));
+  }
+
+  Duration longestGap(Instant since) {
+    return gaps.longest(since);
+  }
+
+  private void write(List<String> addresses) {
+    try {
+      for (int i = 0; true; i++) {
+        writeTo(addresses.get(i % addresses.size()));
+        Thread.sleep(PAUSE_MILLIS);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Until the connection is lost. */
+  private void writeTo(String address) throws InterruptedException {
+    try (var socket = new Socket()) {
+      socket.connect(new InetSocketAddress(address, BareServer.CLIENT_PORT), CONNECT_MILLIS);
+      socket.setSoTimeout(SESSION_MILLIS);
+      send(
+          socket,
+          new ConnectRequest(
+              0, 0, SESSION_MILLIS, session.getSessionId(), session.getPasswd(), false));
+      session = receive(socket, new ConnectResponse());
+      while (true) {
+        send(
+            socket,
+            new RequestHeader(1, ZooDefs.OpCode.setData),
+            new SetDataRequest("/", new byte[0], -1));
+        if (receive(socket, new ReplyHeader()).getErr() == 0) {
+          gaps.acknowledged();
+        }
+        Thread.sleep(PAUSE_MILLIS);
+      }
+    } catch (IOException _) {
+      // The next member is tried.
+    }
+  }
+
+  private static void send(Socket socket, Record... parts) throws IOException {
+    var body = new ByteArrayOutputStream();
+    for (var part : parts) {
+      part.serialize(BinaryOutputArchive.getArchive(body), "");
+    }
+    var packet = ByteBuffer.allocate(Integer.BYTES + body.size());
+    socket.getOutputStream().write(packet.putInt(body.size()).put(body.toByteArray()).array());
+  }
+
+  private static <T extends Record> T receive(Socket socket, T answer) throws IOException {
+    var stream = new DataInputStream(socket.getInputStream());
+    var body = new ByteArrayInputStream(stream.readNBytes(stream.readInt()));
+    answer.deserialize(BinaryInputArchive.getArchive(body), "");
+    return answer;
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}
