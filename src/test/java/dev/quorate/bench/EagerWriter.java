@@ -27,16 +27,16 @@ import org.apache.zookeeper.proto.SetDataRequest;
  * ensemble's alone. It speaks the protocol itself, because the library pauses for up to a second.
  */
 final class EagerWriter implements AutoCloseable {
-  private static final int PAUSE_MILLIS = 20;
+  private static final int PAUSE_MILLIS = 30;
   private static final int CONNECT_MILLIS = 50;
   private static final int SESSION_MILLIS = 10_000;
 
   private final WriteGaps gaps = new WriteGaps();
-  private final Thread thread;
+  private volatile boolean closed;
   private ConnectResponse session = new ConnectResponse(0, 0, 0, new byte[16], false);
 
   EagerWriter(List<String> addresses) {
-    thread = Thread.startVirtualThread(() -> write(addresses));
+    Thread.startVirtualThread(() -> write(addresses));
   }
 
   Duration longestGap(Instant since) {
@@ -45,7 +45,7 @@ final class EagerWriter implements AutoCloseable {
 
   private void write(List<String> addresses) {
     try {
-      for (int i = 0; true; i++) {
+      for (int i = 0; !closed; i++) {
         writeTo(addresses.get(i % addresses.size()));
         Thread.sleep(PAUSE_MILLIS);
       }
@@ -54,7 +54,7 @@ final class EagerWriter implements AutoCloseable {
     }
   }
 
-  /** Until the connection is lost. */
+  /** Until the connection is lost, or this is closed. */
   private void writeTo(String address) throws InterruptedException {
     try (var socket = new Socket()) {
       socket.connect(new InetSocketAddress(address, BareServer.CLIENT_PORT), CONNECT_MILLIS);
@@ -64,7 +64,7 @@ final class EagerWriter implements AutoCloseable {
           new ConnectRequest(
               0, 0, SESSION_MILLIS, session.getSessionId(), session.getPasswd(), false));
       session = receive(socket, new ConnectResponse());
-      while (true) {
+      while (!closed) {
         send(
             socket,
             new RequestHeader(1, ZooDefs.OpCode.setData),
@@ -74,6 +74,9 @@ final class EagerWriter implements AutoCloseable {
         }
         Thread.sleep(PAUSE_MILLIS);
       }
+      // The next roll would wait for a session that nobody uses.
+      send(socket, new RequestHeader(1, ZooDefs.OpCode.closeSession));
+      receive(socket, new ReplyHeader());
     } catch (IOException _) {
       // The next member is tried.
     }
@@ -97,6 +100,6 @@ final class EagerWriter implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    closed = true;
   }
 }

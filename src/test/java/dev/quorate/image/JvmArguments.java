@@ -10,16 +10,15 @@ import java.util.stream.Collectors;
 public final class JvmArguments {
   static final String MAIN = "dev.quorate.Main";
 
-  /**
-   * An operator waits far more than it computes: small and predictable beats fast at its peak. The
-   * heap follows what is live, up and down. The cache lies where it was made to lie: anywhere else,
-   * each process would rewrite its addresses, and so have a copy of it of its own. The JVM's own
-   * threads would wake up five times a second to find nothing to clean up.
-   */
+  /** An operator waits far more than it computes: small and predictable beats fast at its peak. */
   public static final List<String> GENERAL =
       List.of(
+          "-XX:+UnlockDiagnosticVMOptions",
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
+          "-XX:+ExitOnOutOfMemoryError",
+          "-XX:-UsePerfData",
+          // Memory follows what is live, up and down.
           "-XX:MaxRAMPercentage=60",
           "-XX:MinHeapFreeRatio=10",
           "-XX:MaxHeapFreeRatio=20",
@@ -29,12 +28,15 @@ public final class JvmArguments {
           "-XX:TrimNativeHeapInterval=60000",
           "-XX:+UseStringDeduplication",
           "-XX:+UseCompactObjectHeaders",
-          "-XX:+ExitOnOutOfMemoryError",
-          "-XX:-UsePerfData",
-          "-XX:+UnlockDiagnosticVMOptions",
+          // These would wake up five times a second to find nothing to clean up.
           "-XX:AsyncDeflationInterval=30000",
           "-XX:ServiceThreadCleanupInterval=30000",
-          "-XX:ArchiveRelocationMode=0");
+          // Anywhere else, each process would rewrite the cache's addresses in a copy of its own.
+          "-XX:ArchiveRelocationMode=0",
+          // No code for the processor of whoever builds, of which others die (JDK-8388703).
+          "-XX:-AOTAdapterCaching",
+          // Netty, which ZooKeeper's client loads, would put four warnings into the log.
+          "--sun-misc-unsafe-memory-access=allow");
 
   private JvmArguments() {}
 

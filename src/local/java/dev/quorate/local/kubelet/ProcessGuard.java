@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * Keeps the commands of pods from signalling processes of this machine. A container has process
- * numbers of its own, in which 1 is its server; here a pod shares those of the machine, in which 1
+ * numbers of its own, in which 1 is its command; here a pod shares those of the machine, in which 1
  * is the machine's first process. So every shell of a pod has a {@code kill} that only reaches what
  * that shell has started, and the programs that signal by number or name refuse. Where the machine
  * allows it, what runs beside a container's own command also gets process numbers of its own, in
