@@ -15,7 +15,7 @@ final class TimingConfig implements ZooCfgFragment {
         "syncLimit", "5",
         // Else it follows initLimit: a large one for large data would make elections slow too.
         "connectToLearnerMasterLimit", "5",
-        // A vote that comes before the other one has missed the leader is lost, and is repeated
+        // A member that has not missed the leader yet drops the votes of others. They are repeated
         // after so many milliseconds.
         "fastleader.minNotificationInterval", "50",
         // A follower tries five times, and the first time is mostly too early: a long pause until
