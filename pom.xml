@@ -1319,7 +1319,6 @@
         <bench.options/>
         <bench.java>${java.home}</bench.java>
         <bench.namespaces>quorate-bench</bench.namespaces>
-        <bench.timelines>5</bench.timelines>
         <compiled>${project.build.directory}/quick</compiled>
         <javac.jvm>-J-XX:TieredStopAtLevel=1</javac.jvm>
         <javac.check>-g</javac.check>
@@ -1373,7 +1372,6 @@
                     <argument>-Dquorate.bench.options=${bench.options}</argument>
                     <argument>-Dquorate.bench.java=${bench.java}</argument>
                     <argument>-Dquorate.bench.namespaces=${bench.namespaces}</argument>
-                    <argument>-Dquorate.bench.timelines=${bench.timelines}</argument>
                     <argument>-Dquorate.operator.classes=${project.build.outputDirectory}</argument>
                     <argument>-Dquorate.operator.libraries=${operator.libraries}</argument>
                     <argument>-classpath</argument>

@@ -19,7 +19,7 @@ import org.apache.zookeeper.KeeperException;
  * Node and benchmark need the same clock. Several namespaces take turns.
  */
 final class TimelineBench implements Benchmark {
-  private static final int RUNS = Integer.getInteger("quorate.bench.timelines", 5);
+  private static final int RUNS = 5;
   private static final List<String> NAMESPACES =
       List.of(
           System.getProperty("quorate.bench.namespaces", InstalledNode.USUAL_NAMESPACE)

@@ -15,9 +15,10 @@ class ServerScriptTest extends OneOfThreeVoters {
   private static final String LAST_WORK = "some last work";
 
   private MemberProcess startServerThatWorksAtExit() throws IOException {
-    var server = "trap 'echo %s; exit 143' TERM; echo server $$ runs; while sleep 0.1; do :; done";
-    var start =
-        member.withProgram("zkServer.sh", server.formatted(LAST_WORK)).bootstrapping().start();
+    var server =
+        "trap 'echo %s; exit 143' TERM; echo server $$ runs; while sleep 0.1; do :; done"
+            .formatted(LAST_WORK);
+    var start = member.withProgram("zkServer.sh", server).bootstrapping().start();
     start.awaitOutput(" runs");
     return start;
   }
