@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
+import io.fabric8.kubernetes.client.RequestConfig;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -24,23 +25,20 @@ public final class KubernetesLeaseStore implements LeaseStore {
   private final KubernetesClient client;
   private final String namespace;
   private final String name;
+  private final RequestConfig request;
   private Optional<Lease> last = Optional.empty();
 
   public KubernetesLeaseStore(
       KubernetesClient client, String namespace, String name, LeaseTerms terms) {
+    this.client = client;
     this.namespace = namespace;
     this.name = name;
     // The election retries by itself, and a late answer is worth nothing to it.
-    var request =
+    request =
         new RequestConfigBuilder()
             .withRequestTimeout(Math.toIntExact(terms.requestTimeout().toMillis()))
             .withRequestRetryBackoffLimit(0)
             .build();
-    this.client =
-        client
-            .adapt(NamespacedKubernetesClient.class)
-            .withRequestConfig(request)
-            .call(same -> same);
   }
 
   @Override
@@ -72,7 +70,10 @@ public final class KubernetesLeaseStore implements LeaseStore {
   private <T> T ask(
       String verb, Function<NonNamespaceOperation<Lease, LeaseList, Resource<Lease>>, T> question) {
     try {
-      return question.apply(client.leases().inNamespace(namespace));
+      return client
+          .adapt(NamespacedKubernetesClient.class)
+          .withRequestConfig(request)
+          .call(c -> question.apply(c.leases().inNamespace(namespace)));
     } catch (KubernetesClientException e) {
       throw new Unavailable(
           "cannot %s lease %s/%s: %s".formatted(verb, namespace, name, answer(e)), e);
