@@ -34,7 +34,8 @@ class StartScriptTest extends OneOfThreeVoters {
     member.with("POD_IP", address).with("SERVER_JVMFLAGS", "-Xmx1g");
     member.withProgram("zkServer.sh", "echo \"flags: $SERVER_JVMFLAGS\"");
 
-    assertThat(member.bootstrapping().startAndEnd().output()).contains(":= " + flags);
+    assertThat(member.bootstrapping().startAndEnd().output())
+        .contains("flags: -XX:OnOutOfMemoryError:= " + flags);
   }
 
   @Test

@@ -64,9 +64,9 @@ final class Sequencer implements AutoCloseable {
     }
   }
 
-  /** The longest time without a number, since a moment. */
+  /** The longest time without a number, from a moment until now. */
   Duration longestPause(Instant since) {
-    return gaps.longest(since);
+    return gaps.longestUntilNow(since);
   }
 
   /** Draws one more, and returns all; fails when its session was lost. */

@@ -19,7 +19,16 @@ public final class WriteGaps {
 
   /** The longest time without one, from a moment until the last. */
   public Duration longest(Instant since) {
-    return Stream.concat(Stream.of(since), times.stream().filter(since::isBefore))
+    return longest(since, times.stream());
+  }
+
+  /** The same with the time since the last one, in which a client may still be waiting. */
+  public Duration longestUntilNow(Instant since) {
+    return longest(since, Stream.concat(times.stream(), Stream.of(Instant.now())));
+  }
+
+  private static Duration longest(Instant since, Stream<Instant> ends) {
+    return Stream.concat(Stream.of(since), ends.filter(since::isBefore))
         .sorted()
         .gather(Gatherers.windowSliding(2))
         .map(two -> Duration.between(two.getFirst(), two.getLast()))
