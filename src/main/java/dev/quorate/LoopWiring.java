@@ -49,6 +49,7 @@ import dev.quorate.zookeeper.Login;
 import dev.quorate.zookeeper.MemberProbe;
 import dev.quorate.zookeeper.NameResolution;
 import dev.quorate.zookeeper.Timeouts;
+import dev.quorate.zookeeper.WriteCheck;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.security.SecureRandom;
@@ -106,7 +107,11 @@ final class LoopWiring {
             new EnsembleValidator(tables),
             planner(config),
             new WriterFactory(
-                applier, passwords(), new CuratorZooKeeperAdmin(ADMIN_TIMEOUTS), Clock.systemUTC()),
+                applier,
+                passwords(),
+                new CuratorZooKeeperAdmin(ADMIN_TIMEOUTS),
+                writeCheck(config),
+                Clock.systemUTC()),
             new Executor(),
             new StatusComputer(config.examination().runbooks()),
             new EventPublisher(client, Clock.systemUTC(), given.audience()),
@@ -165,6 +170,12 @@ final class LoopWiring {
         new MemberProbe(new FourLetterWords(config.probeTimeout())),
         threads,
         config.probeTimeout());
+  }
+
+  private static WriteCheck writeCheck(OperatorConfig config) {
+    var limit = config.probeTimeout();
+    return new WriteCheck(
+        new CuratorZooKeeperAdmin(timeouts(limit)), new FourLetterWords(limit), limit);
   }
 
   private static PodNameReader podNames(OperatorConfig config) {

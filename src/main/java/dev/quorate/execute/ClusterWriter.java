@@ -43,6 +43,13 @@ public interface ClusterWriter {
    */
   WriteResult barrier(Action action, List<String> through);
 
+  /**
+   * Fails unless every voter that the action relies on takes part in a write now (I1).
+   *
+   * @see dev.quorate.plan.RemainingVoters
+   */
+  WriteResult checkRemainingVoters(Action action);
+
   WriteResult replaceVolumes(Action.ReplaceVolumes action);
 
   /** Applies a StatefulSet with another number of pods. */

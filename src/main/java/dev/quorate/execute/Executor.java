@@ -72,9 +72,10 @@ public final class Executor {
       case Action.RetryStart retry -> writer.retryStart(retry);
       case Action.GrowUnasked(var growth) -> writer.grow(growth);
       case Action.Prune prune -> writer.prune(prune);
-      case Action.DeletePod delete -> ifStillSo(delete, writer, () -> writer.deletePod(delete));
-      case Action.EvictPod evict -> ifStillSo(evict, writer, () -> writer.evictPod(evict));
-      case Action.Reconfigure change -> ifStillSo(change, writer, () -> writer.reconfigure(change));
+      case Action.DeletePod delete -> ifQuorumHolds(delete, writer, () -> writer.deletePod(delete));
+      case Action.EvictPod evict -> ifQuorumHolds(evict, writer, () -> writer.evictPod(evict));
+      case Action.Reconfigure change ->
+          ifQuorumHolds(change, writer, () -> writer.reconfigure(change));
       case Action.AddPod add -> ifStillSo(add, writer, () -> writer.resize(add, add.set()));
       case Action.GrowClaim grow -> ifStillSo(grow, writer, () -> writer.grow(grow));
       case Action.OrphanPods orphan -> ifStillSo(orphan, writer, () -> writer.orphan(orphan));
@@ -105,6 +106,12 @@ public final class Executor {
 
   private static Optional<WriteResult> failure(WriteResult result) {
     return result instanceof WriteResult.Failed ? Optional.of(result) : Optional.empty();
+  }
+
+  private static WriteResult ifQuorumHolds(
+      Action action, ClusterWriter writer, Supplier<WriteResult> effect) {
+    return failure(writer.checkRemainingVoters(action))
+        .orElseGet(() -> ifStillSo(action, writer, effect));
   }
 
   private static WriteResult ifStillSo(

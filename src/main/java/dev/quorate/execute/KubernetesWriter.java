@@ -8,6 +8,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.plan.Action;
 import dev.quorate.plan.WriteResult;
+import dev.quorate.zookeeper.ClientCertificate;
 import dev.quorate.zookeeper.Login;
 import io.fabric8.kubernetes.api.Pluralize;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -51,6 +52,7 @@ final class KubernetesWriter implements ClusterWriter {
   private final KubernetesClient client;
   private final ResourceApplier.Holds holds;
   private final MembershipWriter membership;
+  private final RemainingVotersCheck voters;
   private final DisruptiveRequests disruptive;
 
   /** The membership list and the StatefulSets, as this pass left them. */
@@ -71,6 +73,7 @@ final class KubernetesWriter implements ClusterWriter {
   KubernetesWriter(
       Seen seen,
       MembershipWriter membership,
+      RemainingVotersCheck voters,
       ResourceApplier applier,
       Supplier<String> passwords,
       KubernetesClient client,
@@ -80,6 +83,7 @@ final class KubernetesWriter implements ClusterWriter {
     this.live = seen.live();
     this.clock = seen.clock();
     this.membership = membership;
+    this.voters = voters;
     this.applier = applier;
     this.passwords = passwords;
     this.client = client;
@@ -202,6 +206,12 @@ final class KubernetesWriter implements ClusterWriter {
   @Override
   public WriteResult barrier(Action action, List<String> through) {
     return membership.barrier(action, through, login());
+  }
+
+  @Override
+  public WriteResult checkRemainingVoters(Action action) {
+    return voters.before(
+        action, state, ClientCertificate.ofOperator(secret(ensemble.names().certificates())));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.quorate.execute;
 
 import dev.quorate.facts.ObservedState;
 import dev.quorate.model.Ensemble;
+import dev.quorate.zookeeper.WriteCheck;
 import dev.quorate.zookeeper.ZooKeeperAdmin;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -16,6 +17,7 @@ public final class WriterFactory {
   private final ResourceApplier applier;
   private final Supplier<String> passwords;
   private final MembershipWriter membership;
+  private final RemainingVotersCheck voters;
   private final InstantSource clock;
 
   /**
@@ -26,8 +28,10 @@ public final class WriterFactory {
       ResourceApplier applier,
       Supplier<String> passwords,
       ZooKeeperAdmin admin,
+      WriteCheck writeCheck,
       InstantSource clock) {
     this.membership = new MembershipWriter(admin);
+    this.voters = new RemainingVotersCheck(writeCheck::failure);
     this.clock = clock;
     this.applier = applier;
     this.passwords = passwords;
@@ -44,6 +48,7 @@ public final class WriterFactory {
     return new KubernetesWriter(
         new KubernetesWriter.Seen(ensemble, state, live, clock),
         membership,
+        voters,
         applier,
         passwords,
         context.getClient(),

@@ -177,6 +177,11 @@ class ExecutorTest {
     }
 
     @Override
+    public WriteResult checkRemainingVoters(Action action) {
+      return results.getOrDefault("write check", WriteResult.unchanged());
+    }
+
+    @Override
     public WriteResult takeIn(Action.TakeIn action) {
       return answer("take in");
     }

@@ -53,6 +53,7 @@ class KubernetesWriterTest extends WithApiServer {
         new MembershipWriter((_, _) -> {
           throw new IllegalStateException("no session is opened here");
         }),
+        new RemainingVotersCheck((_, _) -> Optional.empty()),
         new ResourceApplier(Labels.MANAGER),
         () -> "secret",
         client,

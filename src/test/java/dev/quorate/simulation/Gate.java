@@ -22,6 +22,10 @@ enum Gate {
   SYNCED_BEFORE_LISTED,
   /** Nobody is restarted before whoever was restarted last is synced again. */
   ONE_RESTART,
+  /** A write through each remaining voter commits before a voter is disturbed. */
+  WRITE_THROUGH_VOTERS,
+  /** Each remaining voter flushes its transaction log before a voter is disturbed. */
+  FLUSH_ON_VOTERS,
   /** Members begin empty only when all have told that their volumes are. */
   VOLUMES_TOLD,
   /** A member whose database is gone copies it before it votes. */

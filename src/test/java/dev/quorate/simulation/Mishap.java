@@ -1,5 +1,6 @@
 package dev.quorate.simulation;
 
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -9,8 +10,10 @@ import java.util.function.UnaryOperator;
  * @param kind what goes wrong there
  * @param meanwhile what happens to the world right before that write
  * @param silent members whose answers do not arrive
+ * @param gray a member that reports itself as synced, but acknowledges nothing
  */
-record Mishap(int at, Kind kind, UnaryOperator<World> meanwhile, Members silent) {
+record Mishap(
+    int at, Kind kind, UnaryOperator<World> meanwhile, Members silent, Optional<GrayFailure> gray) {
   enum Kind {
     /** Nothing, except what happens meanwhile. */
     NONE,
@@ -31,14 +34,18 @@ record Mishap(int at, Kind kind, UnaryOperator<World> meanwhile, Members silent)
   static final Mishap NO = deaf(Members.NONE);
 
   static Mishap of(int at, Kind kind) {
-    return new Mishap(at, kind, UnaryOperator.identity(), Members.NONE);
+    return new Mishap(at, kind, UnaryOperator.identity(), Members.NONE, Optional.empty());
   }
 
   static Mishap meanwhile(int at, UnaryOperator<World> event) {
-    return new Mishap(at, Kind.NONE, event, Members.NONE);
+    return new Mishap(at, Kind.NONE, event, Members.NONE, Optional.empty());
   }
 
   static Mishap deaf(Members silent) {
-    return new Mishap(NEVER, Kind.NONE, UnaryOperator.identity(), silent);
+    return new Mishap(NEVER, Kind.NONE, UnaryOperator.identity(), silent, Optional.empty());
+  }
+
+  static Mishap of(GrayFailure gray) {
+    return new Mishap(NEVER, Kind.NONE, UnaryOperator.identity(), Members.NONE, Optional.of(gray));
   }
 }

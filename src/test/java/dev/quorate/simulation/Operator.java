@@ -44,7 +44,7 @@ final class Operator {
 
   private record Wanted(int voters, int template) {}
 
-  private record Planned(World seen, World probed, Members silent, Plan plan) {
+  private record Planned(World seen, World probed, Members silent, Plan plan, QuorumView quorum) {
     boolean isOf(World otherSeen, World otherProbed, Members otherSilent) {
       return seen.equals(otherSeen) && probed.equals(otherProbed) && silent.equals(otherSilent);
     }
@@ -170,10 +170,15 @@ final class Operator {
    */
   Pass pass(World cached, World probed, World world, Mishap mishap, boolean fromBelow) {
     World seen = withMissingReadLive(cached, probed);
-    Plan plan = plan(seen, probed, mishap.silent());
+    var planned = plan(seen, probed, mishap.silent());
+    Plan plan = planned.plan();
     var writer =
         new SimWriter(
-            new SimWriter.Look(seen, probed.term(), revisions()), world, mishap, open, fromBelow);
+            new SimWriter.Look(seen, probed.term(), revisions(), planned.quorum()),
+            world,
+            mishap,
+            open,
+            fromBelow);
     var outcomes = executor.execute(plan, writer);
     World after = writer.world();
     boolean told = outcomes.failure().isEmpty() || mishap.equals(Mishap.NO);
@@ -189,17 +194,17 @@ final class Operator {
    * What can go wrong in a pass is tried with the same plan, one mishap after the other; but a
    * person may have written something in between.
    */
-  private Plan plan(World seen, World probed, Members silent) {
+  private Planned plan(World seen, World probed, Members silent) {
     if (person.isAsked()) {
       return planned(seen, probed, silent);
     }
     if (last == null || !last.isOf(seen, probed, silent)) {
-      last = new Planned(seen, probed, silent, planned(seen, probed, silent));
+      last = planned(seen, probed, silent);
     }
-    return last.plan();
+    return last;
   }
 
-  private Plan planned(World seen, World probed, Members silent) {
+  private Planned planned(World seen, World probed, Members silent) {
     var ensemble = wanted(seen);
     var state =
         new Sight(seen, probed, silent, this::view)
@@ -219,15 +224,17 @@ final class Operator {
     if (open.contains(Gate.ONE_RESTART) && plan.stage().reason() == Reason.MEMBERS_NOT_READY) {
       seen.outdated().ordinals().limit(1).forEach(i -> actions.add(eviction(i, seen)));
     }
-    return new Plan(
-        plan.stage(),
-        actions,
-        plan.blockers(),
-        plan.health(),
-        plan.revisions(),
-        plan.formedVersion(),
-        plan.ahead(),
-        plan.requeue());
+    var changed =
+        new Plan(
+            plan.stage(),
+            actions,
+            plan.blockers(),
+            plan.health(),
+            plan.revisions(),
+            plan.formedVersion(),
+            plan.ahead(),
+            plan.requeue());
+    return new Planned(seen, probed, silent, changed, state.quorum());
   }
 
   private static Action lowestFirst(Action action, World seen) {

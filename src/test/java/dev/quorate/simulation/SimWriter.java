@@ -1,6 +1,6 @@
 package dev.quorate.simulation;
 
-import dev.quorate.execute.ClusterWriter;
+import dev.quorate.facts.QuorumView;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
@@ -8,6 +8,7 @@ import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import dev.quorate.plan.Action;
+import dev.quorate.plan.RemainingVoters;
 import dev.quorate.plan.WriteResult;
 import dev.quorate.simulation.Mishap.Kind;
 import dev.quorate.simulation.World.Listed;
@@ -25,11 +26,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** The APIs as the executor sees them, with one write at which something goes wrong. */
-final class SimWriter implements ClusterWriter {
+final class SimWriter implements UnmodelledWrites {
   private static final Map<String, Listed> LISTED = new ConcurrentHashMap<>();
   private final World seen;
   private final World.Term term;
   private final List<String> revisions;
+  private final QuorumView quorum;
   private final Mishap mishap;
   private final Set<Gate> open;
   private final boolean fromBelow;
@@ -44,8 +46,9 @@ final class SimWriter implements ClusterWriter {
    * @param seen the objects that the plan was made from
    * @param term in which the servers were asked
    * @param revisions of the templates
+   * @param quorum as the members reported it
    */
-  record Look(World seen, World.Term term, List<String> revisions) {}
+  record Look(World seen, World.Term term, List<String> revisions, QuorumView quorum) {}
 
   /**
    * @param open precautions that are left out
@@ -55,6 +58,7 @@ final class SimWriter implements ClusterWriter {
     this.seen = look.seen();
     this.term = look.term();
     this.revisions = look.revisions();
+    this.quorum = look.quorum();
     this.world = world;
     this.mishap = mishap;
     this.open = open;
@@ -95,11 +99,6 @@ final class SimWriter implements ClusterWriter {
 
   private static WriteResult failed(Reason reason) {
     return new WriteResult.Failed(reason, "simulated");
-  }
-
-  @Override
-  public WriteResult takeIn(Action.TakeIn action) {
-    throw new UnsupportedOperationException("nobody is adopted here");
   }
 
   @Override
@@ -164,11 +163,6 @@ final class SimWriter implements ClusterWriter {
   }
 
   @Override
-  public WriteResult replaceVolumes(Action.ReplaceVolumes action) {
-    throw new AssertionError("nobody asks for new volumes here");
-  }
-
-  @Override
   public WriteResult resize(Action action, StatefulSet set) {
     return scale(set);
   }
@@ -202,16 +196,6 @@ final class SimWriter implements ClusterWriter {
   }
 
   @Override
-  public WriteResult createCertificates(Action.CreateCertificates action) {
-    throw new AssertionError("nobody asked for TLS");
-  }
-
-  @Override
-  public WriteResult changeAuthorities(Action.ChangeAuthorities action) {
-    throw new AssertionError("nobody asked for TLS");
-  }
-
-  @Override
   public WriteResult answer(Action.AnswerBootstrap action) {
     Members asking =
         Members.of(
@@ -223,11 +207,6 @@ final class SimWriter implements ClusterWriter {
     return action.allowed() && !Volumes.told(seen).equals(Volumes.told(world))
         ? failed(Reason.SITUATION_CHANGED)
         : done(kind, w -> w.change(asking, m -> m.first(f -> f.answered(action.allowed()))));
-  }
-
-  @Override
-  public WriteResult retryStart(Action.RetryStart action) {
-    throw new AssertionError("no time passes here");
   }
 
   @Override
@@ -247,16 +226,6 @@ final class SimWriter implements ClusterWriter {
   /** What its process does is in the status of the pod, so it is in its version. */
   private boolean isAsItWas(int ordinal) {
     return world.member(ordinal).mode() == seen.member(ordinal).mode();
-  }
-
-  @Override
-  public WriteResult grow(Action.GrowClaim action) {
-    throw new AssertionError("volumes keep their size here");
-  }
-
-  @Override
-  public WriteResult orphan(Action.OrphanPods action) {
-    throw new AssertionError("volumes keep their size here");
   }
 
   /** Which pods there are, not what their processes do. */
@@ -307,6 +276,14 @@ final class SimWriter implements ClusterWriter {
       return failed(Reason.MEMBER_UNREACHABLE);
     }
     return done(kind, w -> Zab.written(w, Zab.reached(w, fromBelow, w.committed().voters())));
+  }
+
+  @Override
+  public WriteResult checkRemainingVoters(Action action) {
+    var remaining = Members.of(RemainingVoters.after(action, quorum));
+    return mishap.gray().filter(gray -> gray.failsCheck(remaining, open)).isPresent()
+        ? failed(Reason.VOTER_NOT_SYNCED)
+        : WriteResult.unchanged();
   }
 
   @Override

@@ -1,0 +1,106 @@
+package dev.quorate.zookeeper;
+
+import dev.quorate.model.HostName;
+import dev.quorate.model.ServerLine.ClientPort;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+
+/**
+ * Checks that one server can take part in committing a write now.
+ *
+ * <p>A write sent through the server proves both directions of its connection to the leader. It
+ * does not prove the server's disk, because a server answers its client as soon as any majority has
+ * logged the write. So the server must also report a new flush of its transaction log.
+ *
+ * <p>The write changes no data and needs no password.
+ */
+public final class WriteCheck {
+  private static final String FLUSHES = "sync_processor_queue_flush_time_ms";
+  private static final Duration POLL = Duration.ofMillis(25);
+
+  private final ZooKeeperAdmin admin;
+  private final FourLetterWords words;
+  private final Duration limit;
+
+  /**
+   * @param limit for each of the session, the write and the flush
+   */
+  public WriteCheck(ZooKeeperAdmin admin, FourLetterWords words, Duration limit) {
+    this.admin = admin;
+    this.words = words;
+    this.limit = limit;
+  }
+
+  /**
+   * Why the server failed the check; empty if it passed.
+   *
+   * @param certificate present if the port requires TLS
+   */
+  public Optional<String> failure(ClientPort server, Optional<ClientCertificate> certificate)
+      throws InterruptedException {
+    var way = certificate.isPresent() ? words.overTls() : words;
+    var before = mntr(way, server);
+    if (!(before instanceof Reading.Report<MntrReport>) && !isNotAllowed(before)) {
+      return Optional.of("it has stopped answering as a serving member");
+    }
+    var unwritten = write(server, certificate);
+    var flushes = flushes(before);
+    // A server that Quorate did not configure may not report its flushes.
+    if (unwritten.isPresent() || flushes.isEmpty()) {
+      return unwritten;
+    }
+    return flushesMoreThan(flushes.getAsDouble(), way, server)
+        ? Optional.empty()
+        : Optional.of(
+            "it did not flush a test write to its transaction log within %d ms; check its disk"
+                .formatted(limit.toMillis()));
+  }
+
+  private Optional<String> write(ClientPort server, Optional<ClientCertificate> certificate) {
+    var address = HostName.withPort(server.host(), server.number());
+    try (var session = admin.open(List.of(address), new Login.Anonymous(certificate))) {
+      return switch (session.barrier()) {
+        case AdminResult.Done<Duration> _ -> Optional.empty();
+        // The ACL of the root may deny the write. The leader commits that result like any other.
+        case AdminResult.Rejected<Duration>(Refusal kind, String message) ->
+            kind == Refusal.NO_AUTH
+                ? Optional.empty()
+                : Optional.of("it rejected a test write: " + message);
+        case AdminResult.Unreachable<Duration> _, AdminResult.OutcomeUnknown<Duration> _ ->
+            Optional.of(
+                ("a test write through it did not commit within %d ms; check the network between"
+                        + " it and the leader (port 2888, in both directions)")
+                    .formatted(limit.toMillis()));
+      };
+    }
+  }
+
+  private boolean flushesMoreThan(double before, FourLetterWords way, ClientPort server)
+      throws InterruptedException {
+    long end = System.nanoTime() + limit.toNanos();
+    while (flushes(mntr(way, server)).orElse(before) <= before) {
+      if (System.nanoTime() - end >= 0) {
+        return false;
+      }
+      Thread.sleep(POLL);
+    }
+    return true;
+  }
+
+  private Reading<MntrReport> mntr(FourLetterWords way, ClientPort server) {
+    return MntrReport.read(way.ask(server.host(), server.number(), Word.MNTR, limit));
+  }
+
+  private static OptionalDouble flushes(Reading<MntrReport> mntr) {
+    return mntr instanceof Reading.Report<MntrReport>(MntrReport report)
+        ? report.count(FLUSHES)
+        : OptionalDouble.empty();
+  }
+
+  private static boolean isNotAllowed(Reading<MntrReport> mntr) {
+    return mntr instanceof Reading.Unanswered<MntrReport>(Answer.Failed failed)
+        && failed.cause() == Answer.Cause.NOT_ALLOWED;
+  }
+}

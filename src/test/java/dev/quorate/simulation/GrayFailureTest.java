@@ -1,0 +1,83 @@
+package dev.quorate.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.simulation.GrayFailure.Kind;
+import java.util.ArrayDeque;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tries each gray failure on each member in every state of a rolling restart and of scaling. */
+class GrayFailureTest {
+  private static final World RESTART_OF_THREE = World.serving(3, 3).withOtherTemplate();
+
+  @ParameterizedTest
+  @CsvSource({"3, 3", "5, 5", "1, 3", "3, 1", "3, 5", "5, 3"})
+  void noStepLeavesTheEnsembleWithoutAWorkingMajority(int from, int to) {
+    var start = World.serving(from, Math.max(from, to)).withWanted(to);
+    assertThat(outages(from == to ? start.withOtherTemplate() : start, Set.of())).isEmpty();
+  }
+
+  @Test
+  void withoutTheWriteCheckEveryGrayFailureCausesAnOutage() {
+    var open = Set.of(Gate.WRITE_THROUGH_VOTERS, Gate.FLUSH_ON_VOTERS);
+    assertThat(outages(RESTART_OF_THREE, open)).containsExactly(Kind.values());
+    assertThat(outages(World.serving(3, 3).withWanted(1), open)).containsExactly(Kind.values());
+    assertThat(outages(World.serving(1, 3).withWanted(3), open)).containsExactly(Kind.values());
+  }
+
+  @Test
+  void aWriteAloneMissesAHungDisk() {
+    assertThat(outages(RESTART_OF_THREE, Set.of(Gate.FLUSH_ON_VOTERS)))
+        .containsExactly(Kind.DISK_HANGS);
+  }
+
+  @Test
+  void aFlushAloneMissesAOneWayPartition() {
+    assertThat(outages(RESTART_OF_THREE, Set.of(Gate.WRITE_THROUGH_VOTERS)))
+        .containsExactly(Kind.SENDS_NOTHING);
+  }
+
+  /** The failures that the ensemble would have tolerated without the operator's step. */
+  private static Set<Kind> outages(World start, Set<Gate> open) {
+    var operator = new Operator(open);
+    Set<Kind> outages = EnumSet.noneOf(Kind.class);
+    for (World before : reachable(start, operator)) {
+      for (int member : before.synced().ordinals().toArray()) {
+        Members working = before.synced().without(member);
+        for (Kind kind : Kind.values()) {
+          var mishap = Mishap.of(new GrayFailure(member, kind));
+          World after = operator.pass(before, before, before, mishap, true).world();
+          if (haveMajority(working, before) && !haveMajority(working, after)) {
+            outages.add(kind);
+          }
+        }
+      }
+    }
+    return outages;
+  }
+
+  private static boolean haveMajority(Members working, World world) {
+    return working.minus(Volumes.terminating(world)).decideFor(world.committed().voters());
+  }
+
+  private static Set<World> reachable(World start, Operator operator) {
+    var moves = new Moves(operator, false);
+    Set<World> known = new HashSet<>(Set.of(start));
+    var open = new ArrayDeque<>(List.of(start));
+    while (!open.isEmpty()) {
+      World world = open.remove();
+      Stream.concat(moves.nature(world).stream(), Stream.of(moves.pass(world, true)))
+          .map(move -> move.next().get())
+          .filter(known::add)
+          .forEach(open::add);
+    }
+    return known;
+  }
+}

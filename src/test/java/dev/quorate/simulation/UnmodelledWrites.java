@@ -1,0 +1,43 @@
+package dev.quorate.simulation;
+
+import dev.quorate.execute.ClusterWriter;
+import dev.quorate.plan.Action;
+import dev.quorate.plan.WriteResult;
+
+/** The writes that no simulated scenario may need. */
+interface UnmodelledWrites extends ClusterWriter {
+  @Override
+  default WriteResult takeIn(Action.TakeIn action) {
+    throw new UnsupportedOperationException("nobody is adopted here");
+  }
+
+  @Override
+  default WriteResult replaceVolumes(Action.ReplaceVolumes action) {
+    throw new AssertionError("nobody asks for new volumes here");
+  }
+
+  @Override
+  default WriteResult createCertificates(Action.CreateCertificates action) {
+    throw new AssertionError("nobody asked for TLS");
+  }
+
+  @Override
+  default WriteResult changeAuthorities(Action.ChangeAuthorities action) {
+    throw new AssertionError("nobody asked for TLS");
+  }
+
+  @Override
+  default WriteResult retryStart(Action.RetryStart action) {
+    throw new AssertionError("no time passes here");
+  }
+
+  @Override
+  default WriteResult grow(Action.GrowClaim action) {
+    throw new AssertionError("volumes keep their size here");
+  }
+
+  @Override
+  default WriteResult orphan(Action.OrphanPods action) {
+    throw new AssertionError("volumes keep their size here");
+  }
+}
