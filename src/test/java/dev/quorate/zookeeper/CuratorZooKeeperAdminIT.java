@@ -15,11 +15,14 @@ import dev.quorate.zookeeper.AdminResult.Done;
 import dev.quorate.zookeeper.AdminResult.OutcomeUnknown;
 import dev.quorate.zookeeper.AdminResult.Rejected;
 import dev.quorate.zookeeper.AdminResult.Unreachable;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -85,6 +88,22 @@ class CuratorZooKeeperAdminIT {
       assertThat(joined.version()).isGreaterThan(before.version());
       assertThat(left.servers()).isEqualTo(before.servers());
       assertThat(read(session)).isEqualTo(left);
+    }
+  }
+
+  @Test
+  void theWriteCheckPassesOnEveryMemberEvenIfTheRootAclDeniesEverything() throws Exception {
+    var check =
+        new WriteCheck(admin, new FourLetterWords(Eventually.PATIENCE), Eventually.PATIENCE);
+    try (var client = new ZooKeeper(servers().getFirst(), 10_000, _ -> {})) {
+      client.addAuthInfo("digest", "super:s3cret".getBytes(StandardCharsets.UTF_8));
+      for (var acl : List.of(ZooDefs.Ids.CREATOR_ALL_ACL, ZooDefs.Ids.OPEN_ACL_UNSAFE)) {
+        client.setACL("/", acl, -1);
+        for (var server : ensemble.servers()) {
+          var port = new ServerLine.ClientPort(server.host(), BareEnsemble.CLIENT_PORT);
+          assertThat(check.failure(port, Optional.empty())).isEmpty();
+        }
+      }
     }
   }
 

@@ -88,6 +88,19 @@ public final class DiskRules {
                   "MemberMissing",
                   "OneFailureFromOutage",
                   "NoQuorum"),
+          rule("D56", "DiskHangs", Area.DISK, Level.WARNING)
+              .says(
+                  "cannot write its transaction log, because its disk does not respond",
+                  "It acknowledges no writes, so the ensemble tolerates one failure fewer",
+                  "Check its volume and its node. If the disk does not recover, delete the pod while"
+                      + " the other voters are synced, and keep its PVC",
+                  Commands.VOLUMES)
+              .when(
+                  Patience.AT_ONCE,
+                  new OfMembers(GrayFailures::diskHangs),
+                  "PeerUnreachable",
+                  "MemberMissing",
+                  "OneFailureFromOutage"),
           rule("D22", "DataTooLarge", Area.DISK, Level.WARNING)
               .says(
                   "holds more data than ZooKeeper is made for",

@@ -92,7 +92,9 @@ public final class NetworkRules {
             .filter(peer -> !(member.health().isSynced() && peer.health().isSynced()))
             .map(MemberSample::pod)
             .collect(Collectors.joining(", "));
-    return Evaluation.foundIf(!running.isEmpty(), Level.WARNING, running);
+    return running.isEmpty()
+        ? GrayFailures.cutOffFromLeader(samples, member)
+        : Evaluation.found(Level.WARNING, running);
   }
 
   private static Optional<MemberSample> peer(RecentSamples samples, int id) {

@@ -41,6 +41,8 @@ public enum Figure {
   ELECTION_TIME("sum_election_time", "election_time_sum"),
   FSYNC_COUNT("cnt_fsynctime", "fsynctime_count"),
   FSYNC_TIME("sum_fsynctime", "fsynctime_sum"),
+  LOG_FLUSHES("cnt_sync_processor_queue_flush_time_ms", "sync_processor_queue_flush_time_ms_count"),
+  APPLIED_WRITES("cnt_write_final_proc_time_ms", "write_final_proc_time_ms_count"),
   SNAPSHOT_COUNT("cnt_snapshottime", "snapshottime_count"),
   SNAPSHOT_TIME("sum_snapshottime", "snapshottime_sum"),
   SYNC_COUNT("cnt_follower_sync_time", "follower_sync_time_count"),

@@ -16,6 +16,7 @@ public enum LogSignature {
   WAITS_FOR_NAME("NameUnresolved", "quorate: waiting until "),
   NAME_UNKNOWN("NameUnresolved", "UnknownHostException", "UnresolvedAddressException"),
   SLOW_FSYNC("SlowLogDisk", "fsync-ing the write ahead log"),
+  LEAVING_LEADER("DiskHangs", "shutdown Follower"),
   PAUSED("LongPauses", "Detected pause in JVM"),
   SESSION_EXPIRED("SessionsExpiring", "Expiring session 0x"),
   TOO_MANY_CONNECTIONS("ConnectionLimit", "Too many connections"),
@@ -33,11 +34,15 @@ public enum LogSignature {
   /** The number that follows the words, as of another server; no server has a longer one. */
   private static final Pattern NUMBER = Pattern.compile("(\\d{1,9})(?!\\d)");
 
-  /** Lines after which what stood before is past: the process starts, and it has found a leader. */
+  /**
+   * Lines after which what stood before is past: the process starts, an election starts or ends.
+   */
   private static final Map<String, Set<LogSignature>> OVER =
       Map.of(
           "quorate: starting ZooKeeper",
-          Set.of(WAITS_FOR_NAME, NAME_UNKNOWN, PEER_UNREACHABLE),
+          Set.of(WAITS_FOR_NAME, NAME_UNKNOWN, PEER_UNREACHABLE, LEAVING_LEADER),
+          "PeerState set to LOOKING",
+          Set.of(LEAVING_LEADER),
           "LEADER ELECTION TOOK",
           Set.of(NAME_UNKNOWN, PEER_UNREACHABLE));
 

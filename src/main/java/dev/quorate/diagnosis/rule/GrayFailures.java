@@ -1,0 +1,95 @@
+package dev.quorate.diagnosis.rule;
+
+import dev.quorate.diagnosis.sample.EnsembleSample;
+import dev.quorate.diagnosis.sample.Figure;
+import dev.quorate.diagnosis.sample.LogSignature;
+import dev.quorate.diagnosis.sample.MemberSample;
+import dev.quorate.diagnosis.sample.RecentSamples;
+import dev.quorate.facts.PodFacts;
+import dev.quorate.facts.Probed;
+import dev.quorate.facts.ServerFacts;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Recognizes voters whose process answers the operator, but acknowledges no writes. */
+final class GrayFailures {
+  /** A member that has served finds a running leader again well within this time. */
+  private static final Duration RECONNECT = Duration.ofSeconds(10);
+
+  /** A new pod may also have to wait until DNS caches have its address. */
+  private static final Duration FIRST_CONNECT = Duration.ofMinutes(1);
+
+  private static final Duration WINDOW = Duration.ofMinutes(1);
+
+  /** A few writes can be applied and flushed on different sides of a sample. */
+  private static final int UNFLUSHED_WRITES = 10;
+
+  private GrayFailures() {}
+
+  /** The voter runs, but has no connection to the leader that the others follow. */
+  static Evaluation cutOffFromLeader(RecentSamples samples, MemberSample member) {
+    var leader = samples.now().leader();
+    if (leader.isEmpty() || !isDetached(samples.now(), member) || hangsInShutdown(member)) {
+      return Evaluation.fine();
+    }
+    String evidence = "it runs, but is not connected to the leader " + leader.get().pod();
+    var words =
+        new Evaluation.Words(
+            "cannot reach the leader",
+            "Check the network between the two pods in both directions, and any NetworkPolicy:"
+                + " members need the ports 2888 and 3888. If both are open, check whether the"
+                + " member's disk hangs");
+    return new Evaluation.Found(Level.WARNING, evidence, evidence, Optional.of(words));
+  }
+
+  /**
+   * A follower with a hung disk applies writes without flushing them, until the leader drops it
+   * after {@code syncLimit}. It then waits for the flush forever, and never starts an election. A
+   * leader with a hung disk keeps serving.
+   */
+  static Evaluation diskHangs(RecentSamples samples, MemberSample member) {
+    if (isDetached(samples.now(), member) && hangsInShutdown(member)) {
+      return Evaluation.found(
+          Level.WARNING, "it lost the leader, and still waits for its transaction log to close");
+    }
+    return Evaluation.foundIf(
+        samples.now().voters().contains(member.id())
+            && samples.growth(member, Figure.APPLIED_WRITES, WINDOW).orElse(0) >= UNFLUSHED_WRITES
+            && samples.growth(member, Figure.LOG_FLUSHES, WINDOW).orElse(1) == 0,
+        Level.WARNING,
+        "it applies writes, but no longer flushes its transaction log");
+  }
+
+  private static boolean hangsInShutdown(MemberSample member) {
+    return member.log().of(LogSignature.LEAVING_LEADER).isPresent();
+  }
+
+  private static boolean isDetached(EnsembleSample now, MemberSample member) {
+    return now.voters().contains(member.id())
+        && member.seen().server().equals(Probed.known(new ServerFacts.NotServing()))
+        && member.seen().pod().filter(pod -> isOverdue(pod, now)).isPresent()
+        && leaderHasNoOtherFollowers(now);
+  }
+
+  private static boolean isOverdue(PodFacts pod, EnsembleSample now) {
+    var deadline =
+        pod.served()
+            ? pod.serverUnreadySince().map(since -> since.plus(RECONNECT))
+            : pod.runningSince().map(since -> since.plus(FIRST_CONNECT));
+    return !pod.terminating() && deadline.filter(now.at()::isAfter).isPresent();
+  }
+
+  /** The leader already counts a follower while it sends it a snapshot, which can take minutes. */
+  private static boolean leaderHasNoOtherFollowers(EnsembleSample now) {
+    long serving =
+        now.members().values().stream()
+            .flatMap(member -> member.serving().stream())
+            .filter(server -> server.mode() == ServerFacts.Mode.FOLLOWER)
+            .count();
+    return now.leader()
+        .flatMap(MemberSample::serving)
+        .flatMap(leader -> leader.sync().ifKnown())
+        .filter(sync -> sync.syncedFollowers().orElse(Long.MAX_VALUE) <= serving)
+        .isPresent();
+  }
+}

@@ -1,0 +1,125 @@
+package dev.quorate.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.local.process.ProcessEnd;
+import dev.quorate.local.process.Signals;
+import dev.quorate.testing.Eventually;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/**
+ * Faults after which a member's pod still looks healthy for some time. The test must run as root on
+ * the node, inside its network, with iptables and strace installed.
+ */
+enum GrayFault {
+  PARTITION {
+    @Override
+    Repair inject(String member, String leader) throws IOException {
+      var outbound = drop(member, leader);
+      var inbound = drop(leader, member);
+      return () -> {
+        outbound.close();
+        inbound.close();
+      };
+    }
+  },
+  PARTITION_TOWARDS_LEADER {
+    @Override
+    Repair inject(String member, String leader) throws IOException {
+      return drop(member, leader);
+    }
+  },
+  PARTITION_FROM_LEADER {
+    @Override
+    Repair inject(String member, String leader) throws IOException {
+      return drop(leader, member);
+    }
+  },
+  FROZEN_PROCESS {
+    @Override
+    Repair inject(String member, String leader) {
+      var server = server(member);
+      Signals.send("STOP", server.pid());
+      return () -> {
+        if (server.isAlive()) {
+          Signals.send("CONT", server.pid());
+        }
+      };
+    }
+  },
+  /** The next fsync of the transaction log does not return. All other threads keep running. */
+  HUNG_DISK {
+    @Override
+    Repair inject(String member, String leader) throws IOException {
+      var thread = syncThread(server(member));
+      var strace =
+          new ProcessBuilder(
+                  "strace",
+                  "--attach=" + thread.getFileName(),
+                  "--trace=fsync,fdatasync",
+                  "--inject=fsync,fdatasync:delay_enter=600s")
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start();
+      Eventually.holds(
+          "strace is attached",
+          () -> read(thread.resolve("status")).contains("TracerPid:\t" + strace.pid()));
+      return () -> ProcessEnd.kill(strace);
+    }
+  };
+
+  /** Ends a fault. */
+  interface Repair extends AutoCloseable {
+    @Override
+    void close() throws IOException;
+  }
+
+  /** The arguments are pod IPs. */
+  abstract Repair inject(String member, String leader) throws IOException;
+
+  private static Repair drop(String from, String to) throws IOException {
+    iptables("-I", from, to);
+    return () -> iptables("-D", from, to);
+  }
+
+  private static void iptables(String operation, String from, String to) throws IOException {
+    var command =
+        new ProcessBuilder(
+            "iptables", "-w", operation, "FORWARD", "-s", from, "-d", to, "-j", "DROP");
+    assertThat(ProcessEnd.of(command.start())).as("exit code of %s", command.command()).isZero();
+  }
+
+  private static ProcessHandle server(String podIp) {
+    return ProcessHandle.allProcesses()
+        .filter(process -> read(proc(process).resolve("comm")).equals("java\n"))
+        .filter(
+            process -> read(proc(process).resolve("environ")).contains("POD_IP=" + podIp + "\0"))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("no server of this machine has the IP " + podIp));
+  }
+
+  private static Path syncThread(ProcessHandle server) throws IOException {
+    try (Stream<Path> threads = Files.list(proc(server).resolve("task"))) {
+      return threads
+          .filter(thread -> read(thread.resolve("comm")).startsWith("SyncThread"))
+          .findFirst()
+          .orElseThrow();
+    }
+  }
+
+  private static Path proc(ProcessHandle process) {
+    return Path.of("/proc", Long.toString(process.pid()));
+  }
+
+  /** Empty if the process has exited. */
+  private static String read(Path file) {
+    try {
+      return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
+    } catch (IOException _) {
+      return "";
+    }
+  }
+}
