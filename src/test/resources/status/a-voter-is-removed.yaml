@@ -1,5 +1,4 @@
 ---
-observedGeneration: 4
 conditions:
 - type: "Ready"
   status: "False"
@@ -14,29 +13,11 @@ conditions:
   message: "zk-3 leads a majority; 5 of 5 voters synced, majority is 3, may lose 2"
   lastTransitionTime: "2026-07-01T11:59:00Z"
   observedGeneration: 4
-- type: "Degraded"
-  status: "False"
-  reason: "AsExpected"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
 - type: "MembershipInSync"
   status: "False"
   reason: "RemovingMember"
   message: "committed voters are [1, 2, 3, 4, 5], wanted are [1, 2, 3]"
   lastTransitionTime: "2026-07-01T12:00:00Z"
-  observedGeneration: 4
-- type: "UpToDate"
-  status: "True"
-  reason: "UpToDate"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
-- type: "Paused"
-  status: "False"
-  reason: "AsExpected"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
   observedGeneration: 4
 - type: "Reconciling"
   status: "True"
@@ -45,27 +26,7 @@ conditions:
     \ majority is 3, may lose 2"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
-- type: "Stalled"
-  status: "False"
-  reason: "AsExpected"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
-- type: "DiagnosisClear"
-  status: "Unknown"
-  reason: "NotExamined"
-  message: "it has not been looked at for long enough yet"
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
 replicas: 5
-readyReplicas: 3
-ready: "3/3"
-selector: "app.kubernetes.io/managed-by=quorate,zookeeper.quorate.dev/cluster=zk,zookeeper.quorate.dev/role=voter"
-version: "3.9.5"
-endpoint: "zk-client.ns.svc.cluster.local:2181"
-formed:
-  configVersion: "100000000"
-  time: "2026-07-01T11:59:00Z"
 quorum:
   voters: 5
   synced: 5
@@ -74,12 +35,6 @@ quorum:
   leader: "zk-3"
   configVersion: "100000000"
   summary: "5/5, may lose 2"
-leaderHistory:
-- time: "2026-07-01T11:59:00Z"
-  to: "zk-1"
-  epoch: 3
-  cause: "first leader that was seen"
-configurationHistory: []
 members:
 - name: "zk-0"
   id: 1
@@ -120,5 +75,3 @@ rollout:
   revision: "5d7c9b41aa"
   updated: 5
   total: 5
-blocked: []
-problems: []

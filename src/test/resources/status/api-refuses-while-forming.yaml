@@ -1,5 +1,4 @@
 ---
-observedGeneration: 4
 conditions:
 - type: "Ready"
   status: "False"
@@ -33,12 +32,6 @@ conditions:
   message: "apply StatefulSet zk: 403 exceeded quota: pods=3"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
-- type: "Paused"
-  status: "False"
-  reason: "AsExpected"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
 - type: "Reconciling"
   status: "False"
   reason: "AsExpected"
@@ -51,23 +44,14 @@ conditions:
   message: "apply StatefulSet zk: 403 exceeded quota: pods=3"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
-- type: "DiagnosisClear"
-  status: "Unknown"
-  reason: "NotExamined"
-  message: "it has not been looked at for long enough yet"
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
 replicas: 0
 readyReplicas: 0
 ready: "0/3"
-selector: "app.kubernetes.io/managed-by=quorate,zookeeper.quorate.dev/cluster=zk,zookeeper.quorate.dev/role=voter"
-endpoint: "zk-client.ns.svc.cluster.local:2181"
 quorum:
   voters: 3
   majority: 2
   summary: "?/3, no leader seen"
 leaderHistory: []
-configurationHistory: []
 members:
 - name: "zk-0"
   id: 1
@@ -104,4 +88,5 @@ blocked:
   member: "zk-2"
   message: "the pod does not exist"
   since: "2026-07-01T12:00:00Z"
-problems: []
+version: null
+formed: null

@@ -1,5 +1,4 @@
 ---
-observedGeneration: 4
 conditions:
 - type: "Ready"
   status: "False"
@@ -21,22 +20,10 @@ conditions:
     \ being created"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
-- type: "MembershipInSync"
-  status: "True"
-  reason: "MembershipInSync"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
 - type: "UpToDate"
   status: "False"
   reason: "ConfigurationChanged"
   message: "1 of 3 members run revision 5d7c9b41aa"
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
-- type: "Paused"
-  status: "False"
-  reason: "AsExpected"
-  message: ""
   lastTransitionTime: "2026-07-01T11:59:00Z"
   observedGeneration: 4
 - type: "Reconciling"
@@ -46,27 +33,8 @@ conditions:
     \ being created"
   lastTransitionTime: "2026-07-01T11:59:00Z"
   observedGeneration: 4
-- type: "Stalled"
-  status: "False"
-  reason: "AsExpected"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
-- type: "DiagnosisClear"
-  status: "Unknown"
-  reason: "NotExamined"
-  message: "it has not been looked at for long enough yet"
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
-replicas: 3
 readyReplicas: 2
 ready: "2/3"
-selector: "app.kubernetes.io/managed-by=quorate,zookeeper.quorate.dev/cluster=zk,zookeeper.quorate.dev/role=voter"
-version: "3.9.5"
-endpoint: "zk-client.ns.svc.cluster.local:2181"
-formed:
-  configVersion: "100000000"
-  time: "2026-07-01T11:59:00Z"
 quorum:
   voters: 3
   synced: 2
@@ -75,12 +43,6 @@ quorum:
   leader: "zk-1"
   configVersion: "100000000"
   summary: "2/3, may lose 0"
-leaderHistory:
-- time: "2026-07-01T11:59:00Z"
-  to: "zk-1"
-  epoch: 3
-  cause: "first leader that was seen"
-configurationHistory: []
 members:
 - name: "zk-0"
   id: 1
@@ -136,4 +98,3 @@ blocked:
   member: "zk-0"
   message: "the container is being created"
   since: "2026-07-01T12:00:00Z"
-problems: []

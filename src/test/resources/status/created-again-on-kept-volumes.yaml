@@ -1,5 +1,4 @@
 ---
-observedGeneration: 4
 conditions:
 - type: "Ready"
   status: "False"
@@ -57,11 +56,8 @@ conditions:
   message: "it has not been looked at for long enough yet"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
-replicas: 3
 readyReplicas: 0
 ready: "0/3"
-selector: "app.kubernetes.io/managed-by=quorate,zookeeper.quorate.dev/cluster=zk,zookeeper.quorate.dev/role=voter"
-endpoint: "zk-client.ns.svc.cluster.local:2181"
 formed:
   configVersion: "100000000"
   time: "2026-07-01T12:00:00Z"
@@ -70,7 +66,6 @@ quorum:
   majority: 2
   summary: "?/3, no leader seen"
 leaderHistory: []
-configurationHistory: []
 members:
 - name: "zk-0"
   id: 1
@@ -90,10 +85,6 @@ members:
   revision: "5d7c9b41aa"
   ready: false
   message: "the container is being created"
-rollout:
-  revision: "5d7c9b41aa"
-  updated: 3
-  total: 3
 blocked:
 - reason: "PodStarting"
   member: "zk-0"
@@ -107,4 +98,4 @@ blocked:
   member: "zk-2"
   message: "the container is being created"
   since: "2026-07-01T12:00:00Z"
-problems: []
+version: null

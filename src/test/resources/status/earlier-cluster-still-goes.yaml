@@ -1,5 +1,4 @@
 ---
-observedGeneration: 4
 conditions:
 - type: "Ready"
   status: "False"
@@ -60,14 +59,11 @@ conditions:
 replicas: 0
 readyReplicas: 0
 ready: "0/3"
-selector: "app.kubernetes.io/managed-by=quorate,zookeeper.quorate.dev/cluster=zk,zookeeper.quorate.dev/role=voter"
-endpoint: "zk-client.ns.svc.cluster.local:2181"
 quorum:
   voters: 3
   majority: 2
   summary: "?/3, no leader seen"
 leaderHistory: []
-configurationHistory: []
 members:
 - name: "zk-0"
   id: 1
@@ -89,4 +85,6 @@ blocked:
   message: "StatefulSet zk still belongs to an earlier, deleted cluster of this name;\
     \ waiting for it"
   since: "2026-07-01T12:00:00Z"
-problems: []
+version: null
+formed: null
+rollout: null

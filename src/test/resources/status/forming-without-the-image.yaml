@@ -1,5 +1,4 @@
 ---
-observedGeneration: 4
 conditions:
 - type: "Ready"
   status: "False"
@@ -27,18 +26,6 @@ conditions:
   message: "no member says that it leads"
   lastTransitionTime: "2026-07-01T11:59:00Z"
   observedGeneration: 4
-- type: "UpToDate"
-  status: "True"
-  reason: "UpToDate"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
-- type: "Paused"
-  status: "False"
-  reason: "AsExpected"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
 - type: "Reconciling"
   status: "False"
   reason: "AsExpected"
@@ -52,23 +39,13 @@ conditions:
     \ not found"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
-- type: "DiagnosisClear"
-  status: "Unknown"
-  reason: "NotExamined"
-  message: "it has not been looked at for long enough yet"
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
-replicas: 3
 readyReplicas: 0
 ready: "0/3"
-selector: "app.kubernetes.io/managed-by=quorate,zookeeper.quorate.dev/cluster=zk,zookeeper.quorate.dev/role=voter"
-endpoint: "zk-client.ns.svc.cluster.local:2181"
 quorum:
   voters: 3
   majority: 2
   summary: "?/3, no leader seen"
 leaderHistory: []
-configurationHistory: []
 members:
 - name: "zk-0"
   id: 1
@@ -89,10 +66,6 @@ members:
   ready: false
   message: "the image cannot be pulled (ImagePullBackOff): docker.io/library/zookeeper:3.9.55:\
     \ not found"
-rollout:
-  revision: "5d7c9b41aa"
-  updated: 3
-  total: 3
 blocked:
 - reason: "MemberElecting"
   member: "zk-0"
@@ -107,4 +80,5 @@ blocked:
   message: "the image cannot be pulled (ImagePullBackOff): docker.io/library/zookeeper:3.9.55:\
     \ not found"
   since: "2026-07-01T12:00:00Z"
-problems: []
+version: null
+formed: null

@@ -1,5 +1,4 @@
 ---
-observedGeneration: 4
 conditions:
 - type: "Ready"
   status: "False"
@@ -27,18 +26,6 @@ conditions:
   message: "no member says that it leads"
   lastTransitionTime: "2026-07-01T11:59:00Z"
   observedGeneration: 4
-- type: "UpToDate"
-  status: "True"
-  reason: "UpToDate"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
-- type: "Paused"
-  status: "False"
-  reason: "AsExpected"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
 - type: "Reconciling"
   status: "True"
   reason: "Forming"
@@ -47,29 +34,13 @@ conditions:
     \ created"
   lastTransitionTime: "2026-07-01T11:59:00Z"
   observedGeneration: 4
-- type: "Stalled"
-  status: "False"
-  reason: "AsExpected"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
-- type: "DiagnosisClear"
-  status: "Unknown"
-  reason: "NotExamined"
-  message: "it has not been looked at for long enough yet"
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
-replicas: 3
 readyReplicas: 0
 ready: "0/3"
-selector: "app.kubernetes.io/managed-by=quorate,zookeeper.quorate.dev/cluster=zk,zookeeper.quorate.dev/role=voter"
-endpoint: "zk-client.ns.svc.cluster.local:2181"
 quorum:
   voters: 3
   majority: 2
   summary: "?/3, no leader seen"
 leaderHistory: []
-configurationHistory: []
 members:
 - name: "zk-0"
   id: 1
@@ -89,10 +60,6 @@ members:
   revision: "5d7c9b41aa"
   ready: false
   message: "the container is being created"
-rollout:
-  revision: "5d7c9b41aa"
-  updated: 3
-  total: 3
 blocked:
 - reason: "PodStarting"
   member: "zk-0"
@@ -106,4 +73,5 @@ blocked:
   member: "zk-2"
   message: "the container is being created"
   since: "2026-07-01T11:59:00Z"
-problems: []
+version: null
+formed: null

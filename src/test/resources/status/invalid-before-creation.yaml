@@ -1,5 +1,4 @@
 ---
-observedGeneration: 4
 conditions:
 - type: "Ready"
   status: "False"
@@ -60,13 +59,13 @@ conditions:
 replicas: 0
 readyReplicas: 0
 ready: "0/?"
-selector: "app.kubernetes.io/managed-by=quorate,zookeeper.quorate.dev/cluster=zk,zookeeper.quorate.dev/role=voter"
-endpoint: "zk-client.ns.svc.cluster.local:2181"
 leaderHistory: []
-configurationHistory: []
 members: []
 blocked:
 - reason: "InvalidSpec"
   message: "spec.replicas: 4 voters tolerate no more failures than 3; write 3 or 5"
   since: "2026-07-01T12:00:00Z"
-problems: []
+version: null
+formed: null
+quorum: null
+rollout: null

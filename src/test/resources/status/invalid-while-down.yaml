@@ -1,5 +1,4 @@
 ---
-observedGeneration: 4
 conditions:
 - type: "Ready"
   status: "False"
@@ -38,12 +37,6 @@ conditions:
   message: ""
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
-- type: "Reconciling"
-  status: "False"
-  reason: "AsExpected"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
 - type: "Stalled"
   status: "True"
   reason: "InvalidSpec"
@@ -51,21 +44,9 @@ conditions:
     \ nothing is changed until the specification is corrected"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
-- type: "DiagnosisClear"
-  status: "Unknown"
-  reason: "NotExamined"
-  message: "it has not been looked at for long enough yet"
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
 replicas: 1
 readyReplicas: 0
 ready: "0/3"
-selector: "app.kubernetes.io/managed-by=quorate,zookeeper.quorate.dev/cluster=zk,zookeeper.quorate.dev/role=voter"
-version: "3.9.5"
-endpoint: "zk-client.ns.svc.cluster.local:2181"
-formed:
-  configVersion: "100000000"
-  time: "2026-07-01T11:59:00Z"
 quorum:
   voters: 3
   majority: 2
@@ -78,7 +59,6 @@ leaderHistory:
   to: "zk-1"
   epoch: 3
   cause: "first leader that was seen"
-configurationHistory: []
 members:
 - name: "zk-2"
   id: 3
@@ -93,4 +73,4 @@ blocked:
 - reason: "InvalidSpec"
   message: "spec.replicas: 4 voters tolerate no more failures than 3; write 3 or 5"
   since: "2026-07-01T12:00:00Z"
-problems: []
+rollout: null

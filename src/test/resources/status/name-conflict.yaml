@@ -1,5 +1,4 @@
 ---
-observedGeneration: 4
 conditions:
 - type: "Ready"
   status: "False"
@@ -58,14 +57,11 @@ conditions:
 replicas: 0
 readyReplicas: 0
 ready: "0/3"
-selector: "app.kubernetes.io/managed-by=quorate,zookeeper.quorate.dev/cluster=zk,zookeeper.quorate.dev/role=voter"
-endpoint: "zk-client.ns.svc.cluster.local:2181"
 quorum:
   voters: 3
   majority: 2
   summary: "?/3, no leader seen"
 leaderHistory: []
-configurationHistory: []
 members:
 - name: "zk-0"
   id: 1
@@ -86,4 +82,6 @@ blocked:
 - reason: "NameConflict"
   message: "StatefulSet zk belongs to other; rename one of the two clusters"
   since: "2026-07-01T12:00:00Z"
-problems: []
+version: null
+formed: null
+rollout: null

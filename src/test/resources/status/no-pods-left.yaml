@@ -1,5 +1,4 @@
 ---
-observedGeneration: 4
 conditions:
 - type: "Ready"
   status: "False"
@@ -32,12 +31,6 @@ conditions:
   message: "no member has a pod yet"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
-- type: "Paused"
-  status: "False"
-  reason: "AsExpected"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
 - type: "Reconciling"
   status: "True"
   reason: "QuorumLost"
@@ -45,26 +38,9 @@ conditions:
     \ the pod does not exist; zk-2: the pod does not exist"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
-- type: "Stalled"
-  status: "False"
-  reason: "AsExpected"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
-- type: "DiagnosisClear"
-  status: "Unknown"
-  reason: "NotExamined"
-  message: "it has not been looked at for long enough yet"
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
 replicas: 0
 readyReplicas: 0
 ready: "0/3"
-selector: "app.kubernetes.io/managed-by=quorate,zookeeper.quorate.dev/cluster=zk,zookeeper.quorate.dev/role=voter"
-endpoint: "zk-client.ns.svc.cluster.local:2181"
-formed:
-  configVersion: "100000000"
-  time: "2026-07-01T11:59:00Z"
 quorum:
   voters: 3
   majority: 2
@@ -77,7 +53,6 @@ leaderHistory:
   to: "zk-1"
   epoch: 3
   cause: "first leader that was seen"
-configurationHistory: []
 members:
 - name: "zk-0"
   id: 1
@@ -111,4 +86,4 @@ blocked:
   member: "zk-2"
   message: "the pod does not exist"
   since: "2026-07-01T12:00:00Z"
-problems: []
+version: null

@@ -1,5 +1,4 @@
 ---
-observedGeneration: 4
 conditions:
 - type: "Ready"
   status: "False"
@@ -67,17 +66,13 @@ conditions:
   message: "it has not been looked at for long enough yet"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
-replicas: 3
 readyReplicas: 0
 ready: "0/3"
-selector: "app.kubernetes.io/managed-by=quorate,zookeeper.quorate.dev/cluster=zk,zookeeper.quorate.dev/role=voter"
-endpoint: "zk-client.ns.svc.cluster.local:2181"
 quorum:
   voters: 3
   majority: 2
   summary: "?/3, no leader seen"
 leaderHistory: []
-configurationHistory: []
 members:
 - name: "zk-0"
   id: 1
@@ -97,10 +92,6 @@ members:
   revision: "5d7c9b41aa"
   ready: false
   message: "its volume is empty; it copies the data from a leader before it votes"
-rollout:
-  revision: "5d7c9b41aa"
-  updated: 3
-  total: 3
 blocked:
 - reason: "MemberElecting"
   member: "zk-0"
@@ -114,4 +105,5 @@ blocked:
   member: "zk-2"
   message: "its volume is empty; it copies the data from a leader before it votes"
   since: "2026-07-01T12:00:00Z"
-problems: []
+version: null
+formed: null

@@ -1,5 +1,4 @@
 ---
-observedGeneration: 4
 conditions:
 - type: "Ready"
   status: "False"
@@ -37,33 +36,9 @@ conditions:
   message: "spec.paused is true: nothing is changed"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
-- type: "Reconciling"
-  status: "False"
-  reason: "AsExpected"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
-- type: "Stalled"
-  status: "False"
-  reason: "AsExpected"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
-- type: "DiagnosisClear"
-  status: "Unknown"
-  reason: "NotExamined"
-  message: "it has not been looked at for long enough yet"
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
 replicas: 1
 readyReplicas: 0
 ready: "0/3"
-selector: "app.kubernetes.io/managed-by=quorate,zookeeper.quorate.dev/cluster=zk,zookeeper.quorate.dev/role=voter"
-version: "3.9.5"
-endpoint: "zk-client.ns.svc.cluster.local:2181"
-formed:
-  configVersion: "100000000"
-  time: "2026-07-01T11:59:00Z"
 quorum:
   voters: 3
   majority: 2
@@ -76,7 +51,6 @@ leaderHistory:
   to: "zk-1"
   epoch: 3
   cause: "first leader that was seen"
-configurationHistory: []
 members:
 - name: "zk-0"
   id: 1
@@ -97,5 +71,4 @@ members:
   ready: false
   message: "serves as follower (following - broadcast), but no leader confirms that\
     \ it is synced"
-blocked: []
-problems: []
+rollout: null

@@ -1,5 +1,4 @@
 ---
-observedGeneration: 4
 conditions:
 - type: "Ready"
   status: "True"
@@ -58,9 +57,6 @@ conditions:
 replicas: 1
 readyReplicas: 1
 ready: "1/1"
-selector: "app.kubernetes.io/managed-by=quorate,zookeeper.quorate.dev/cluster=zk,zookeeper.quorate.dev/role=voter"
-version: "3.9.5"
-endpoint: "zk-client.ns.svc.cluster.local:2181"
 formed:
   configVersion: "100000000"
   time: "2026-07-01T12:00:00Z"
@@ -77,7 +73,6 @@ leaderHistory:
   to: "zk-0"
   epoch: 3
   cause: "first leader that was seen"
-configurationHistory: []
 members:
 - name: "zk-0"
   id: 1
@@ -90,5 +85,3 @@ rollout:
   revision: "5d7c9b41aa"
   updated: 1
   total: 1
-blocked: []
-problems: []

@@ -1,5 +1,4 @@
 ---
-observedGeneration: 4
 conditions:
 - type: "Ready"
   status: "Unknown"
@@ -31,18 +30,6 @@ conditions:
   message: "members [2, 3] claim to lead at the same time"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
-- type: "UpToDate"
-  status: "True"
-  reason: "UpToDate"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
-- type: "Paused"
-  status: "False"
-  reason: "AsExpected"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
 - type: "Reconciling"
   status: "True"
   reason: "QuorumUnknown"
@@ -53,37 +40,12 @@ conditions:
     \ as leader (leading - broadcast), but no leader confirms that it is synced"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
-- type: "Stalled"
-  status: "False"
-  reason: "AsExpected"
-  message: ""
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
-- type: "DiagnosisClear"
-  status: "Unknown"
-  reason: "NotExamined"
-  message: "it has not been looked at for long enough yet"
-  lastTransitionTime: "2026-07-01T11:59:00Z"
-  observedGeneration: 4
-replicas: 3
 readyReplicas: 0
 ready: "0/3"
-selector: "app.kubernetes.io/managed-by=quorate,zookeeper.quorate.dev/cluster=zk,zookeeper.quorate.dev/role=voter"
-version: "3.9.5"
-endpoint: "zk-client.ns.svc.cluster.local:2181"
-formed:
-  configVersion: "100000000"
-  time: "2026-07-01T11:59:00Z"
 quorum:
   voters: 3
   majority: 2
   summary: "?/3, no leader seen"
-leaderHistory:
-- time: "2026-07-01T11:59:00Z"
-  to: "zk-1"
-  epoch: 3
-  cause: "first leader that was seen"
-configurationHistory: []
 members:
 - name: "zk-0"
   id: 1
@@ -112,10 +74,6 @@ members:
   ready: false
   message: "serves as leader (leading - broadcast), but no leader confirms that it\
     \ is synced"
-rollout:
-  revision: "5d7c9b41aa"
-  updated: 3
-  total: 3
 blocked:
 - reason: "MemberSyncing"
   member: "zk-0"
@@ -132,4 +90,3 @@ blocked:
   message: "serves as leader (leading - broadcast), but no leader confirms that it\
     \ is synced"
   since: "2026-07-01T12:00:00Z"
-problems: []

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.quorate.status.ComputedStatuses;
 import dev.quorate.testing.ArgoHealth;
 import dev.quorate.testing.GeneratedBlock;
 import dev.quorate.testing.Kstatus;
 import dev.quorate.testing.KubectlWait;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -28,26 +28,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What tools make of each situation's status, and that the check for Argo CD says the same. */
 class GitOpsTest {
-  private static final Path STATUSES = Path.of("src/test/resources/status");
   private static final Path CHECK = Path.of("deploy/argocd/health.lua");
   private static final Path PAGE = Path.of("docs/gitops.md");
   private static final ObjectMapper YAML = new YAMLMapper();
   private static final long GENERATION = 4;
 
-  static Stream<String> situations() throws IOException {
-    try (var files = Files.list(STATUSES)) {
-      return files
-          .map(f -> f.getFileName().toString().replace(".yaml", ""))
-          .sorted()
-          .toList()
-          .stream();
-    }
+  static Stream<String> situations() {
+    return ComputedStatuses.names();
   }
 
-  static ObjectNode resource(String situation, long generation) throws IOException {
+  static ObjectNode resource(String situation, long generation) {
     var resource = YAML.createObjectNode();
     resource.putObject("metadata").put("name", "zk").put("generation", generation);
-    resource.set("status", YAML.readTree(STATUSES.resolve(situation + ".yaml").toFile()));
+    resource.set("status", ComputedStatuses.of(situation));
     return resource;
   }
 

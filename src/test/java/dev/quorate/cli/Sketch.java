@@ -12,13 +12,12 @@ import dev.quorate.cli.cluster.VolumeSizes;
 import dev.quorate.diagnosis.Examined;
 import dev.quorate.facts.Probed;
 import dev.quorate.local.api.store.Json;
+import dev.quorate.status.ComputedStatuses;
 import dev.quorate.status.WrittenProblems;
 import dev.quorate.zookeeper.SrvrReport.Latency;
 import dev.quorate.zookeeper.SrvrReport.Mode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,7 +31,6 @@ import java.util.TreeMap;
 final class Sketch {
   static final Instant NOW = Instant.parse("2026-07-01T12:07:30Z");
 
-  private static final Path STATUS = Path.of("src/test/resources/status");
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final double MIB = 1 << 20;
   private static final int GENERATION = 4;
@@ -69,14 +67,9 @@ final class Sketch {
 
   /** The same as an operator tells it that has just begun. */
   static Sketch notExamined(String situation) {
-    try {
-      var sketch = new Sketch();
-      var status = Json.parseYaml(Files.readString(STATUS.resolve(situation + ".yaml")));
-      sketch.resource.set("status", status);
-      return sketch;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    var sketch = new Sketch();
+    sketch.resource.set("status", ComputedStatuses.of(situation));
+    return sketch;
   }
 
   /** Three members that are well: zk-1 leads, zk-2 is two transactions behind. */

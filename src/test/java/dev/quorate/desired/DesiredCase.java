@@ -33,8 +33,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A folder with what goes in, {@code in-cluster.yaml} and perhaps {@code in-topology.yaml}, and
- * every object that must come out, {@code out-<Kind>-<name>.yaml}.
+ * A folder with what goes in, {@code in-cluster.yaml} and perhaps {@code in-topology.yaml}, and the
+ * objects that must come out, {@code out-<Kind>-<name>.yaml}.
  */
 public record DesiredCase(Path folder) {
   /** Short stand-ins: the real ones have tests of their own, and would fill every folder. */

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** What is rendered for a resource is exactly what the folder of its case holds. */
+/**
+ * Compares the objects rendered for each case with the files in its folder. To avoid repetition, a
+ * folder omits the files that are identical to those of the case {@code minimal}.
+ */
 class DesiredResourcesTest {
   private static final String REFRESH =
       "./mvnw -q test -Dtest=DesiredResourcesTest -Dquorate.refresh=true";
@@ -20,14 +23,19 @@ class DesiredResourcesTest {
   }
 
   private static void check(DesiredCase golden) throws IOException {
-    if (Boolean.getBoolean("quorate.refresh")) {
-      golden.files().accept(golden.rendered());
-    }
     var rendered = golden.rendered();
+    if (!golden.name().equals("minimal")) {
+      var minimal = DesiredCase.named("minimal").rendered();
+      minimal.keySet().forEach(file -> rendered.putIfAbsent(file, "# not rendered\n"));
+      rendered.entrySet().removeAll(minimal.entrySet());
+    }
+    if (Boolean.getBoolean("quorate.refresh")) {
+      golden.files().accept(rendered);
+    }
     assertThat(golden.files().expected())
         .as("files of case %s; after a wanted change run: %s", golden.name(), REFRESH)
         .hasSameSizeAs(rendered)
-        .containsOnlyKeys(rendered.keySet());
+        .allSatisfy((file, _) -> assertThat(rendered).containsKey(file));
     for (var file : golden.files().expected().entrySet()) {
       assertThat(rendered.get(file.getKey()))
           .as("%s/%s; after a wanted change run: %s", golden.name(), file.getKey(), REFRESH)

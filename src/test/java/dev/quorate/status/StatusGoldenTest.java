@@ -3,14 +3,17 @@ package dev.quorate.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.testing.ArgoHealth;
+import dev.quorate.testing.GoldenFile;
 import dev.quorate.testing.Kstatus;
 import dev.quorate.testing.KubectlWait;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,8 +22,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The whole status of each situation, and what tools that know nothing of ZooKeeper conclude. */
 class StatusGoldenTest {
   private static final Path FOLDER = Path.of("src/test/resources/status");
-  private static final String REFRESH =
-      "./mvnw -q test -Dtest=StatusGoldenTest -Dquorate.refresh=true";
+
+  /** The file of this case has the whole status. The others have only what differs from it. */
+  private static final String BASELINE = "ready";
+
+  private static final ObjectNode READY = ComputedStatuses.of(BASELINE);
 
   static Stream<StatusCase> cases() {
     return StatusCases.all();
@@ -29,13 +35,30 @@ class StatusGoldenTest {
   @ParameterizedTest
   @MethodSource("cases")
   void isWhatTheFileSays(StatusCase situation) throws Exception {
-    Path file = FOLDER.resolve(situation.name() + ".yaml");
-    String actual = Serialization.asYaml(situation.status());
-    if (Boolean.getBoolean("quorate.refresh")) {
-      Files.createDirectories(FOLDER);
-      Files.writeString(file, actual);
+    ObjectNode status = ComputedStatuses.of(situation.name());
+    var shown = situation.name().equals(BASELINE) ? status : differencesFromBaseline(status);
+    new GoldenFile(FOLDER.resolve(situation.name() + ".yaml"))
+        .shouldBe(Serialization.asYaml(shown), StatusGoldenTest.class);
+  }
+
+  /** Omits equal fields, and equal items of equally long lists. A missing field becomes null. */
+  private static ObjectNode differencesFromBaseline(ObjectNode status) {
+    var differences = status.deepCopy();
+    for (var field : READY.properties()) {
+      var baseline = field.getValue();
+      var value = status.get(field.getKey());
+      if (baseline.equals(value)) {
+        differences.remove(field.getKey());
+      } else if (value == null) {
+        differences.putNull(field.getKey());
+      } else if (value.isArray() && value.size() == baseline.size()) {
+        var items = differences.putArray(field.getKey());
+        IntStream.range(0, value.size())
+            .filter(i -> !value.get(i).equals(baseline.get(i)))
+            .forEach(i -> items.add(value.get(i)));
+      }
     }
-    assertThat(actual).as("refresh with: %s", REFRESH).isEqualTo(Files.readString(file));
+    return differences;
   }
 
   @ParameterizedTest
@@ -56,8 +79,7 @@ class StatusGoldenTest {
   void isInProgressForTheNextGeneration(StatusCase situation) {
     var resource = StatusCase.resource(situation.status());
     var next = resource.deepCopy();
-    ((com.fasterxml.jackson.databind.node.ObjectNode) next.get("metadata"))
-        .put("generation", StatusCase.GENERATION + 1);
+    ((ObjectNode) next.get("metadata")).put("generation", StatusCase.GENERATION + 1);
 
     assertThat(Kstatus.of(next)).isEqualTo(Kstatus.IN_PROGRESS);
     assertThat(KubectlWait.forCondition("Ready", next)).isEqualTo(KubectlWait.WAITS);

@@ -24,9 +24,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Records what real servers answer in every state that a member can be in, for the tests of the
- * parsers. Not part of the build; run it when a version is added:
+ * parsers. Not part of the build; run it for a new minor version, or for a release that answers
+ * differently:
  *
- * <pre>./mvnw test -Dtest=AnswerRecorder</pre>
+ * <pre>./mvnw test -Dtest=AnswerRecorder -Dquorate.version=3.10.0</pre>
  */
 class AnswerRecorder {
   private static final String NOT_SERVING = "not currently serving";
@@ -43,13 +44,8 @@ class AnswerRecorder {
 
   private final FourLetterWords words = new FourLetterWords(Duration.ofSeconds(1));
 
-  private static final List<String> NEW =
-      ZooKeeperDistribution.versions().stream()
-          .filter(version -> !RecordedAnswers.versions().contains(version))
-          .toList();
-
   static List<String> versions() {
-    return NEW;
+    return List.of(ZooKeeperDistribution.USUAL);
   }
 
   @ParameterizedTest

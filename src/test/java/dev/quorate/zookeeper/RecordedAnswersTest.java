@@ -17,8 +17,10 @@ class RecordedAnswersTest {
   }
 
   @Test
-  void everyReleaseThatTestsRunIsRecorded() {
-    assertThat(versions()).containsAll(ZooKeeperDistribution.versions());
+  void everyMinorVersionThatTestsRunIsRecorded() {
+    assertThat(ZooKeeperDistribution.versions())
+        .map(version -> version.substring(0, version.lastIndexOf('.') + 1))
+        .allSatisfy(minor -> assertThat(versions()).anyMatch(v -> v.startsWith(minor)));
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package dev.quorate.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ShippedTables;
+import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.validation.subject.VersionTable.Line;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,9 @@ class TestedVersionsPageTest {
 
   @Test
   void namesEveryReleaseThatTestsRunAndNoOther() throws IOException {
-    assertThat(named(RELEASE)).containsExactlyElementsOf(RecordedAnswers.versions());
+    Set<String> tested = new TreeSet<>(ZooKeeperDistribution.versions());
+    tested.addAll(RecordedAnswers.versions());
+    assertThat(named(RELEASE)).containsExactlyElementsOf(tested);
   }
 
   @Test
@@ -40,7 +43,7 @@ class TestedVersionsPageTest {
   void theNewestReleaseOfEachLineIsTested() {
     var newest =
         ShippedTables.read().versions().lines().stream().map(Line::newest).map(Object::toString);
-    assertThat(newest).isNotEmpty().isSubsetOf(RecordedAnswers.versions());
+    assertThat(newest).isNotEmpty().isSubsetOf(ZooKeeperDistribution.versions());
   }
 
   private static Set<String> named(Pattern what) throws IOException {
