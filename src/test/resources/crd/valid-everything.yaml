@@ -34,6 +34,8 @@ spec:
     retention: {whenDeleted: Retain, whenScaled: Delete}
   clientService:
     type: LoadBalancer
+    loadBalancerSourceRanges: [10.0.0.0/8]
+    externalTrafficPolicy: Local
     annotations: {service.beta.kubernetes.io/aws-load-balancer-type: nlb}
     labels: {team: storage}
   pod:

@@ -18,6 +18,7 @@ clientService.type: {from: NodePort, to: LoadBalancer}
 clientService.annotations: {from: {a: b}, to: {a: c}}
 clientService.labels: {from: {a: b}, to: {c: d}}
 clientService.loadBalancerSourceRanges: {from: [10.0.0.0/8], to: ["2001:db8::/32"], given: {clientService: {type: LoadBalancer}}}
+clientService.externalTrafficPolicy: {from: Cluster, to: Local, given: {clientService: {type: LoadBalancer}}}
 clientService.perMember.type: {from: NodePort, to: LoadBalancer, given: {clientService: {perMember: {host: "{member}.example.com"}}}}
 clientService.perMember.host: {from: "{member}.example.com", to: "{member}.example.org", given: {clientService: {perMember: {type: LoadBalancer}}, tls: {clients: Accepted}}}
 clientService.perMember.annotations: {from: {a: b}, to: {a: "{member}"}, given: {clientService: {perMember: {type: LoadBalancer}}}}

@@ -50,7 +50,22 @@ public record ClientServiceSpec(
     @JsonPropertyDescription(
             "One more Service <name>-outside-<number> for each voter, for clients outside of the"
                 + " Kubernetes cluster. Default: none.")
-        PerMemberSpec perMember) {
+        PerMemberSpec perMember,
+    @JsonPropertyDescription(
+            "For all NodePort and LoadBalancer Services. Local preserves client IP addresses, but only"
+                + " nodes that run a member accept traffic. Default Cluster.")
+        @Change(Cost.LIVE)
+        TrafficPolicy externalTrafficPolicy) {
+
+  /** One with the default traffic policy. */
+  public ClientServiceSpec(
+      ServiceType type,
+      Map<String, String> annotations,
+      Map<String, String> labels,
+      List<String> loadBalancerSourceRanges,
+      PerMemberSpec perMember) {
+    this(type, annotations, labels, loadBalancerSourceRanges, perMember, null);
+  }
 
   /** One that is the only way in. */
   public ClientServiceSpec(

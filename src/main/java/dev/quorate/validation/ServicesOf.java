@@ -2,6 +2,7 @@ package dev.quorate.validation;
 
 import dev.quorate.api.ClientServiceSpec;
 import dev.quorate.api.ServiceType;
+import dev.quorate.api.TrafficPolicy;
 import dev.quorate.model.ClientService;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.HostName;
@@ -55,8 +56,15 @@ record ServicesOf(
             type == ServiceType.LOAD_BALANCER
                 ? Absent.list(spec.loadBalancerSourceRanges())
                 : List.of())
+        .withExternalTrafficPolicy(trafficPolicy(type))
         .endSpec()
         .build();
+  }
+
+  /** Null for the default, and for a ClusterIP Service, on which Kubernetes rejects the field. */
+  private String trafficPolicy(ServiceType type) {
+    boolean external = type == ServiceType.LOAD_BALANCER || type == ServiceType.NODE_PORT;
+    return external && spec.externalTrafficPolicy() == TrafficPolicy.LOCAL ? "Local" : null;
   }
 
   private ClientService.Outside outside(MemberId id) {
