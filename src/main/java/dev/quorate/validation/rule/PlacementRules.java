@@ -1,0 +1,221 @@
+package dev.quorate.validation.rule;
+
+import dev.quorate.api.PodSettingsSpec;
+import dev.quorate.model.Labels;
+import dev.quorate.model.Role;
+import dev.quorate.validation.subject.Absent;
+import dev.quorate.validation.subject.Quoted;
+import dev.quorate.validation.subject.Subject;
+import dev.quorate.validation.subject.ValidationReport;
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
+import io.fabric8.kubernetes.api.model.PodAffinityTerm;
+import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
+import io.fabric8.kubernetes.api.model.WeightedPodAffinityTerm;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * Warns about pod affinity, anti-affinity and topology spread rules that select no member.
+ * Kubernetes accepts such a rule, and may then put all voters on one node.
+ */
+public final class PlacementRules {
+  private static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
+  private static final String MAY_BE_INTENDED =
+      ". This may be intended if the rule is about other workloads";
+
+  private final String cluster;
+  private final String namespace;
+
+  /** The pods that have the rules. */
+  private final MemberLabels own;
+
+  /** The pods of each role, beginning with {@link #own}. */
+  private final List<MemberLabels> members;
+
+  private final ValidationReport report;
+
+  private PlacementRules(Subject subject, List<MemberLabels> members, ValidationReport report) {
+    this.cluster = subject.metadata().getName();
+    this.namespace = Absent.or(subject.metadata().getNamespace(), "default");
+    this.own = members.getFirst();
+    this.members = members;
+    this.report = report;
+  }
+
+  public static void selectMembers(Subject subject, ValidationReport report) {
+    var spec = subject.spec();
+    var cluster = subject.metadata().getName();
+    var observerPod = spec.observers().pod();
+    var voters = MemberLabels.of(cluster, Role.VOTER, spec.pod());
+    var observers = MemberLabels.of(cluster, Role.OBSERVER, Absent.or(observerPod, spec.pod()));
+    var members = spec.observers().replicas() > 0 ? List.of(voters, observers) : List.of(voters);
+    new PlacementRules(subject, members, report).check("spec.pod", spec.pod());
+    if (observerPod != null) {
+      new PlacementRules(subject, List.of(observers, voters), report)
+          .check("spec.observers.pod", observerPod);
+    }
+  }
+
+  private void check(String field, PodSettingsSpec pod) {
+    var affinity = Absent.or(pod.affinity(), new Affinity());
+    var apart = affinity.getPodAntiAffinity();
+    if (apart != null) {
+      eachTerm(
+          field + ".affinity.podAntiAffinity",
+          apart.getRequiredDuringSchedulingIgnoredDuringExecution(),
+          apart.getPreferredDuringSchedulingIgnoredDuringExecution(),
+          this::term);
+    }
+    var together = affinity.getPodAffinity();
+    if (together != null) {
+      eachTerm(
+          field + ".affinity.podAffinity",
+          together.getRequiredDuringSchedulingIgnoredDuringExecution(),
+          together.getPreferredDuringSchedulingIgnoredDuringExecution(),
+          this::affinityTerm);
+    }
+    each(field + ".topologySpreadConstraints", pod.topologySpreadConstraints(), this::spread);
+  }
+
+  private static void eachTerm(
+      String field,
+      List<PodAffinityTerm> required,
+      List<WeightedPodAffinityTerm> preferred,
+      BiConsumer<String, PodAffinityTerm> check) {
+    each(field + ".requiredDuringSchedulingIgnoredDuringExecution", required, check);
+    each(
+        field + ".preferredDuringSchedulingIgnoredDuringExecution",
+        preferred,
+        (path, weighted) ->
+            Optional.ofNullable(weighted.getPodAffinityTerm())
+                .ifPresent(term -> check.accept(path + ".podAffinityTerm", term)));
+  }
+
+  private static <T> void each(String field, List<T> list, BiConsumer<String, T> check) {
+    var items = Absent.list(list);
+    for (int i = 0; i < items.size(); i++) {
+      check.accept(field + "[" + i + "]", items.get(i));
+    }
+  }
+
+  /** The operator fills in a missing selector for anti-affinity and spread, but not here. */
+  private void affinityTerm(String field, PodAffinityTerm term) {
+    if (term.getLabelSelector() == null) {
+      report.warn(field + ".labelSelector", "is missing, so the rule matches no pod. " + remedy());
+    } else {
+      term(field, term);
+    }
+  }
+
+  private void term(String field, PodAffinityTerm term) {
+    if (!coversOwnNamespace(term)) {
+      report.warn(
+          field + (term.getNamespaceSelector() == null ? ".namespaces" : ".namespaceSelector"),
+          "excludes namespace %s, so the rule matches no member. To select members, remove this field%s"
+              .formatted(namespace, MAY_BE_INTENDED));
+    }
+    var selected = requirements(term.getLabelSelector());
+    if (!selects(field, selected, members)) {
+      return;
+    }
+    labelKeys(field, term.getMatchLabelKeys());
+    var narrowed = new ArrayList<>(selected);
+    narrowed.addAll(fromOwnLabels(term.getMatchLabelKeys(), "In"));
+    narrowed.addAll(fromOwnLabels(term.getMismatchLabelKeys(), "NotIn"));
+    if (!matchesAny(narrowed, members)) {
+      boolean mismatch = !Absent.list(term.getMismatchLabelKeys()).isEmpty();
+      report.warn(
+          field + (mismatch ? ".mismatchLabelKeys" : ".matchLabelKeys"),
+          "excludes every member that labelSelector matches. To select members, remove this field"
+              + MAY_BE_INTENDED);
+    }
+  }
+
+  /** A constraint spreads only the pods that its selector counts. */
+  private void spread(String field, TopologySpreadConstraint constraint) {
+    if (selects(field, requirements(constraint.getLabelSelector()), List.of(own))) {
+      labelKeys(field, constraint.getMatchLabelKeys());
+    }
+  }
+
+  private List<LabelSelectorRequirement> requirements(LabelSelector selector) {
+    return MemberLabels.requirements(
+        Absent.or(selector, new LabelSelector(List.of(), Labels.members(cluster, own.role()))));
+  }
+
+  private List<LabelSelectorRequirement> fromOwnLabels(List<String> keys, String operator) {
+    return Absent.list(keys).stream()
+        .filter(own.known()::containsKey)
+        .map(key -> MemberLabels.requirement(key, operator, own.known().get(key)))
+        .toList();
+  }
+
+  private static boolean matchesAny(
+      List<LabelSelectorRequirement> selector, List<MemberLabels> pods) {
+    return pods.stream().anyMatch(pod -> selector.stream().allMatch(pod::canMeet));
+  }
+
+  /** Warns when the answer is no. */
+  private boolean selects(
+      String field, List<LabelSelectorRequirement> selector, List<MemberLabels> pods) {
+    if (matchesAny(selector, pods)) {
+      return true;
+    }
+    var unmet = selector.stream().filter(one -> !own.canMeet(one)).findFirst().orElseThrow();
+    report.warn(
+        field + ".labelSelector",
+        "matches no %s, because %s. %s%s"
+            .formatted(
+                matchesAny(selector, members) ? own.role().label() : "member",
+                cause(unmet.getKey()),
+                remedy(),
+                MAY_BE_INTENDED));
+    return false;
+  }
+
+  private String cause(String key) {
+    String role = own.role().label();
+    if (own.known().containsKey(key)) {
+      return "%ss have the label %s=%s".formatted(role, key, own.known().get(key));
+    }
+    return "%ss have %s label %s".formatted(role, own.has(key) ? "the" : "no", Quoted.of(key));
+  }
+
+  private String remedy() {
+    return "To select the %ss, use matchLabels: {%s: %s, %s: %s}"
+        .formatted(own.role().label(), Labels.CLUSTER, cluster, Labels.ROLE, own.role().label());
+  }
+
+  private void labelKeys(String field, List<String> keys) {
+    for (String key : Absent.list(keys)) {
+      if (MemberLabels.UNIQUE.contains(key)) {
+        report.warn(
+            field + ".matchLabelKeys",
+            "%s differs for each pod, so the rule matches no other member. Remove the key"
+                .formatted(Quoted.of(key)));
+      } else if (!own.has(key)) {
+        report.warn(
+            field + ".matchLabelKeys",
+            "%s has no effect, because members have no such label. Remove the key"
+                .formatted(Quoted.of(key)));
+      }
+    }
+  }
+
+  /** Of the namespace's labels only its name is known here; the others are assumed to match. */
+  private boolean coversOwnNamespace(PodAffinityTerm term) {
+    var listed = Absent.list(term.getNamespaces());
+    if (listed.contains(namespace)) {
+      return true;
+    }
+    return term.getNamespaceSelector() == null
+        ? listed.isEmpty()
+        : MemberLabels.requirements(term.getNamespaceSelector()).stream()
+            .filter(requirement -> NAMESPACE_NAME.equals(requirement.getKey()))
+            .allMatch(requirement -> MemberLabels.isMet(requirement, namespace));
+  }
+}
