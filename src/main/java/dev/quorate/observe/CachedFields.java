@@ -89,6 +89,7 @@ public final class CachedFields {
     return new PodSpecBuilder()
         .withNodeName(spec.getNodeName())
         .withHostAliases(spec.getHostAliases())
+        .withReadinessGates(spec.getReadinessGates())
         .withImagePullSecrets(spec.getImagePullSecrets())
         .withVolumes(spec.getVolumes().stream().filter(v -> v.getConfigMap() != null).toList())
         .withInitContainers(

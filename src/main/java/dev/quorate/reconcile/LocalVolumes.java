@@ -1,0 +1,137 @@
+package dev.quorate.reconcile;
+
+import dev.quorate.model.Ensemble;
+import dev.quorate.model.Reason;
+import dev.quorate.validation.subject.Absent;
+import dev.quorate.validation.subject.Warning;
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.NodeAffinity;
+import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Warns when a node autoscaler could delete the nodes that hold the voters' data. The operator may
+ * not read PersistentVolumes or StorageClasses, so it goes by the provisioner that each PVC names.
+ * A provisioner that is not known to create network storage may create local volumes (I2).
+ *
+ * @param claims of the voters
+ */
+record LocalVolumes(Ensemble ensemble, List<PersistentVolumeClaim> claims) {
+  private static final String DO_NOT_DISRUPT = "karpenter.sh/do-not-disrupt";
+
+  private static final Pattern LOCAL =
+      Pattern.compile("(?i).*(local|host-?path|lvm|directpv|zfs\\.csi\\.openebs).*");
+
+  private static final Pattern NETWORK =
+      Pattern.compile(
+          String.join(
+              "|",
+              "(ebs|efs)\\.csi\\.(aws|eks\\.amazonaws)\\.com",
+              "(pd|filestore)\\.csi\\.storage\\.gke\\.io",
+              "(disk|file)\\.csi\\.azure\\.com",
+              "kubernetes\\.io/(aws-ebs|gce-pd|azure-disk|azure-file|cinder|vsphere-volume)",
+              "cinder\\.csi\\.openstack\\.org",
+              "csi\\.vsphere\\.vmware\\.com",
+              "dobs\\.csi\\.digitalocean\\.com",
+              "csi\\.hetzner\\.cloud",
+              "blockvolume\\.csi\\.oraclecloud\\.com",
+              "diskplugin\\.csi\\.alibabacloud\\.com",
+              "csi\\.trident\\.netapp\\.io",
+              "nfs\\.csi\\.k8s\\.io"));
+
+  /** Without pods, neither the PDB nor a pod annotation keeps a node. */
+  Optional<Warning> whileStopped() {
+    var atRisk = atRisk().toList();
+    if (atRisk.isEmpty()) {
+      return Optional.empty();
+    }
+    var local = atRisk.stream().filter(LocalVolumes::isLocal).findFirst();
+    var example = local.orElse(atRisk.getFirst());
+    return Optional.of(
+        new Warning(
+            Reason.SPEC_WARNING,
+            "spec.stopped",
+            "PVC %s %s a local volume (%s). Node autoscalers delete nodes without pods, and with them every copy of the data on local volumes. Keep a backup, and protect the nodes: kubectl annotate node %s cluster-autoscaler.kubernetes.io/scale-down-disabled=true %s=true"
+                .formatted(
+                    example.getMetadata().getName(),
+                    local.isPresent() ? "uses" : "may use",
+                    provisioner(example).map("provisioner "::concat).orElse("no provisioner"),
+                    nodes(atRisk),
+                    DO_NOT_DISRUPT)));
+  }
+
+  /** Karpenter ignores the node affinity of a local volume when it plans to move a pod. */
+  Optional<Warning> whileRunning(List<Pod> pods) {
+    if (!selectsKarpenterNodes() || atRisk().noneMatch(LocalVolumes::isLocal)) {
+      return Optional.empty();
+    }
+    String movable =
+        pods.stream()
+            .filter(pod -> annotation(pod, DO_NOT_DISRUPT).filter("true"::equals).isEmpty())
+            .map(pod -> pod.getMetadata().getName())
+            .collect(Collectors.joining(" "));
+    return movable.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Warning(
+                Reason.SPEC_WARNING,
+                "spec.pod.annotations",
+                "members use local volumes on Karpenter's nodes, and Karpenter can delete such a node with its data. Add %s: \"true\" here (a rolling restart), or protect the running pods: kubectl annotate pod -n %s %s %s=true"
+                    .formatted(
+                        DO_NOT_DISRUPT, ensemble.names().namespace(), movable, DO_NOT_DISRUPT)));
+  }
+
+  private Stream<PersistentVolumeClaim> atRisk() {
+    return claims.stream()
+        .filter(claim -> !Absent.or(claim.getSpec().getVolumeName(), "").isEmpty())
+        .filter(claim -> provisioner(claim).filter(NETWORK.asMatchPredicate()).isEmpty());
+  }
+
+  /** A PVC that is bound to a static volume names no provisioner, only its StorageClass. */
+  private static boolean isLocal(PersistentVolumeClaim claim) {
+    return provisioner(claim)
+        .or(() -> Optional.ofNullable(claim.getSpec().getStorageClassName()))
+        .filter(LOCAL.asMatchPredicate())
+        .isPresent();
+  }
+
+  private static Optional<String> provisioner(PersistentVolumeClaim claim) {
+    return annotation(claim, "volume.kubernetes.io/storage-provisioner")
+        .or(() -> annotation(claim, "volume.beta.kubernetes.io/storage-provisioner"));
+  }
+
+  /** The scheduler records the node only on PVCs that are provisioned for it. */
+  private static String nodes(List<PersistentVolumeClaim> claims) {
+    return claims.stream()
+        .map(claim -> annotation(claim, "volume.kubernetes.io/selected-node").orElse("<node>"))
+        .distinct()
+        .collect(Collectors.joining(" "));
+  }
+
+  private boolean selectsKarpenterNodes() {
+    var required =
+        ensemble
+            .pod()
+            .affinity()
+            .map(Affinity::getNodeAffinity)
+            .map(NodeAffinity::getRequiredDuringSchedulingIgnoredDuringExecution)
+            .stream()
+            .flatMap(selector -> Absent.list(selector.getNodeSelectorTerms()).stream())
+            .flatMap(term -> Absent.list(term.getMatchExpressions()).stream())
+            .filter(requirement -> !"DoesNotExist".equals(requirement.getOperator()))
+            .map(NodeSelectorRequirement::getKey);
+    return Stream.concat(ensemble.pod().nodeSelector().keySet().stream(), required)
+        .anyMatch(key -> key != null && key.startsWith("karpenter."));
+  }
+
+  private static Optional<String> annotation(HasMetadata object, String key) {
+    return Optional.ofNullable(Absent.map(object.getMetadata().getAnnotations()).get(key));
+  }
+}

@@ -1,0 +1,162 @@
+package dev.quorate.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.ShippedTables;
+import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.facts.OfferedCertificate;
+import dev.quorate.observe.CachedFields;
+import dev.quorate.testing.TlsSketch;
+import dev.quorate.testing.Yaml;
+import dev.quorate.validation.Circumstances;
+import dev.quorate.validation.EnsembleValidator;
+import dev.quorate.validation.Validated;
+import dev.quorate.validation.subject.OperatorDefaults;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LiveWarningsTest {
+  private static final EnsembleValidator VALIDATOR = new EnsembleValidator(ShippedTables.read());
+  private static final String PROVISIONER = "volume.kubernetes.io/storage-provisioner: ";
+  private static final String LOCAL_PATH = PROVISIONER + "rancher.io/local-path";
+
+  private final Map<String, HasMetadata> objects = new HashMap<>();
+  private OfferedCertificate offered = new OfferedCertificate.NotWanted();
+
+  private List<String> warnings(String spec) {
+    var cluster =
+        Yaml.of(
+            ZookeeperCluster.class,
+            "{metadata: {name: zk, namespace: ns}, spec: {storage: {data: {size: 1Gi}}, %s}}",
+            spec);
+    var accepted =
+        (Validated.Accepted)
+            VALIDATOR.validate(
+                cluster, new Circumstances(OperatorDefaults.shipped(), Optional.empty()));
+    return new LiveWarnings(
+            accepted.ensemble(), offered, (_, name) -> Optional.ofNullable(objects.get(name)))
+        .all().stream().map(warning -> warning.field() + ": " + warning.message()).toList();
+  }
+
+  private void claim(String name, String storageClass, String annotations) {
+    objects.put(
+        name,
+        Yaml.of(
+            PersistentVolumeClaim.class,
+            "{metadata: {name: %s, annotations: {%s}}, spec: {volumeName: pv, storageClassName: %s}}",
+            name,
+            annotations,
+            storageClass));
+  }
+
+  private void pod(String name, String annotations, String spec) {
+    objects.put(
+        name,
+        new CachedFields()
+            .of(
+                Yaml.of(
+                    Pod.class,
+                    "{metadata: {name: %s, annotations: {%s}}, spec: {%s}}",
+                    name,
+                    annotations,
+                    spec)));
+  }
+
+  @Test
+  void stoppingOnLocalVolumesNamesTheNodesToProtect() {
+    claim("data-zk-0", "standard", LOCAL_PATH + ", volume.kubernetes.io/selected-node: a");
+    claim("data-zk-1", "standard", LOCAL_PATH + ", volume.kubernetes.io/selected-node: b");
+
+    assertThat(warnings("stopped: false")).isEmpty();
+    assertThat(warnings("stopped: true"))
+        .singleElement()
+        .asString()
+        .startsWith("spec.stopped: PVC data-zk-0 uses a local volume")
+        .contains("every copy of the data", "kubectl annotate node a b cluster-autoscaler");
+  }
+
+  @Test
+  void aStaticLogVolumeIsEnoughForTheWarning() {
+    claim("data-zk-0", "gp3", PROVISIONER + "ebs.csi.aws.com");
+    assertThat(warnings("stopped: true")).isEmpty();
+
+    claim("datalog-zk-0", "local-storage", "");
+    assertThat(warnings("stopped: true")).singleElement().asString().contains("datalog-zk-0 uses");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", PROVISIONER + "csi.example.com"})
+  void anUnknownKindOfVolumeMayBeLocal(String annotations) {
+    claim("data-zk-0", "fast", annotations);
+
+    assertThat(warnings("stopped: true")).singleElement().asString().contains("may use a local");
+  }
+
+  @Test
+  void runningMembersOnKarpenterNodesAreReportedUntilTheyAreProtected() {
+    var spec = "pod: {nodeSelector: {karpenter.sh/nodepool: zk}}";
+    claim("data-zk-0", "standard", LOCAL_PATH);
+    pod("zk-0", "", "");
+    assertThat(warnings(spec)).singleElement().asString().contains("annotate pod -n ns zk-0 ");
+
+    pod("zk-0", "karpenter.sh/do-not-disrupt: 'true'", "");
+    assertThat(warnings(spec)).isEmpty();
+  }
+
+  @Test
+  void hostsThatTheCertificateLacksAreNamed() {
+    var spec =
+        "tls: {clients: Required, names: [zk.example.org], certificate: {secretName: own}},"
+            + " clientService: {perMember: {type: LoadBalancer, host: '{member}.example.com'}}";
+    offer("zk-0.example.com");
+    assertThat(warnings(spec))
+        .singleElement()
+        .asString()
+        .contains(
+            "Secret own is not valid for zk-1.example.com, zk-2.example.com, zk.example.org,");
+
+    offer("*.example.com", "zk.example.org");
+    assertThat(warnings(spec)).isEmpty();
+  }
+
+  private void offer(String... hosts) {
+    offered =
+        new OfferedCertificate.Usable(
+            TlsSketch.certificate("own", new TreeSet<>(List.of(hosts)), TlsSketch.MADE),
+            new OfferedCertificate.Trust(Optional.of(Instant.EPOCH), true, true));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "type: LoadBalancer, annotations: {%snlb-target-type: ip}",
+        "perMember: {type: LoadBalancer, annotations: {%stype: nlb-ip}}"
+      })
+  void ipTargetsNeedTheReadinessGateOfTheLoadBalancer(String service) {
+    var spec =
+        "clientService: {"
+            + service.replace("%s", "service.beta.kubernetes.io/aws-load-balancer-")
+            + "}";
+    var gate = "readinessGates: [{conditionType: target-health.elbv2.k8s.aws/k8s-ns-zk}]";
+    pod("zk-0", "", gate);
+    pod("zk-1", "", "readinessGates: [{conditionType: example.com/other}]");
+    assertThat(warnings("clientService: {type: LoadBalancer}")).isEmpty();
+    assertThat(warnings(spec))
+        .singleElement()
+        .asString()
+        .contains("set on zk-1,", "kubectl label namespace ns elbv2.k8s.aws/");
+
+    pod("zk-1", "", gate);
+    assertThat(warnings(spec)).isEmpty();
+  }
+}
