@@ -61,6 +61,7 @@ final class ClientsCommand implements Callable<Integer> {
         .flatMap(namespaces ->
             new ClientPods(connection.client(), namespaces).at(address).ifKnown().stream())
         .findFirst()
-        .flatMap(pod -> pod);
+        .flatMap(pod -> pod)
+        .filter(pod -> !pod.hostNetwork());
   }
 }

@@ -23,7 +23,10 @@ import java.util.stream.Stream;
  */
 public record ClientPods(KubernetesClient client, Set<String> namespaces) {
 
-  /** Known to be none also for the operator's own pods, which come and go as they need. */
+  /**
+   * Known to be none also for the operator's own pods, which come and go as they need. For the
+   * address of a node, it is any pod that uses the host network there.
+   */
   public Probed<Optional<ClientPod>> at(String address) {
     try {
       return Probed.known(

@@ -3,6 +3,7 @@ package dev.quorate.facts;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,14 +15,15 @@ import java.util.stream.Stream;
  *
  * @param name as {@code namespace/name}
  * @param users the names of the {@code ZookeeperUser}s whose Secrets it has
+ * @param started when its node started it; before that, a different pod may have had the address
+ * @param hostNetwork whether the address is its node's, so that the client may be any process there
  */
-public record ClientPod(String name, List<String> users) {
+public record ClientPod(String name, List<String> users, Instant started, boolean hostNetwork) {
 
-  /** Whether it is what is found at its address; pods of a node's own network share one. */
+  /** Whether it still uses its address. */
   public static boolean isAtItsAddress(Pod pod) {
     return pod.getMetadata().getDeletionTimestamp() == null
-        && "Running".equals(pod.getStatus().getPhase())
-        && !Boolean.TRUE.equals(pod.getSpec().getHostNetwork());
+        && "Running".equals(pod.getStatus().getPhase());
   }
 
   /**
@@ -40,7 +42,11 @@ public record ClientPod(String name, List<String> users) {
             .filter(Objects::nonNull)
             .distinct()
             .sorted()
-            .toList());
+            .toList(),
+        Instant.parse(
+            Objects.requireNonNullElse(
+                pod.getStatus().getStartTime(), pod.getMetadata().getCreationTimestamp())),
+        Boolean.TRUE.equals(pod.getSpec().getHostNetwork()));
   }
 
   private static Stream<String> secrets(Volume volume) {

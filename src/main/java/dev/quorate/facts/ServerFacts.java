@@ -1,6 +1,7 @@
 package dev.quorate.facts;
 
 import dev.quorate.model.QuorumConfig;
+import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
@@ -101,9 +102,10 @@ public sealed interface ServerFacts {
    * Load figures; latencies in milliseconds since the server started.
    *
    * @param connections of clients to this server, without the one that asked
-   * @param sessions of the whole ensemble, with those whose client is not connected; empty when the
-   *     server does not tell
+   * @param sessions global sessions of the whole ensemble, with those whose client is not
+   *     connected; empty when the server does not tell
    * @param data bytes of all nodes and their names, about as many as a snapshot has; likewise
+   * @param localSessions that only this server knows ({@code localSessionsEnabled})
    */
   record Load(
       double averageLatency,
@@ -114,9 +116,44 @@ public sealed interface ServerFacts {
       long znodes,
       long packetsReceived,
       long packetsSent,
-      OptionalLong data) {
+      OptionalLong data,
+      long localSessions) {
     private static final Load NONE =
-        new Load(0, 0, 0, OptionalLong.empty(), 0, 0, 0, 0, OptionalLong.empty());
+        new Load(0, 0, 0, OptionalLong.empty(), 0, 0, 0, 0, OptionalLong.empty(), 0);
+
+    /** Of a server without local sessions. */
+    @SuppressWarnings("checkstyle:ParameterNumber") // one for each other component
+    public Load(
+        double averageLatency,
+        double maximumLatency,
+        long connections,
+        OptionalLong sessions,
+        long outstandingRequests,
+        long znodes,
+        long packetsReceived,
+        long packetsSent,
+        OptionalLong data) {
+      this(
+          averageLatency,
+          maximumLatency,
+          connections,
+          sessions,
+          outstandingRequests,
+          znodes,
+          packetsReceived,
+          packetsSent,
+          data,
+          0);
+    }
+
+    /** Global and local sessions of all these servers; empty when none reports sessions. */
+    public static OptionalLong allSessions(List<Load> servers) {
+      long local = servers.stream().mapToLong(Load::localSessions).sum();
+      return servers.stream()
+          .flatMapToLong(server -> server.sessions().stream())
+          .map(global -> global + local)
+          .max();
+    }
   }
 
   /**

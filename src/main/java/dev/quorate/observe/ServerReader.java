@@ -157,7 +157,8 @@ final class ServerReader {
         mntr.count(Gauge.ZNODE_COUNT).orElse(srvr.nodeCount()),
         srvr.received(),
         srvr.sent(),
-        mntr.count(Gauge.APPROXIMATE_DATA_SIZE));
+        mntr.count(Gauge.APPROXIMATE_DATA_SIZE),
+        mntr.count(Gauge.LOCAL_SESSIONS).orElse(0));
   }
 
   private static Totals totals(MntrReport mntr) {

@@ -76,9 +76,7 @@ final class ClientWatch {
     var serving =
         sample.members().values().stream().filter(member -> load(member).isPresent()).toList();
     var sessions =
-        serving.stream()
-            .flatMapToLong(member -> load(member).orElseThrow().sessions().stream())
-            .max();
+        Load.allSessions(serving.stream().map(member -> load(member).orElseThrow()).toList());
     if (!sample.quorum().commits() || sessions.isEmpty()) {
       return Optional.empty();
     }
@@ -139,9 +137,15 @@ final class ClientWatch {
     Set<String> ended = new HashSet<>();
     for (var address : all.keySet().stream().limit(MOST_NAMED).toList()) {
       var client = all.get(address);
-      var pod = pod(address, look.at());
-      // A pod that is gone, and a client that has another address now, are missed by nobody.
-      if (pod.isEmpty() && (isOfPods(address, sample) || look.sessions() >= client.sessions())) {
+      var found = pod(address, look.at());
+      var pod = found.filter(one -> !one.hostNetwork());
+      // The client's pod is gone if its address is unused, or belongs to a pod that started later.
+      boolean gone =
+          found.isEmpty()
+              ? isOfPods(address, sample)
+              : pod.filter(one -> one.started().isAfter(client.complete())).isPresent();
+      boolean moved = pod.isEmpty() && look.sessions() >= client.sessions();
+      if (gone || moved) {
         ended.add(address);
       } else {
         named.add(new MissingClient(address, client.usual(), client.now(), pod));

@@ -48,6 +48,14 @@ class EvictionPauseTest {
   }
 
   @Test
+  void clientsWithOnlyLocalSessionsCount() {
+    var local = new Load(0, 0, 50, OptionalLong.of(0), 0, 5, 0, 0, OptionalLong.empty(), 50);
+
+    assertThat(pauses(with(0).podMissing(3))).isFalse();
+    assertThat(pauses(with(0).load(1, local).podMissing(3))).isTrue();
+  }
+
+  @Test
   void itOpensWhenClientsHaveReconnectedOrHaveHadTheirTime() {
     assertThat(plan(back(4, 5), Instant.EPOCH).stage().message())
         .endsWith("evictions wait until clients have reconnected");

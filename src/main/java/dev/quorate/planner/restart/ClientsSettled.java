@@ -52,9 +52,9 @@ final class ClientsSettled {
                     .formatted(missing, sessions, PATIENCE.toSeconds())));
   }
 
-  /** Sessions of the ensemble, as the member says that knows of most; empty when none tells. */
+  /** Global and local sessions of the ensemble; empty when no member reports them. */
   static OptionalLong sessions(PlanInput input) {
-    return load(input).flatMapToLong(load -> load.sessions().stream()).max();
+    return Load.allSessions(load(input).toList());
   }
 
   private static Stream<Load> load(PlanInput input) {

@@ -1,0 +1,100 @@
+package dev.quorate.reconcile;
+
+import static dev.quorate.testing.ObservedStates.NOW;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.diagnosis.client.MissingClient;
+import dev.quorate.diagnosis.sample.EnsembleSample;
+import dev.quorate.diagnosis.sample.Setup;
+import dev.quorate.diagnosis.sample.Thresholds;
+import dev.quorate.facts.ClientPod;
+import dev.quorate.facts.Probed;
+import dev.quorate.facts.ServerFacts.Load;
+import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.Yaml;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+/** One client of zk-0, with an address in the members' /16, is gone after an election. */
+class ClientWatchTest {
+  private static final String ADDRESS = "10.0.7.7";
+
+  private Optional<ClientPod> pod = Optional.empty();
+  private boolean local;
+  private final ClientWatch watch =
+      new ClientWatch(
+          new Sampler.Questions(
+              _ -> Map.of(),
+              (_, _) -> Probed.known(""),
+              _ -> Map.of(),
+              (_, _) -> Optional.of(Map.of(ADDRESS, 1)),
+              _ -> Probed.known(pod)));
+
+  private void podAtTheAddress(int startedSecond, boolean hostNetwork) {
+    var found =
+        Yaml.of(
+            Pod.class,
+            "{metadata: {name: app, namespace: shop}, spec: {hostNetwork: %s}, status: {phase: Running, startTime: '%s'}}",
+            hostNetwork,
+            NOW.plusSeconds(startedSecond));
+    pod = Optional.of(found).filter(ClientPod::isAtItsAddress).map(p -> ClientPod.of(p, Map.of()));
+  }
+
+  private List<MissingClient> sample(int second, long epoch, int clients) {
+    var states = ObservedStates.healthy(3).epoch(epoch).at(NOW.plusSeconds(second));
+    states.change(1, member -> member.ip = Optional.of("10.0.1.1"));
+    var global = OptionalLong.of(local ? 0 : clients);
+    for (int id = 1; id <= 3; id++) {
+      int own = id == 1 ? clients : 0;
+      states.load(
+          id, new Load(0, 0, own, global, 0, 5, 0, 0, OptionalLong.empty(), local ? own : 0));
+    }
+    var setup = new Setup(Ensembles.three().names(), Map.of(), Thresholds.shipped(), Map.of());
+    return watch.next(EnsembleSample.of(setup, states.build(), Map.of()));
+  }
+
+  private List<String> missing() {
+    sample(0, 3, 1);
+    sample(15, 3, 1);
+    return sample(90, 4, 0).stream().map(MissingClient::text).toList();
+  }
+
+  @Test
+  void aPodThatStillRunsIsMissing() {
+    podAtTheAddress(-60, false);
+
+    assertThat(missing()).containsExactly("10.0.7.7 (pod shop/app): 0 of 1 session");
+  }
+
+  @Test
+  void aPodThatIsGoneIsNotMissing() {
+    assertThat(missing()).isEmpty();
+  }
+
+  @Test
+  void aNewerPodThatReusesTheAddressIsNotMissing() {
+    podAtTheAddress(60, false);
+
+    assertThat(missing()).isEmpty();
+  }
+
+  @Test
+  void aClientOnTheHostNetworkIsMissingWithoutAPodName() {
+    podAtTheAddress(60, true);
+
+    assertThat(missing()).containsExactly("10.0.7.7: 0 of 1 session");
+  }
+
+  @Test
+  void aClientWithALocalSessionIsMissingToo() {
+    local = true;
+    podAtTheAddress(-60, false);
+
+    assertThat(missing()).hasSize(1);
+  }
+}
