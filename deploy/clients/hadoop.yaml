@@ -1,5 +1,5 @@
 # HDFS with automatic failover, Hadoop 3.4: what the failover controllers (ZKFC) need, to add to your core-site.xml.
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperUser
 metadata:
   name: hadoop
@@ -7,7 +7,7 @@ spec:
   clusterRef: {name: zk}
   type: Certificate
 ---
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperZnode
 metadata:
   name: hadoop

@@ -1,5 +1,5 @@
 # Kafka 3.9 in ZooKeeper mode: three brokers. The ensemble needs spec.tls, because Kafka has no `digest` authentication.
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperUser
 metadata:
   name: kafka
@@ -7,7 +7,7 @@ spec:
   clusterRef: {name: zk}
   type: Certificate
 ---
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperZnode
 metadata:
   name: kafka

@@ -2,7 +2,7 @@
 # because NiFi has no `digest` authentication. Nodes of a cluster share a key, which you make first:
 #
 #   kubectl create secret generic nifi --from-literal=key=$(openssl rand -hex 16)
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperUser
 metadata:
   name: nifi
@@ -10,7 +10,7 @@ spec:
   clusterRef: {name: zk}
   type: Certificate
 ---
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperZnode
 metadata:
   name: nifi

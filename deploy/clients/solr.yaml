@@ -1,5 +1,5 @@
 # Solr 9 with a certificate. For an ensemble without TLS see the end.
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperUser
 metadata:
   name: solr
@@ -7,7 +7,7 @@ spec:
   clusterRef: {name: zk}
   type: Certificate
 ---
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperZnode
 metadata:
   name: solr

@@ -1,6 +1,6 @@
 # Spark 3.5: two standalone masters, one of them in reserve. The ensemble needs spec.tls, because Spark has no `digest`
 # authentication.
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperUser
 metadata:
   name: spark
@@ -8,7 +8,7 @@ spec:
   clusterRef: {name: zk}
   type: Certificate
 ---
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperZnode
 metadata:
   name: spark

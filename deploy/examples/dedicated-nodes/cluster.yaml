@@ -1,5 +1,5 @@
 # Five voters on nodes that nothing else runs on: label and taint them with dedicated=zookeeper.
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: core

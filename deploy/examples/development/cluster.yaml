@@ -1,6 +1,6 @@
 # For tests that need an ensemble and no data: no volumes, so acknowledged writes are lost when pods go. The resource
 # says so in its conditions for as long as it lives.
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: scratch

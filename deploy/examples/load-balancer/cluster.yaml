@@ -1,6 +1,6 @@
-# Clients outside of the cluster connect through a load balancer. They reach single members, whichever it picks; the
-# network in front of it has to keep strangers out.
-apiVersion: zookeeper.quorate.dev/v1alpha1
+# Clients outside the Kubernetes cluster connect through an internal load balancer, which picks any ready member. The traffic
+# is plaintext, so list only your clients' networks, or set spec.tls.clients: Required. See docs/clients.md.
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: edge
@@ -11,5 +11,9 @@ spec:
       size: 10Gi
   clientService:
     type: LoadBalancer
+    loadBalancerSourceRanges:
+      - 10.0.0.0/8
     annotations:
+      # Each provider has its own annotation. AWS has two controllers, and the older one reads only the second annotation.
       service.beta.kubernetes.io/aws-load-balancer-scheme: internal
+      service.beta.kubernetes.io/aws-load-balancer-internal: "true"

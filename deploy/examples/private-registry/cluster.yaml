@@ -1,6 +1,6 @@
 # The image comes from a mirror that asks for credentials: kubectl create secret docker-registry mirror …
 # The image must hold the ZooKeeper of spec.version.
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: mirrored

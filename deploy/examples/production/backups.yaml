@@ -1,6 +1,6 @@
 # A backup every night at one. Better than a volume is an object store elsewhere: write s3 instead of claimName
 # (docs/operations.md#backup-and-restore).
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperBackupSchedule
 metadata:
   name: orders

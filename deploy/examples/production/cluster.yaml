@@ -1,7 +1,7 @@
 # Three voters on three nodes, spread over zones, transaction logs on a volume of their own. Name your storage class for
 # fast disks: every write waits until a majority has synced its transaction log. Clients need the certificate in the Secret
 # orders-client-tls (docs/security.md).
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: orders

@@ -1,5 +1,5 @@
 # Three voters with small heaps, for a look around: about 200 MB of memory each.
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zk

@@ -1,5 +1,5 @@
 # A container beside each server, here one that only sleeps. Lists are merged by name, as kubectl patch does.
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: accompanied

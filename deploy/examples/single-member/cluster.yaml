@@ -1,5 +1,5 @@
 # One member: durable, but every restart of its pod is an outage, and nothing holds a drain of its node back.
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: small

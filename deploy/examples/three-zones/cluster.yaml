@@ -1,6 +1,6 @@
 # One voter in each of three zones, so the loss of a zone costs one vote. Without these lines members prefer different
 # zones, but take the same one when no other has room. The storage class needs volumeBindingMode: WaitForFirstConsumer.
-apiVersion: zookeeper.quorate.dev/v1alpha1
+apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:
   name: zones
