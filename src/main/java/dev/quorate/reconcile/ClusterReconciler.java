@@ -227,7 +227,8 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
         parts.writers().writer(accepted.ensemble(), seen.state(), seen.objects()::get, context);
     Outcomes outcomes = parts.executor().execute(plan, writer);
     var warnings = fixedVolumes.warnings(accepted.ensemble(), seen.state(), context.getClient());
-    return new Pass.Planned(accepted.and(warnings), seen.state(), plan, outcomes);
+    return new Pass.Planned(
+        LiveWarnings.addedTo(accepted.and(warnings), seen), seen.state(), plan, outcomes);
   }
 
   /** A turn is asked for by those who could use it at once; the plan is made again with it. */

@@ -5,6 +5,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.validation.rule.BackupStorageRules;
 import dev.quorate.validation.rule.ConfigKeyRules;
 import dev.quorate.validation.rule.ConfigValueRules;
+import dev.quorate.validation.rule.ExposureRules;
 import dev.quorate.validation.rule.ImageRules;
 import dev.quorate.validation.rule.JvmOptionRules;
 import dev.quorate.validation.rule.LoggerRules;
@@ -13,6 +14,7 @@ import dev.quorate.validation.rule.MetadataRules;
 import dev.quorate.validation.rule.NameRules;
 import dev.quorate.validation.rule.OfficialImage;
 import dev.quorate.validation.rule.OriginRules;
+import dev.quorate.validation.rule.PlacementRules;
 import dev.quorate.validation.rule.PodRules;
 import dev.quorate.validation.rule.ProbeRules;
 import dev.quorate.validation.rule.ReadableRule;
@@ -25,6 +27,7 @@ import dev.quorate.validation.rule.StorageRules;
 import dev.quorate.validation.rule.ThresholdRules;
 import dev.quorate.validation.rule.TimeWithUnit;
 import dev.quorate.validation.rule.TlsRules;
+import dev.quorate.validation.rule.UnusedFieldRules;
 import dev.quorate.validation.rule.VersionRules;
 import dev.quorate.validation.rule.WindowRules;
 import dev.quorate.validation.subject.Absent;
@@ -42,6 +45,7 @@ public final class EnsembleValidator {
   private static final List<SpecRule> RULES =
       List.of(
           ReadableRule::isReadable,
+          ExposureRules::check,
           NameRules::fits,
           NameRules::isDnsLabel,
           NameRules::admitsNamespaces,
@@ -116,6 +120,7 @@ public final class EnsembleValidator {
           PodRules::namesAreNames,
           PodRules::nodesCanMatch,
           PodRules::templateLeavesTheOperatorsAlone,
+          PlacementRules::selectMembers,
           OfficialImage::filesHaveAReader,
           ThresholdRules::areOfRules,
           ProbeRules::intervalIsInRange,
@@ -124,6 +129,7 @@ public final class EnsembleValidator {
           RolloutRules::planMarkIsTrueOrFalse,
           RecoveryRules::namesAVoter,
           RecoveryRules::namesABackup,
+          UnusedFieldRules::check,
           WindowRules::areFew,
           WindowRules::openAndCloseAtKnownTimes);
 
