@@ -1,8 +1,8 @@
 package dev.quorate.local;
 
-import dev.quorate.local.kubelet.KubeletSettings;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -28,10 +28,8 @@ public final class LocalClusterMain {
   public static void main(String[] args) throws IOException, InterruptedException {
     PrintStream out = System.out;
     out.println("Starting a Kubernetes API with three nodes, and the operator beside it.");
-    var work = Path.of(args.length == 0 ? WORK : args[0]);
-    var cluster =
-        LocalCluster.start(
-            LocalClusterOptions.in(work).withKubelet(KubeletSettings.in(work).withNodes(NODES)));
+    var options = LocalClusterOptions.in(Path.of(args.length == 0 ? WORK : args[0]));
+    var cluster = LocalCluster.start(options.withKubelet(options.kubelet().withNodes(NODES)));
     var ending = new AtomicBoolean();
     Runtime.getRuntime()
         .addShutdownHook(
@@ -108,7 +106,12 @@ public final class LocalClusterMain {
   }
 
   private static Path relative(Path file) {
-    var here = Path.of("").toAbsolutePath();
-    return file.startsWith(here) ? here.relativize(file) : file;
+    try {
+      var here = Path.of("").toRealPath();
+      var real = file.getParent().toRealPath().resolve(file.getFileName());
+      return real.startsWith(here) ? here.relativize(real) : file;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

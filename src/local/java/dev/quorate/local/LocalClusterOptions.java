@@ -4,6 +4,7 @@ import dev.quorate.local.kubelet.Images;
 import dev.quorate.local.kubelet.KubeletSettings;
 import dev.quorate.local.kubelet.OperatorImage;
 import dev.quorate.local.kubelet.ZooKeeperImages;
+import dev.quorate.local.process.Spaces;
 import java.nio.file.Path;
 
 /**
@@ -17,7 +18,8 @@ import java.nio.file.Path;
 public record LocalClusterOptions(Path work, int port, Images images, KubeletSettings kubelet) {
 
   /** Images of ZooKeeper and of the operator, a free port, short delays. */
-  public static LocalClusterOptions in(Path work) {
+  public static LocalClusterOptions in(Path folder) {
+    var work = Spaces.avoid(folder);
     var images = new ZooKeeperImages().and(new OperatorImage(work.resolve("image")));
     return new LocalClusterOptions(work, 0, images, KubeletSettings.in(work));
   }

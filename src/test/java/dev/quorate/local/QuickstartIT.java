@@ -21,7 +21,7 @@ class QuickstartIT {
   void startsTheOperatorAgainAndLeavesNoProcessBehindEvenWhenItIsKilled(@TempDir Path folder)
       throws IOException {
     var log = folder.resolve("log");
-    var program = start(folder.resolve("work"), log);
+    var program = start(folder.resolve("with space/work"), log);
     try {
       Eventually.passes(() -> assertThat(log).content().contains("Ctrl-C ends everything"));
       assertThat(Files.readString(log).lines())

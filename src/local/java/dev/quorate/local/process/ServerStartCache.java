@@ -80,9 +80,7 @@ final class ServerStartCache {
     throw new IOException("the server does not serve");
   }
 
-  /**
-   * By the release's own script, which decides the class path; a folder with files ends a cache.
-   */
+  /** Uses the launcher, which sets the class path. A folder with files on it prevents a cache. */
   private static Process start(ZooKeeperDistribution release, BareServer server, Path cache) {
     try {
       var builder =
@@ -93,9 +91,6 @@ final class ServerStartCache {
       builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
       var empty = Files.createDirectories(server.folder().resolve("empty"));
       builder.environment().put("ZOOCFGDIR", empty.toString());
-      builder
-          .environment()
-          .put("JMXDISABLE", "true"); // as start.sh does: other modules, other cache
       builder.environment().put("ZOO_LOG_DIR", server.folder().toString());
       builder.environment().put("SERVER_JVMFLAGS", "-XX:+UseSerialGC -XX:AOTCacheOutput=" + cache);
       return builder.redirectErrorStream(true).redirectOutput(server.log().toFile()).start();

@@ -13,9 +13,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A ZooKeeper release laid out like the official image: {@code bin} with the original scripts,
- * {@code lib} with the jars that the build copied to {@code target/zookeeper/<version>} and, for
- * several releases, to {@code target/zookeeper/libraries*}.
+ * A ZooKeeper release laid out like the official image: {@code bin} with a launcher for server and
+ * shell, {@code lib} with the jars that the build copied to {@code target/zookeeper/<version>} and,
+ * for several releases, to {@code target/zookeeper/libraries*}.
  *
  * @param version such as 3.9.6
  * @param home absolute path of the release
@@ -31,7 +31,7 @@ public record ZooKeeperDistribution(String version, Path home) {
   public static final String OF_SOURCES = "3.7.2";
 
   private static final String LIBRARIES = "libraries";
-  private static final List<String> SCRIPTS = List.of("zkServer.sh", "zkEnv.sh", "zkCli.sh");
+  private static final List<String> SCRIPTS = List.of("zkServer.sh", "zkCli.sh");
 
   /** The release of most tests. */
   public static ZooKeeperDistribution usual() {
@@ -88,10 +88,13 @@ public record ZooKeeperDistribution(String version, Path home) {
 
   /**
    * An option with which a JVM starts this release's server in half of the time. Only the usual
-   * release starts often enough to pay for it; the others have none.
+   * release starts often enough to pay for it; the others have none. Neither has a release whose
+   * path contains a space, because options are split there.
    */
   public String startOption() {
-    return version.equals(USUAL) ? "-XX:AOTCache=" + ServerStartCache.of(this) : "";
+    return version.equals(USUAL) && !Spaces.areIn(home)
+        ? "-XX:AOTCache=" + ServerStartCache.of(this)
+        : "";
   }
 
   private static Path homes() {
@@ -140,7 +143,7 @@ public record ZooKeeperDistribution(String version, Path home) {
       return;
     }
     try (InputStream source =
-        ZooKeeperDistribution.class.getResourceAsStream("/zookeeper/bin/" + script)) {
+        ZooKeeperDistribution.class.getResourceAsStream("/zookeeper/launcher.sh")) {
       Files.createDirectories(bin());
       var temporary = Files.createTempFile(bin(), script, ".tmp");
       Files.copy(source, temporary, StandardCopyOption.REPLACE_EXISTING);
