@@ -81,6 +81,9 @@
     <!-- -Dquorate.refresh=true lets the artefact tests rewrite the generated files instead of comparing them. -->
     <quorate.refresh>false</quorate.refresh>
     <tests.parallel>true</tests.parallel>
+    <!-- The profiles that need Linux set this to false. -->
+    <any.system>true</any.system>
+    <image.architecture>${os.arch}</image.architecture>
     <cli.root>${project.build.directory}/quorate-cli</cli.root>
     <!-- Which stories run, by their JUnit tags: those without one; dev/check-all names the others. -->
     <stories>none()</stories>
@@ -467,6 +470,21 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>${maven-enforcer-plugin.version}</version>
         <executions>
+          <execution>
+            <id>linux</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <skip>${any.system}</skip>
+              <rules>
+                <requireOS>
+                  <name>linux</name>
+                  <message>This profile needs Linux: use a virtual machine or WSL, or build the image with "docker build .".</message>
+                </requireOS>
+              </rules>
+            </configuration>
+          </execution>
           <execution>
             <id>enforce</id>
             <goals>
@@ -1070,6 +1088,30 @@
     </plugins>
   </build>
   <profiles>
+    <!-- Integration tests give each server a loopback address and a process group, in ways that only Linux supports. -->
+    <profile>
+      <id>not-linux</id>
+      <activation>
+        <os>
+          <name>!linux</name>
+        </os>
+      </activation>
+      <properties>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
+    <!-- The image contains this machine's Java runtime. Java and registries name this architecture differently. -->
+    <profile>
+      <id>arm64</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <image.architecture>arm64</image.architecture>
+      </properties>
+    </profile>
     <!-- Whenever tests are named, -Dtest=… : compiles what has changed, without the checks of a whole build. -->
     <profile>
       <id>quick</id>
@@ -1117,6 +1159,7 @@
     <profile>
       <id>apiserver</id>
       <properties>
+        <any.system>false</any.system>
         <checkstyle.skip>true</checkstyle.skip>
         <apiserver.reports>${project.build.directory}/apiserver-reports</apiserver.reports>
         <stories.parallel>false</stories.parallel>
@@ -1174,6 +1217,7 @@
     <profile>
       <id>prometheus</id>
       <properties>
+        <any.system>false</any.system>
         <checkstyle.skip>true</checkstyle.skip>
         <prometheus.reports>${project.build.directory}/prometheus-reports</prometheus.reports>
       </properties>
@@ -1227,6 +1271,7 @@
     <profile>
       <id>local</id>
       <properties>
+        <any.system>false</any.system>
         <compiled>${project.build.directory}/local-build</compiled>
         <javac.jvm>-J-XX:TieredStopAtLevel=1</javac.jvm>
         <javac.check>-g</javac.check>
@@ -1310,6 +1355,7 @@
     <profile>
       <id>bench</id>
       <properties>
+        <any.system>false</any.system>
         <bench>all</bench>
         <bench.elections>20</bench.elections>
         <bench.fleet>1000</bench.fleet>
@@ -1422,8 +1468,8 @@
     <profile>
       <id>image</id>
       <properties>
+        <any.system>false</any.system>
         <image.base>docker.io/library/debian:trixie-slim</image.base>
-        <image.architecture>amd64</image.architecture>
         <image.name>quorate</image.name>
         <image.tar>${project.build.directory}/quorate-image.tar</image.tar>
         <image.program>dev.quorate.image.ImageRoot</image.program>

@@ -46,7 +46,8 @@ final class TrimmedRuntime {
                 System.err,
                 "--add-modules",
                 String.join(",", MODULES),
-                "--strip-debug",
+                // --strip-debug would need objcopy.
+                "--strip-java-debug-attributes",
                 "--no-header-files",
                 "--no-man-pages",
                 "--output",
