@@ -20,7 +20,7 @@
     <maven.compiler.release>${java.version}</maven.compiler.release>
 
     <!-- run time -->
-    <jackson.version>2.21.4</jackson.version>
+    <jackson.version>2.21.9</jackson.version>
     <fabric8.version>7.8.0</fabric8.version>
     <!-- The CRD generator family stops before 7.8.0; 7.5.2 runs on a 7.8.0 client. -->
     <crd-generator.version>7.5.2</crd-generator.version>
@@ -28,21 +28,21 @@
     <commons-cli.version>1.11.0</commons-cli.version>
     <curator.version>5.9.0</curator.version>
     <zookeeper.version>3.9.7</zookeeper.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <j2html.version>1.6.0</j2html.version>
     <jline.version>4.6.0</jline.version>
     <picocli.version>4.7.7</picocli.version>
-    <micrometer.version>1.16.3</micrometer.version>
+    <micrometer.version>1.16.9</micrometer.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.5.38</logback.version>
     <awssdk.version>2.59.7</awssdk.version>
-    <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
-    <snappy.version>1.1.10.5</snappy.version>
+    <dropwizard-metrics.version>4.1.36</dropwizard-metrics.version>
+    <snappy.version>1.1.10.12</snappy.version>
 
     <!-- tests -->
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.5.0</archunit.version>
@@ -53,7 +53,7 @@
     <google-java-format.version>2.0.0</google-java-format.version>
     <jetty.version>9.4.58.v20250814</jetty.version>
     <jetty-12.version>12.1.12</jetty-12.version>
-    <netty.version>4.1.130.Final</netty.version>
+    <netty.version>4.1.141.Final</netty.version>
 
     <!-- build -->
     <error-prone.version>2.50.0</error-prone.version>
@@ -428,6 +428,14 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>${maven-jar-plugin.version}</version>
+          <configuration>
+            <archive>
+              <manifest>
+                <!-- The default entries name the JDK that runs Maven, so the jar would not be reproducible. -->
+                <addDefaultEntries>false</addDefaultEntries>
+              </manifest>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
