@@ -47,41 +47,34 @@ class ShellcheckTest {
   }
 
   private static List<Path> scripts() throws IOException {
-    var scripts =
-        new ArrayList<>(
-            List.of(
-                Path.of(".ci/run"),
-                Path.of("dev/check-all"),
-                Path.of("dev/cluster"),
-                Path.of("dev/control-plane"),
-                Path.of("dev/earlier"),
-                Path.of("dev/helm-4"),
-                Path.of("dev/image"),
-                Path.of("dev/ipv6-cluster"),
-                Path.of("dev/minio"),
-                Path.of("dev/object-store"),
-                Path.of("dev/on-node"),
-                Path.of("dev/prometheus"),
-                Path.of("dev/release"),
-                Path.of("dev/release-peers"),
-                Path.of("dev/release.d/base-image"),
-                Path.of("dev/release.d/check"),
-                Path.of("dev/release.d/keep"),
-                Path.of("dev/release.d/node"),
-                Path.of("dev/release.d/notes"),
-                Path.of("dev/release.d/push"),
-                Path.of("dev/release.d/record"),
-                Path.of("dev/release.d/try"),
-                Path.of("dev/tls-peers"),
-                Path.of("mvnw"),
-                Path.of("src/main/cli/bin/quorate"),
-                Path.of("src/main/cli/bin/kubectl-zk"),
-                Path.of("src/main/cli/bin/kubectl_complete-zk")));
-    for (var folder : List.of("src/main/resources", "dev", "helm")) {
-      try (Stream<Path> files = Files.walk(Path.of(folder))) {
-        files.filter(file -> file.toString().endsWith(".sh")).sorted().forEach(scripts::add);
+    var scripts = new ArrayList<Path>();
+    for (var place :
+        List.of(
+            "mvnw",
+            ".ci",
+            "dev",
+            "helm",
+            "src/local/resources",
+            "src/main/cli",
+            "src/main/resources")) {
+      try (Stream<Path> files = Files.walk(Path.of(place))) {
+        for (var file : files.filter(Files::isRegularFile).sorted().toList()) {
+          if (isScript(file)) {
+            scripts.add(file);
+          }
+        }
       }
     }
     return scripts;
+  }
+
+  private static boolean isScript(Path file) throws IOException {
+    var name = file.getFileName().toString();
+    if (name.contains(".")) {
+      return name.endsWith(".sh");
+    }
+    try (var lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+      return lines.limit(1).anyMatch(line -> line.matches("#!.*[/ ](ba)?sh"));
+    }
   }
 }
