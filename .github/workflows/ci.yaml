@@ -1,5 +1,5 @@
-# The layers of .ci/run on hosted runners, side by side; the cluster of the last one is kind. Actions are pinned by
-# commit, and WorkflowTest holds the commands against those of .ci/run.
+# Runs the layers of .ci/run in parallel on hosted runners, with kind as the cluster for the end-to-end tests. Actions are
+# pinned by commit. WorkflowTest compares the Maven commands with those of .ci/run.
 name: CI
 on:
   push:
@@ -47,7 +47,11 @@ jobs:
             25
             17
           cache: maven
-      - run: ./mvnw -Papiserver verify
+      - uses: actions/setup-go@d35c59abb061a4a6fb18e82ac0862c26744d6ab5 # v5.5.0
+        with:
+          go-version-file: dev/control-plane.d/etcd/go.mod
+          cache-dependency-path: dev/control-plane.d/etcd/go.sum
+      - run: PATH=$PATH:$CONDA/bin ./mvnw -Papiserver verify
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         if: failure()
         with:
@@ -68,19 +72,20 @@ jobs:
             25
             17
           cache: maven
+      - uses: actions/setup-go@d35c59abb061a4a6fb18e82ac0862c26744d6ab5 # v5.5.0
+        with:
+          go-version-file: dev/prometheus.d/go.mod
+          cache-dependency-path: dev/prometheus.d/go.sum
       - run: ./mvnw -Pprometheus verify
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         if: failure()
         with:
           name: reports-prometheus
           path: target/*-reports
-  e2e:
-    name: End to end on kind
+  image:
+    name: Image without Docker
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    env:
-      KIND: sigs.k8s.io/kind@v0.30.0
-      NODE_IMAGE: kindest/node:v1.34.0
+    timeout-minutes: 40
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
@@ -88,22 +93,53 @@ jobs:
       - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
         with:
           distribution: temurin
-          java-version: |
-            25
-            17
+          java-version: "25"
           cache: maven
-      - run: ./mvnw -Pimage verify
-      - run: go install "$KIND" && "$(go env GOPATH)/bin/kind" create cluster --image "$NODE_IMAGE" --wait 120s
-      - run: '"$(go env GOPATH)/bin/kind" load image-archive target/quorate-image.tar'
-      # The tests are clients of the ensembles, so they need the way to pods, Services and their names.
-      - run: |
-          node=$(kubectl get node -o jsonpath='{.items[0].status.addresses[?(@.type=="InternalIP")].address}')
-          sudo ip route add 10.244.0.0/16 via "$node"
-          sudo ip route add 10.96.0.0/16 via "$node"
-          printf 'nameserver %s\n' "$(kubectl -n kube-system get svc kube-dns -o jsonpath='{.spec.clusterIP}')" | sudo tee /etc/resolv.conf
-      - run: ./mvnw -Pe2e verify
-        env:
-          KUBECONFIG: /home/runner/.kube/config
+      # The test starts the operator in the image's file system, which needs root.
+      - run: sudo env CI=true "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./mvnw -Pimage verify
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        if: failure()
+        with:
+          name: reports-image
+          path: target/*-reports
+  docker:
+    name: Dockerfile and vulnerability scan
+    runs-on: ubuntu-24.04
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      # The build stage has no Maven, so this also tests the wrapper.
+      - run: docker build --tag quorate:ci .
+      - name: Start the operator, which must ask for a kubeconfig
+        run: |
+          timeout 60 docker run --rm --read-only --tmpfs /tmp --network none quorate:ci 2>&1 | tee "$RUNNER_TEMP/operator.log" || true
+          grep -qi kubeconfig "$RUNNER_TEMP/operator.log"
+      - run: ./mvnw org.cyclonedx:cyclonedx-maven-plugin:2.9.1:makeBom -DoutputFormat=json -DoutputName=bom
+      - run: PATH=$PATH:$CONDA/bin dev/scan docker:quorate:ci sbom:target/bom.json
+  e2e:
+    name: End to end on kind
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    env:
+      KIND: sigs.k8s.io/kind@v0.30.0
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      - run: go install "$KIND"
+      - run: PATH=$(go env GOPATH)/bin:$PATH dev/kind
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         if: failure()
         with:

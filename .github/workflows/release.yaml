@@ -38,22 +38,46 @@ jobs:
             17
       - run: |
           dev/release "${GITHUB_REF_NAME#v}" --image "ghcr.io/${GITHUB_REPOSITORY,,}" --base "$BASE" \
+            --charts "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts" \
             --url "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME"
         env:
           BASE: ${{ needs.base.outputs.image }}
-      - uses: actions/setup-go@d35c59abb061a4a6fb18e82ac0862c26744d6ab5 # v5.5.0
-        with:
-          go-version-file: dev/release-peers.d/go.mod
-          cache: false
+      - name: Install the emulator that starts the arm64 image
+        run: sudo apt-get -qq update && sudo apt-get -qq install -y qemu-user-static
       - run: PATH=$PATH:$CONDA/bin dev/release.d/check target/release
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: ${{ matrix.machine }}
           path: target/release
           compression-level: 0
+  test:
+    name: Start and scan the images
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
+        with:
+          distribution: temurin
+          java-version: "25"
+      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
+        with:
+          name: first
+          path: target/release
+      - name: Scan both images and the SBOM
+        run: |
+          images=(target/release/quorate-image-*.tar)
+          PATH=$PATH:$CONDA/bin dev/scan "${images[@]/#/docker-archive:}" "sbom:target/release/quorate-${GITHUB_REF_NAME#v}.cdx.json"
+      - name: Form an ensemble with the amd64 image
+        run: |
+          sudo env CI=true "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./mvnw verify -Dtest=none -Dit.test='OperatorImageIT#formsAnEnsemble' \
+            -Dfailsafe.failIfNoSpecifiedTests=true -Dquorate.image="target/release/quorate-image-${GITHUB_REF_NAME#v}-linux-amd64.tar"
   publish:
     name: Sign and publish
-    needs: build
+    needs: test
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:
@@ -93,8 +117,11 @@ jobs:
           echo "digest=${image#*@}" >>"$GITHUB_OUTPUT"
           cosign sign --yes --recursive "$image"
           helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          charts=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts
+          version=${GITHUB_REF_NAME#v}
           for chart in target/first/*.tgz; do
-            helm push "$chart" "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"
+            helm push "$chart" "oci://$charts"
+            cosign sign --yes "$(crane digest --full-ref "$charts/$(basename "$chart" "-$version.tgz"):$version")"
           done
           cosign sign-blob --yes --bundle target/first/SHA256SUMS.sigstore.json target/first/SHA256SUMS
       - uses: actions/attest-build-provenance@a2bbfa25375fe432b6a289bc6b6cd05ecd0c4c32 # v4.1.0

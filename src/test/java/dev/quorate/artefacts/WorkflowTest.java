@@ -38,8 +38,12 @@ class WorkflowTest {
 
   @Test
   void itRunsTheSameLayersAsTheLocalRun() throws IOException {
+    var kind = Files.readString(Path.of("dev", "kind"));
     var hosted =
-        steps(TESTS).map(s -> s.path("run").asText()).flatMap(WorkflowTest::commands).toList();
+        steps(TESTS)
+            .map(s -> s.path("run").asText().replace("dev/kind", kind))
+            .flatMap(WorkflowTest::commands)
+            .toList();
     var local =
         commands(
                 Files.readString(Path.of(".ci", "run")) + Files.readString(Path.of("dev", "image")))
