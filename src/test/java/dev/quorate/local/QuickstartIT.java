@@ -61,6 +61,7 @@ class QuickstartIT {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Xmx256m",
+                "-Djava.io.tmpdir=" + log.getParent(),
                 "-Dquorate.zookeeper.homes=" + System.getProperty("quorate.zookeeper.homes"),
                 "-cp",
                 System.getProperty("java.class.path"),
