@@ -430,10 +430,8 @@
           <version>${maven-jar-plugin.version}</version>
           <configuration>
             <archive>
-              <manifest>
-                <!-- The default entries name the JDK that runs Maven, so the jar would not be reproducible. -->
-                <addDefaultEntries>false</addDefaultEntries>
-              </manifest>
+              <!-- Overrides the entry that names the JDK that runs Maven, so that the jar is reproducible. -->
+              <manifestFile>${project.basedir}/.mvn/MANIFEST.MF</manifestFile>
             </archive>
           </configuration>
         </plugin>
