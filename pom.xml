@@ -20,7 +20,7 @@
     <maven.compiler.release>${java.version}</maven.compiler.release>
 
     <!-- run time -->
-    <jackson.version>2.21.4</jackson.version>
+    <jackson.version>2.21.9</jackson.version>
     <fabric8.version>7.8.0</fabric8.version>
     <!-- The CRD generator family stops before 7.8.0; 7.5.2 runs on a 7.8.0 client. -->
     <crd-generator.version>7.5.2</crd-generator.version>
@@ -28,21 +28,21 @@
     <commons-cli.version>1.11.0</commons-cli.version>
     <curator.version>5.9.0</curator.version>
     <zookeeper.version>3.9.7</zookeeper.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <j2html.version>1.6.0</j2html.version>
     <jline.version>4.6.0</jline.version>
     <picocli.version>4.7.7</picocli.version>
-    <micrometer.version>1.16.3</micrometer.version>
+    <micrometer.version>1.16.9</micrometer.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.5.38</logback.version>
     <awssdk.version>2.59.7</awssdk.version>
-    <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
-    <snappy.version>1.1.10.5</snappy.version>
+    <dropwizard-metrics.version>4.1.36</dropwizard-metrics.version>
+    <snappy.version>1.1.10.12</snappy.version>
 
     <!-- tests -->
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.5.0</archunit.version>
@@ -53,7 +53,7 @@
     <google-java-format.version>2.0.0</google-java-format.version>
     <jetty.version>9.4.58.v20250814</jetty.version>
     <jetty-12.version>12.1.12</jetty-12.version>
-    <netty.version>4.1.130.Final</netty.version>
+    <netty.version>4.1.141.Final</netty.version>
 
     <!-- build -->
     <error-prone.version>2.50.0</error-prone.version>
@@ -81,6 +81,9 @@
     <!-- -Dquorate.refresh=true lets the artefact tests rewrite the generated files instead of comparing them. -->
     <quorate.refresh>false</quorate.refresh>
     <tests.parallel>true</tests.parallel>
+    <!-- The profiles that need Linux set this to false. -->
+    <any.system>true</any.system>
+    <image.architecture>${os.arch}</image.architecture>
     <cli.root>${project.build.directory}/quorate-cli</cli.root>
     <!-- Which stories run, by their JUnit tags: those without one; dev/check-all names the others. -->
     <stories>none()</stories>
@@ -425,6 +428,12 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>${maven-jar-plugin.version}</version>
+          <configuration>
+            <archive>
+              <!-- Overrides the entry that names the JDK that runs Maven, so that the jar is reproducible. -->
+              <manifestFile>${project.basedir}/.mvn/MANIFEST.MF</manifestFile>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -467,6 +476,21 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>${maven-enforcer-plugin.version}</version>
         <executions>
+          <execution>
+            <id>linux</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <skip>${any.system}</skip>
+              <rules>
+                <requireOS>
+                  <name>linux</name>
+                  <message>This profile needs Linux: use a virtual machine or WSL, or build the image with "docker build .".</message>
+                </requireOS>
+              </rules>
+            </configuration>
+          </execution>
           <execution>
             <id>enforce</id>
             <goals>
@@ -1070,6 +1094,30 @@
     </plugins>
   </build>
   <profiles>
+    <!-- Integration tests give each server a loopback address and a process group, in ways that only Linux supports. -->
+    <profile>
+      <id>not-linux</id>
+      <activation>
+        <os>
+          <name>!linux</name>
+        </os>
+      </activation>
+      <properties>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
+    <!-- The image contains this machine's Java runtime. Java and registries name this architecture differently. -->
+    <profile>
+      <id>arm64</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <image.architecture>arm64</image.architecture>
+      </properties>
+    </profile>
     <!-- Whenever tests are named, -Dtest=… : compiles what has changed, without the checks of a whole build. -->
     <profile>
       <id>quick</id>
@@ -1117,6 +1165,7 @@
     <profile>
       <id>apiserver</id>
       <properties>
+        <any.system>false</any.system>
         <checkstyle.skip>true</checkstyle.skip>
         <apiserver.reports>${project.build.directory}/apiserver-reports</apiserver.reports>
         <stories.parallel>false</stories.parallel>
@@ -1174,6 +1223,7 @@
     <profile>
       <id>prometheus</id>
       <properties>
+        <any.system>false</any.system>
         <checkstyle.skip>true</checkstyle.skip>
         <prometheus.reports>${project.build.directory}/prometheus-reports</prometheus.reports>
       </properties>
@@ -1227,6 +1277,7 @@
     <profile>
       <id>local</id>
       <properties>
+        <any.system>false</any.system>
         <compiled>${project.build.directory}/local-build</compiled>
         <javac.jvm>-J-XX:TieredStopAtLevel=1</javac.jvm>
         <javac.check>-g</javac.check>
@@ -1310,6 +1361,7 @@
     <profile>
       <id>bench</id>
       <properties>
+        <any.system>false</any.system>
         <bench>all</bench>
         <bench.elections>20</bench.elections>
         <bench.fleet>1000</bench.fleet>
@@ -1422,8 +1474,8 @@
     <profile>
       <id>image</id>
       <properties>
+        <any.system>false</any.system>
         <image.base>docker.io/library/debian:trixie-slim</image.base>
-        <image.architecture>amd64</image.architecture>
         <image.name>quorate</image.name>
         <image.tar>${project.build.directory}/quorate-image.tar</image.tar>
         <image.program>dev.quorate.image.ImageRoot</image.program>
