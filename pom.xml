@@ -74,6 +74,8 @@
 
     <!-- Where classes go. Profile quick has its own, so that what it skipped is never taken for checked. -->
     <compiled>${project.build.directory}</compiled>
+    <compiled.tests>${compiled}/test-classes</compiled.tests>
+    <zookeeper.homes>${project.build.directory}/zookeeper</zookeeper.homes>
     <!-- For the JVM of the compiler. Without the checks it ends before the JVM's second compiler pays off. -->
     <javac.jvm>-J-XX:+UseParallelGC</javac.jvm>
     <javac.check>-Xplugin:ErrorProne -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF</javac.check>
@@ -89,6 +91,14 @@
     <stories>none()</stories>
     <!-- Whether two stories run at a time: where each has a cluster of its own, and memory for it. -->
     <stories.parallel>true</stories.parallel>
+    <!-- A profile selects another test layer with these properties. The setup script installs the programs that the layer needs. -->
+    <layer.includes>**/*IT.java</layer.includes>
+    <layer.excludes>**/*ApiServerIT.java,**/*PrometheusIT.java,**/*ImageIT.java</layer.excludes>
+    <layer.reports>${project.build.directory}/failsafe-reports</layer.reports>
+    <layer.setup>none</layer.setup>
+    <layer.setup.phase>none</layer.setup.phase>
+    <unit.skip>false</unit.skip>
+    <quorate.apiserver>false</quorate.apiserver>
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
   </properties>
@@ -170,20 +180,14 @@
       <artifactId>operator-framework-core</artifactId>
       <version>${josdk.version}</version>
       <exclusions>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-httpclient-vertx</artifactId>
-        </exclusion>
+        <exclusion><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-vertx</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>
       <exclusions>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-httpclient-vertx</artifactId>
-        </exclusion>
+        <exclusion><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-vertx</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency>
@@ -203,18 +207,9 @@
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
       <exclusions>
-        <exclusion>
-          <groupId>ch.qos.logback</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-tcnative-boringssl-static</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-transport-native-epoll</artifactId>
-        </exclusion>
+        <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId></exclusion>
+        <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId></exclusion>
       </exclusions>
     </dependency>
     <!-- Without these two, ZooKeeper's code does not read the files of a server, nor a backup. -->
@@ -235,18 +230,9 @@
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>
       <exclusions>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>apache5-client</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>apache-client</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>netty-nio-client</artifactId>
-        </exclusion>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache-client</artifactId></exclusion>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency>
@@ -254,18 +240,9 @@
       <artifactId>sts</artifactId>
       <scope>runtime</scope>
       <exclusions>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>apache5-client</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>apache-client</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>netty-nio-client</artifactId>
-        </exclusion>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache-client</artifactId></exclusion>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency>
@@ -364,10 +341,7 @@
       <artifactId>kubernetes-server-mock</artifactId>
       <scope>test</scope>
       <exclusions>
-        <exclusion>
-          <groupId>io.fabric8</groupId>
-          <artifactId>kubernetes-httpclient-vertx</artifactId>
-        </exclusion>
+        <exclusion><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-vertx</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency>
@@ -403,7 +377,7 @@
   <build>
     <defaultGoal>verify</defaultGoal>
     <outputDirectory>${compiled}/classes</outputDirectory>
-    <testOutputDirectory>${compiled}/test-classes</testOutputDirectory>
+    <testOutputDirectory>${compiled.tests}</testOutputDirectory>
     <testResources>
       <testResource>
         <directory>src/test/resources</directory>
@@ -527,7 +501,8 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The small Kubernetes of -Plocal, which most stories run on, too. -->
+      <!-- src/local is the small Kubernetes of -Plocal and of most integration tests. src/tools has the generators, the benchmarks
+           and the image builder. Both have test scope, so neither is in the operator's jar. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -542,6 +517,7 @@
             <configuration>
               <sources>
                 <source>src/local/java</source>
+                <source>src/tools/java</source>
               </sources>
             </configuration>
           </execution>
@@ -615,12 +591,13 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>${maven-surefire-plugin.version}</version>
         <configuration>
+          <skip>${unit.skip}</skip>
           <!-- Most tests end before the JVM's second compiler would pay off. -->
           <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx1g --enable-native-access=ALL-UNNAMED ${javac.exports}</argLine>
           <systemPropertyVariables>
             <quorate.refresh>${quorate.refresh}</quorate.refresh>
             <java.util.logging.config.file>src/test/resources/logging.properties</java.util.logging.config.file>
-            <quorate.zookeeper.homes>${project.build.directory}/zookeeper</quorate.zookeeper.homes>
+            <quorate.zookeeper.homes>${zookeeper.homes}</quorate.zookeeper.homes>
             <!-- No test asks a cloud who it is. -->
             <aws.disableEc2Metadata>true</aws.disableEc2Metadata>
           </systemPropertyVariables>
@@ -639,11 +616,20 @@
         <configuration>
           <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx1g</argLine>
           <systemPropertyVariables>
-            <quorate.zookeeper.homes>${project.build.directory}/zookeeper</quorate.zookeeper.homes>
+            <quorate.apiserver>${quorate.apiserver}</quorate.apiserver>
+            <quorate.zookeeper.homes>${zookeeper.homes}</quorate.zookeeper.homes>
             <!-- No test asks a cloud who it is. -->
             <aws.disableEc2Metadata>true</aws.disableEc2Metadata>
           </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
+          <includes>
+            <include>${layer.includes}</include>
+          </includes>
+          <excludes>
+            <exclude>${layer.excludes}</exclude>
+          </excludes>
+          <reportsDirectory>${layer.reports}</reportsDirectory>
+          <summaryFile>${layer.reports}/failsafe-summary.xml</summaryFile>
           <groups>${stories}</groups>
           <!-- Where they may, two stories run at a time: junit-platform.properties. -->
           <properties>
@@ -659,16 +645,6 @@
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
-            <configuration>
-              <excludes>
-                <!-- They need programs that take minutes to build: profile apiserver. -->
-                <exclude>**/*ApiServerIT.java</exclude>
-                <!-- Likewise: profile prometheus. -->
-                <exclude>**/*PrometheusIT.java</exclude>
-                <!-- They look into what profile image makes. -->
-                <exclude>**/*ImageIT.java</exclude>
-              </excludes>
-            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -711,109 +687,29 @@
               <goal>copy</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/zookeeper/libraries</outputDirectory>
+              <outputDirectory>${zookeeper.homes}/libraries</outputDirectory>
               <silent>true</silent>
               <artifactItems>
-                <artifactItem>
-                  <groupId>org.apache.yetus</groupId>
-                  <artifactId>audience-annotations</artifactId>
-                  <version>0.12.0</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-handler</artifactId>
-                  <version>${netty.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-common</artifactId>
-                  <version>${netty.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-resolver</artifactId>
-                  <version>${netty.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-buffer</artifactId>
-                  <version>${netty.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-transport</artifactId>
-                  <version>${netty.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-codec</artifactId>
-                  <version>${netty.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-transport-native-unix-common</artifactId>
-                  <version>${netty.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-transport-native-epoll</artifactId>
-                  <version>${netty.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.netty</groupId>
-                  <artifactId>netty-transport-classes-epoll</artifactId>
-                  <version>${netty.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.slf4j</groupId>
-                  <artifactId>slf4j-api</artifactId>
-                  <version>2.0.13</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>ch.qos.logback</groupId>
-                  <artifactId>logback-classic</artifactId>
-                  <version>1.3.15</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>ch.qos.logback</groupId>
-                  <artifactId>logback-core</artifactId>
-                  <version>1.3.15</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>commons-io</groupId>
-                  <artifactId>commons-io</artifactId>
-                  <version>2.17.0</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>commons-cli</groupId>
-                  <artifactId>commons-cli</artifactId>
-                  <version>1.5.0</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.xerial.snappy</groupId>
-                  <artifactId>snappy-java</artifactId>
-                  <version>${snappy.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.dropwizard.metrics</groupId>
-                  <artifactId>metrics-core</artifactId>
-                  <version>${dropwizard-metrics.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>com.fasterxml.jackson.core</groupId>
-                  <artifactId>jackson-databind</artifactId>
-                  <version>2.15.2</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>com.fasterxml.jackson.core</groupId>
-                  <artifactId>jackson-core</artifactId>
-                  <version>2.15.2</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>com.fasterxml.jackson.core</groupId>
-                  <artifactId>jackson-annotations</artifactId>
-                  <version>2.15.2</version>
-                </artifactItem>
+                <artifactItem><groupId>org.apache.yetus</groupId><artifactId>audience-annotations</artifactId><version>0.12.0</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>${netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>${netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>${netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>${netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>${netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec</artifactId><version>${netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId><version>${netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><version>${netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><version>${netty.version}</version></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.13</version></artifactItem>
+                <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.3.15</version></artifactItem>
+                <artifactItem><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId><version>1.3.15</version></artifactItem>
+                <artifactItem><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.17.0</version></artifactItem>
+                <artifactItem><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>1.5.0</version></artifactItem>
+                <artifactItem><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version></artifactItem>
+                <artifactItem><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>${dropwizard-metrics.version}</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.15.2</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>2.15.2</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.15.2</version></artifactItem>
               </artifactItems>
             </configuration>
           </execution>
@@ -824,74 +720,22 @@
               <goal>copy</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/zookeeper/libraries-3.9</outputDirectory>
+              <outputDirectory>${zookeeper.homes}/libraries-3.9</outputDirectory>
               <silent>true</silent>
               <artifactItems>
-                <artifactItem>
-                  <groupId>org.eclipse.jetty</groupId>
-                  <artifactId>jetty-server</artifactId>
-                  <version>${jetty.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.eclipse.jetty</groupId>
-                  <artifactId>jetty-servlet</artifactId>
-                  <version>${jetty.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.eclipse.jetty</groupId>
-                  <artifactId>jetty-http</artifactId>
-                  <version>${jetty.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.eclipse.jetty</groupId>
-                  <artifactId>jetty-io</artifactId>
-                  <version>${jetty.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.eclipse.jetty</groupId>
-                  <artifactId>jetty-util</artifactId>
-                  <version>${jetty.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.eclipse.jetty</groupId>
-                  <artifactId>jetty-util-ajax</artifactId>
-                  <version>${jetty.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.eclipse.jetty</groupId>
-                  <artifactId>jetty-security</artifactId>
-                  <version>${jetty.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>javax.servlet</groupId>
-                  <artifactId>javax.servlet-api</artifactId>
-                  <version>3.1.0</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.zookeeper</groupId>
-                  <artifactId>zookeeper-prometheus-metrics</artifactId>
-                  <version>3.9.4</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.prometheus</groupId>
-                  <artifactId>simpleclient</artifactId>
-                  <version>0.9.0</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.prometheus</groupId>
-                  <artifactId>simpleclient_common</artifactId>
-                  <version>0.9.0</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.prometheus</groupId>
-                  <artifactId>simpleclient_hotspot</artifactId>
-                  <version>0.9.0</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.prometheus</groupId>
-                  <artifactId>simpleclient_servlet</artifactId>
-                  <version>0.9.0</version>
-                </artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId><version>${jetty.version}</version></artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-servlet</artifactId><version>${jetty.version}</version></artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-http</artifactId><version>${jetty.version}</version></artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-io</artifactId><version>${jetty.version}</version></artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-util</artifactId><version>${jetty.version}</version></artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-util-ajax</artifactId><version>${jetty.version}</version></artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-security</artifactId><version>${jetty.version}</version></artifactItem>
+                <artifactItem><groupId>javax.servlet</groupId><artifactId>javax.servlet-api</artifactId><version>3.1.0</version></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-prometheus-metrics</artifactId><version>3.9.4</version></artifactItem>
+                <artifactItem><groupId>io.prometheus</groupId><artifactId>simpleclient</artifactId><version>0.9.0</version></artifactItem>
+                <artifactItem><groupId>io.prometheus</groupId><artifactId>simpleclient_common</artifactId><version>0.9.0</version></artifactItem>
+                <artifactItem><groupId>io.prometheus</groupId><artifactId>simpleclient_hotspot</artifactId><version>0.9.0</version></artifactItem>
+                <artifactItem><groupId>io.prometheus</groupId><artifactId>simpleclient_servlet</artifactId><version>0.9.0</version></artifactItem>
               </artifactItems>
             </configuration>
           </execution>
@@ -902,49 +746,17 @@
               <goal>copy</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/zookeeper/libraries-3.10</outputDirectory>
+              <outputDirectory>${zookeeper.homes}/libraries-3.10</outputDirectory>
               <silent>true</silent>
               <artifactItems>
-                <artifactItem>
-                  <groupId>org.eclipse.jetty</groupId>
-                  <artifactId>jetty-http</artifactId>
-                  <version>${jetty-12.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.eclipse.jetty</groupId>
-                  <artifactId>jetty-io</artifactId>
-                  <version>${jetty-12.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.eclipse.jetty</groupId>
-                  <artifactId>jetty-security</artifactId>
-                  <version>${jetty-12.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.eclipse.jetty</groupId>
-                  <artifactId>jetty-server</artifactId>
-                  <version>${jetty-12.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.eclipse.jetty</groupId>
-                  <artifactId>jetty-session</artifactId>
-                  <version>${jetty-12.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.eclipse.jetty</groupId>
-                  <artifactId>jetty-util</artifactId>
-                  <version>${jetty-12.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.eclipse.jetty.ee10</groupId>
-                  <artifactId>jetty-ee10-servlet</artifactId>
-                  <version>${jetty-12.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>jakarta.servlet</groupId>
-                  <artifactId>jakarta.servlet-api</artifactId>
-                  <version>6.0.0</version>
-                </artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-http</artifactId><version>${jetty-12.version}</version></artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-io</artifactId><version>${jetty-12.version}</version></artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-security</artifactId><version>${jetty-12.version}</version></artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId><version>${jetty-12.version}</version></artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-session</artifactId><version>${jetty-12.version}</version></artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-util</artifactId><version>${jetty-12.version}</version></artifactItem>
+                <artifactItem><groupId>org.eclipse.jetty.ee10</groupId><artifactId>jetty-ee10-servlet</artifactId><version>${jetty-12.version}</version></artifactItem>
+                <artifactItem><groupId>jakarta.servlet</groupId><artifactId>jakarta.servlet-api</artifactId><version>6.0.0</version></artifactItem>
               </artifactItems>
             </configuration>
           </execution>
@@ -957,90 +769,20 @@
             <configuration>
               <silent>true</silent>
               <artifactItems>
-                <artifactItem>
-                  <groupId>org.apache.zookeeper</groupId>
-                  <artifactId>zookeeper</artifactId>
-                  <version>3.7.2</version>
-                  <outputDirectory>${project.build.directory}/zookeeper/3.7.2/lib</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.zookeeper</groupId>
-                  <artifactId>zookeeper-jute</artifactId>
-                  <version>3.7.2</version>
-                  <outputDirectory>${project.build.directory}/zookeeper/3.7.2/lib</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.zookeeper</groupId>
-                  <artifactId>zookeeper</artifactId>
-                  <version>3.8.5</version>
-                  <outputDirectory>${project.build.directory}/zookeeper/3.8.5/lib</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.zookeeper</groupId>
-                  <artifactId>zookeeper-jute</artifactId>
-                  <version>3.8.5</version>
-                  <outputDirectory>${project.build.directory}/zookeeper/3.8.5/lib</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.zookeeper</groupId>
-                  <artifactId>zookeeper</artifactId>
-                  <version>3.8.7</version>
-                  <outputDirectory>${project.build.directory}/zookeeper/3.8.7/lib</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.zookeeper</groupId>
-                  <artifactId>zookeeper-jute</artifactId>
-                  <version>3.8.7</version>
-                  <outputDirectory>${project.build.directory}/zookeeper/3.8.7/lib</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.zookeeper</groupId>
-                  <artifactId>zookeeper</artifactId>
-                  <version>3.9.5</version>
-                  <outputDirectory>${project.build.directory}/zookeeper/3.9.5/lib</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.zookeeper</groupId>
-                  <artifactId>zookeeper-jute</artifactId>
-                  <version>3.9.5</version>
-                  <outputDirectory>${project.build.directory}/zookeeper/3.9.5/lib</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.zookeeper</groupId>
-                  <artifactId>zookeeper</artifactId>
-                  <version>3.9.6</version>
-                  <outputDirectory>${project.build.directory}/zookeeper/3.9.6/lib</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.zookeeper</groupId>
-                  <artifactId>zookeeper-jute</artifactId>
-                  <version>3.9.6</version>
-                  <outputDirectory>${project.build.directory}/zookeeper/3.9.6/lib</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.zookeeper</groupId>
-                  <artifactId>zookeeper</artifactId>
-                  <version>${zookeeper.version}</version>
-                  <outputDirectory>${project.build.directory}/zookeeper/${zookeeper.version}/lib</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.zookeeper</groupId>
-                  <artifactId>zookeeper-jute</artifactId>
-                  <version>${zookeeper.version}</version>
-                  <outputDirectory>${project.build.directory}/zookeeper/${zookeeper.version}/lib</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.zookeeper</groupId>
-                  <artifactId>zookeeper</artifactId>
-                  <version>3.10.0</version>
-                  <outputDirectory>${project.build.directory}/zookeeper/3.10.0/lib</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.zookeeper</groupId>
-                  <artifactId>zookeeper-jute</artifactId>
-                  <version>3.10.0</version>
-                  <outputDirectory>${project.build.directory}/zookeeper/3.10.0/lib</outputDirectory>
-                </artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.7.2</version><outputDirectory>${zookeeper.homes}/3.7.2/lib</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.7.2</version><outputDirectory>${zookeeper.homes}/3.7.2/lib</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.8.5</version><outputDirectory>${zookeeper.homes}/3.8.5/lib</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.8.5</version><outputDirectory>${zookeeper.homes}/3.8.5/lib</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.8.7</version><outputDirectory>${zookeeper.homes}/3.8.7/lib</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.8.7</version><outputDirectory>${zookeeper.homes}/3.8.7/lib</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.9.5</version><outputDirectory>${zookeeper.homes}/3.9.5/lib</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.9.5</version><outputDirectory>${zookeeper.homes}/3.9.5/lib</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.9.6</version><outputDirectory>${zookeeper.homes}/3.9.6/lib</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.9.6</version><outputDirectory>${zookeeper.homes}/3.9.6/lib</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>${zookeeper.version}</version><outputDirectory>${zookeeper.homes}/${zookeeper.version}/lib</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>${zookeeper.version}</version><outputDirectory>${zookeeper.homes}/${zookeeper.version}/lib</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.10.0</version><outputDirectory>${zookeeper.homes}/3.10.0/lib</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.10.0</version><outputDirectory>${zookeeper.homes}/3.10.0/lib</outputDirectory></artifactItem>
               </artifactItems>
             </configuration>
           </execution>
@@ -1090,6 +832,18 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>${exec-maven-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>layer-setup</id>
+            <phase>${layer.setup.phase}</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${project.basedir}/dev/${layer.setup}</executable>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
@@ -1165,112 +919,31 @@
     <profile>
       <id>apiserver</id>
       <properties>
-        <any.system>false</any.system>
-        <checkstyle.skip>true</checkstyle.skip>
-        <apiserver.reports>${project.build.directory}/apiserver-reports</apiserver.reports>
+        <layer.includes>**/*ApiServerIT.java,**/*ConformanceTest.java</layer.includes>
+        <layer.excludes>none</layer.excludes>
+        <layer.reports>${project.build.directory}/apiserver-reports</layer.reports>
+        <layer.setup>control-plane</layer.setup>
+        <layer.setup.phase>pre-integration-test</layer.setup.phase>
+        <quorate.apiserver>true</quorate.apiserver>
         <stories.parallel>false</stories.parallel>
+        <unit.skip>true</unit.skip>
+        <checkstyle.skip>true</checkstyle.skip>
+        <any.system>false</any.system>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>control-plane</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${project.basedir}/dev/control-plane</executable>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skip>true</skip>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default</id>
-                <configuration>
-                  <excludes combine.self="override"/>
-                  <includes>
-                    <include>**/*ApiServerIT.java</include>
-                    <include>**/*ConformanceTest.java</include>
-                  </includes>
-                  <reportsDirectory>${apiserver.reports}</reportsDirectory>
-                  <summaryFile>${apiserver.reports}/failsafe-summary.xml</summaryFile>
-                  <systemPropertyVariables>
-                    <quorate.apiserver>true</quorate.apiserver>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- Alerts and metrics in a real Prometheus, and nothing else: ./mvnw -Pprometheus verify -->
     <profile>
       <id>prometheus</id>
       <properties>
-        <any.system>false</any.system>
+        <layer.includes>**/*PrometheusIT.java</layer.includes>
+        <layer.excludes>none</layer.excludes>
+        <layer.reports>${project.build.directory}/prometheus-reports</layer.reports>
+        <layer.setup>prometheus</layer.setup>
+        <layer.setup.phase>pre-integration-test</layer.setup.phase>
+        <unit.skip>true</unit.skip>
         <checkstyle.skip>true</checkstyle.skip>
-        <prometheus.reports>${project.build.directory}/prometheus-reports</prometheus.reports>
+        <any.system>false</any.system>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>prometheus</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${project.basedir}/dev/prometheus</executable>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skip>true</skip>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default</id>
-                <configuration>
-                  <excludes combine.self="override"/>
-                  <includes>
-                    <include>**/*PrometheusIT.java</include>
-                  </includes>
-                  <reportsDirectory>${prometheus.reports}</reportsDirectory>
-                  <summaryFile>${prometheus.reports}/failsafe-summary.xml</summaryFile>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- ./mvnw -Plocal: a cluster of one node, the operator and an example on this machine, until Ctrl-C. Compiles only what
          that needs, without the checks that are for developers, into a folder of its own. -->
@@ -1343,7 +1016,7 @@
                     <argument>-Xmx256m</argument>
                     <!-- Without it the CEL library's protobuf makes the JVM warn on every start. -->
                     <argument>--sun-misc-unsafe-memory-access=allow</argument>
-                    <argument>-Dquorate.zookeeper.homes=${project.build.directory}/zookeeper</argument>
+                    <argument>-Dquorate.zookeeper.homes=${zookeeper.homes}</argument>
                     <argument>-Dquorate.local.endWithParent=true</argument>
                     <argument>-Dquorate.local.cli=${cli.root}</argument>
                     <argument>-classpath</argument>
@@ -1415,7 +1088,7 @@
                     <argument>-XX:+UseSerialGC</argument>
                     <argument>-Xmx4g</argument>
                     <argument>--sun-misc-unsafe-memory-access=allow</argument>
-                    <argument>-Dquorate.zookeeper.homes=${project.build.directory}/zookeeper</argument>
+                    <argument>-Dquorate.zookeeper.homes=${zookeeper.homes}</argument>
                     <argument>-Dquorate.bench.elections=${bench.elections}</argument>
                     <argument>-Dquorate.bench.fleet=${bench.fleet}</argument>
                     <argument>-Dquorate.bench.overhead=${bench.overhead}</argument>
@@ -1469,7 +1142,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- ./mvnw -Pimage: the operator's image as target/quorate-image.tar, without Docker; with verify it is also run. On a machine without a registry,
+    <!-- ./mvnw -Pimage: the operator's image as target/quorate-image.tar, without Docker. On a machine without a registry,
          -Dimage.base=tar:///path/of/a/base.tar; the base needs a C library and nothing else. dev/release sets the other properties. -->
     <profile>
       <id>image</id>
@@ -1480,8 +1153,8 @@
         <image.tar>${project.build.directory}/quorate-image.tar</image.tar>
         <image.program>dev.quorate.image.ImageRoot</image.program>
         <image.root>${project.build.directory}/image</image.root>
-        <image.reports>${project.build.directory}/image-reports</image.reports>
-        <stories.parallel>false</stories.parallel>
+        <compiled.tests>${project.build.directory}/image-builder</compiled.tests>
+        <skipTests>true</skipTests>
         <checkstyle.skip>true</checkstyle.skip>
       </properties>
       <build>
@@ -1489,24 +1162,23 @@
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skip>true</skip>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
+            <artifactId>maven-compiler-plugin</artifactId>
             <executions>
+              <!-- Compiles only the image builder and the local cluster, on which it makes its training run. -->
               <execution>
-                <id>default</id>
+                <id>default-testCompile</id>
                 <configuration>
-                  <excludes combine.self="override"/>
-                  <includes>
-                    <include>**/*ImageIT.java</include>
-                  </includes>
-                  <reportsDirectory>${image.reports}</reportsDirectory>
-                  <summaryFile>${image.reports}/failsafe-summary.xml</summaryFile>
+                  <compileSourceRoots>
+                    <root>${project.basedir}/src/local/java</root>
+                    <root>${project.basedir}/src/tools/java</root>
+                  </compileSourceRoots>
+                  <testIncludes>
+                    <testInclude>dev/quorate/image/**</testInclude>
+                    <testInclude>dev/quorate/local/**</testInclude>
+                    <testInclude>org/**</testInclude>
+                  </testIncludes>
+                  <proc>none</proc>
+                  <compilerArgs combine.self="override"/>
                 </configuration>
               </execution>
             </executions>
@@ -1570,7 +1242,7 @@
                   <arguments>
                     <argument>-XX:TieredStopAtLevel=1</argument>
                     <argument>--sun-misc-unsafe-memory-access=allow</argument>
-                    <argument>-Dquorate.zookeeper.homes=${project.build.directory}/zookeeper</argument>
+                    <argument>-Dquorate.zookeeper.homes=${zookeeper.homes}</argument>
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>${image.program}</argument>
@@ -1659,42 +1331,30 @@
         </plugins>
       </build>
     </profile>
+    <!-- Starts the image that profile image has built: ./mvnw -Pimage-test verify -->
+    <profile>
+      <id>image-test</id>
+      <properties>
+        <layer.includes>**/*ImageIT.java</layer.includes>
+        <layer.excludes>none</layer.excludes>
+        <layer.reports>${project.build.directory}/image-reports</layer.reports>
+        <stories.parallel>false</stories.parallel>
+        <unit.skip>true</unit.skip>
+        <checkstyle.skip>true</checkstyle.skip>
+        <any.system>false</any.system>
+      </properties>
+    </profile>
     <!-- The operator in a Deployment on the cluster of KUBECONFIG, from inside its network: ./mvnw -Pe2e verify -->
     <profile>
       <id>e2e</id>
       <properties>
-        <checkstyle.skip>true</checkstyle.skip>
-        <e2e.reports>${project.build.directory}/e2e-reports</e2e.reports>
+        <layer.includes>**/*E2E.java</layer.includes>
+        <layer.excludes>none</layer.excludes>
+        <layer.reports>${project.build.directory}/e2e-reports</layer.reports>
         <stories.parallel>false</stories.parallel>
+        <unit.skip>true</unit.skip>
+        <checkstyle.skip>true</checkstyle.skip>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skip>true</skip>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default</id>
-                <configuration>
-                  <excludes combine.self="override"/>
-                  <includes>
-                    <include>**/*E2E.java</include>
-                  </includes>
-                  <reportsDirectory>${e2e.reports}</reportsDirectory>
-                  <summaryFile>${e2e.reports}/failsafe-summary.xml</summaryFile>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

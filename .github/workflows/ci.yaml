@@ -1,5 +1,5 @@
 # Runs the layers of .ci/run in parallel on hosted runners, with kind as the cluster for the end-to-end tests. Actions are
-# pinned by commit. WorkflowTest compares the Maven commands with those of .ci/run.
+# pinned by commit.
 name: CI
 on:
   push:
@@ -95,8 +95,9 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
+      - run: ./mvnw -Pimage
       # The test starts the operator in the image's file system, which needs root.
-      - run: sudo env CI=true "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./mvnw -Pimage verify
+      - run: sudo env CI=true "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./mvnw -Pimage-test verify
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         if: failure()
         with:

@@ -55,10 +55,9 @@ class ArchitectureTest {
 
   @Test
   void everyPackageSaysWhatItIsFor() throws IOException {
-    var sources = Stream.of("main", "local", "test").map(ArchitectureTest::sources).toList();
-    assertThat(Packages.undescribed(sources))
-        .as("packages without package-info.java")
-        .allMatch(name -> name.startsWith("dev/quorate/architecture/wrong"));
+    var sources =
+        Stream.of("main", "local", "tools", "test").map(ArchitectureTest::sources).toList();
+    assertThat(Packages.undescribed(sources)).as("packages without package-info.java").isEmpty();
   }
 
   /** They know the usual numbering alone, and an ensemble may have come with another. */
@@ -84,6 +83,19 @@ class ArchitectureTest {
         .dependOnClassesThat(
             tests.or(resideInAnyPackage("org.junit..", "org.assertj..", "org.awaitility..")))
         .check(new ClassFileImporter().importPackages("dev.quorate.local"));
+  }
+
+  /** Only the benchmarks share helpers with the tests. */
+  @Test
+  void generatorsAndTheImageBuilderUseNoTestCode() {
+    noClasses()
+        .that(isIn("tools"))
+        .should()
+        .dependOnClassesThat(isIn("test"))
+        .check(
+            new ClassFileImporter()
+                .importPackages(
+                    "dev.quorate.api.crd", "dev.quorate.dashboards", "dev.quorate.image"));
   }
 
   private static Path sources(String folder) {

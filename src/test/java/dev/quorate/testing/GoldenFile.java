@@ -29,7 +29,7 @@ public record GoldenFile(Path file) {
 
   /** The command that lets a test write its files anew. */
   public static String refresh(Class<?> test) {
-    return "./mvnw -q test -Dtest=%s -Dquorate.refresh=true -Dcheckstyle.skip"
+    return "dev/generate (for this test alone: ./mvnw -q test -Dtest=%s -Dquorate.refresh=true)"
         .formatted(test.getSimpleName());
   }
 }
