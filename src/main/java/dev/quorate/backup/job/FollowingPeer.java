@@ -24,6 +24,7 @@ final class FollowingPeer extends QuorumPeer {
   private volatile long connected;
   private volatile boolean isConnected;
   private volatile boolean hasMissed;
+  private volatile OptionalLong beforeDisconnect = OptionalLong.empty();
 
   /**
    * @param heard when its data were complete; empty for a server that begins with nothing
@@ -57,6 +58,7 @@ final class FollowingPeer extends QuorumPeer {
       connected = System.nanoTime();
     } else if (!isNow && isConnected) {
       heard = Optional.of(clock.instant());
+      beforeDisconnect = received();
     }
     isConnected = isNow;
     super.setZabState(state);
@@ -70,6 +72,19 @@ final class FollowingPeer extends QuorumPeer {
   /** For how long it has followed the same leader without a break. */
   Duration connected() {
     return isConnected ? Duration.ofNanos(System.nanoTime() - connected) : Duration.ZERO;
+  }
+
+  /**
+   * The last committed transaction that continues the log, even while there is no leader; empty
+   * before the first connection. An observer logs only committed transactions, and ZooKeeper has
+   * flushed and applied all of them by the time it reports a disconnect.
+   */
+  OptionalLong received() {
+    if (!isConnected) {
+      return beforeDisconnect;
+    }
+    long zxid = getZkDb().getDataTreeLastProcessedZxid();
+    return hasMissed ? beforeDisconnect : OptionalLong.of(zxid);
   }
 
   /** The last transaction that is committed; empty while it follows nobody. */

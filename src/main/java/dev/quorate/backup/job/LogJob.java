@@ -12,6 +12,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.apache.zookeeper.server.persistence.FileTxnLog;
 import org.slf4j.Logger;
@@ -39,6 +42,25 @@ public record LogJob(
   private static final int BYTES_OF_A_FILE = 4 << 20;
   private static final int TICK_MILLIS = 2000;
   private static final int SYNC_TICKS = 5;
+  private static final Duration REACTION = Duration.ofMillis(100);
+  private static final Duration BETWEEN_FINAL_UPLOADS = Duration.ofSeconds(1);
+  private static final int FINAL_UPLOADS = 10;
+
+  /**
+   * Runs until the process is told to terminate, and delays its exit until the transactions that it
+   * has received are uploaded.
+   */
+  public void runUntilTerminated() throws IOException, InterruptedException {
+    var isTerminated = new AtomicBoolean();
+    var following = new Semaphore(1, true);
+    Runnable awaitUpload =
+        () -> {
+          isTerminated.set(true);
+          following.acquireUninterruptibly();
+        };
+    Runtime.getRuntime().addShutdownHook(new Thread(awaitUpload, "final-upload"));
+    run(isTerminated::get, following);
+  }
 
   /**
    * Goes on until the server has ended.
@@ -46,6 +68,14 @@ public record LogJob(
    * @param isOver whether to end it
    */
   public void run(BooleanSupplier isOver) throws IOException, InterruptedException {
+    run(isOver, new Semaphore(1));
+  }
+
+  /**
+   * @param following is held while there may be transactions to upload
+   */
+  private void run(BooleanSupplier isOver, Semaphore following)
+      throws IOException, InterruptedException {
     FileTxnLog.setTxnLogSizeLimit(BYTES_OF_A_FILE);
     FileTxnLog.setPreallocSize(0);
     var member = work.resolve("member");
@@ -57,7 +87,7 @@ public record LogJob(
           Folders.delete(member);
           start = Optional.of(beginning(store).anew(member));
         }
-        follow(store, member, start.get(), isOver);
+        follow(store, member, start.get(), isOver, following);
         start = Optional.empty();
       }
     }
@@ -78,7 +108,11 @@ public record LogJob(
 
   /** Returns when it is over, or when transactions are missing and what follows leads nowhere. */
   private void follow(
-      BackupStore store, Path member, LogBeginning.Start start, BooleanSupplier isOver)
+      BackupStore store,
+      Path member,
+      LogBeginning.Start start,
+      BooleanSupplier isOver,
+      Semaphore following)
       throws IOException, InterruptedException {
     var parts = Files.createDirectories(work.resolve("parts"));
     var writer = new LogWriter(member.resolve("version-2"), parts, start, LogWriter.Sizes.USUAL);
@@ -86,17 +120,54 @@ public record LogJob(
     try (var observer =
         UnlistedObserver.start(
             task, address, member, progress.clock(), Optional.of(start.heard()))) {
-      while (!isOver.getAsBoolean() && observer.peer().filter(FollowingPeer::hasMissed).isEmpty()) {
-        if (observer.hasEnded(pause)) {
-          throw new IOException("the server that follows the ensemble has ended");
-        }
-        if (observer.peer().isPresent()) {
-          storeNews(observer.peer().get(), writer, store);
-        }
+      following.acquire();
+      try {
+        storeUntilOver(observer, writer, store, isOver);
+      } finally {
+        following.release();
       }
     } catch (MissingTransactions e) {
       LOG.warn("the log begins again: {}", e.getMessage());
     }
+  }
+
+  private void storeUntilOver(
+      UnlistedObserver observer, LogWriter writer, BackupStore store, BooleanSupplier isOver)
+      throws IOException, InterruptedException {
+    boolean hasEnded = false;
+    long next = System.nanoTime() + pause.toNanos();
+    while (!hasEnded
+        && !isOver.getAsBoolean()
+        && observer.peer().filter(FollowingPeer::hasMissed).isEmpty()) {
+      if (System.nanoTime() - next >= 0 && observer.peer().isPresent()) {
+        storeNews(observer.peer().get(), writer, store);
+        next = System.nanoTime() + pause.toNanos();
+      }
+      hasEnded = observer.hasEnded(REACTION);
+    }
+    if (observer.peer().isPresent()) {
+      storeRemainder(observer.peer().get().received(), writer, store);
+    }
+    if (hasEnded) {
+      throw new IOException("the server that follows the ensemble has ended");
+    }
+  }
+
+  /** The files of this pod may be the only copy outside the members' volumes. */
+  private void storeRemainder(OptionalLong received, LogWriter writer, BackupStore store)
+      throws MissingTransactions, InterruptedException {
+    if (received.isEmpty()) {
+      return;
+    }
+    var zxid = Long.toHexString(received.getAsLong());
+    for (int attempt = 0; attempt < FINAL_UPLOADS; attempt++) {
+      if (upload(received.getAsLong(), Instant.EPOCH, writer, store).orElse(false)) {
+        LOG.info("all received transactions are stored, up to 0x{}", zxid);
+        return;
+      }
+      Thread.sleep(BETWEEN_FINAL_UPLOADS);
+    }
+    LOG.error("the last transactions up to 0x{} could not be stored", zxid);
   }
 
   private void storeNews(FollowingPeer peer, LogWriter writer, BackupStore store)
@@ -105,17 +176,28 @@ public record LogJob(
     var committed = peer.committed();
     // That is known before the server has what has come instead.
     if (committed.isEmpty() || peer.hasMissed()) {
+      var received = peer.received();
+      if (received.isPresent()) {
+        // The members may never come back, so the last transactions must not wait for a leader.
+        upload(received.getAsLong(), Instant.EPOCH, writer, store);
+      }
       progress.hasNone("no leader is heard");
-      return;
-    }
-    try {
-      writer.store(log(store), committed.getAsLong(), until);
+    } else if (upload(committed.getAsLong(), until, writer, store).isPresent()) {
       progress.hasAll();
+    }
+  }
+
+  /** Whether the server had written every transaction up to the zxid; empty after a failure. */
+  private Optional<Boolean> upload(long zxid, Instant until, LogWriter writer, BackupStore store)
+      throws MissingTransactions {
+    try {
+      return Optional.of(writer.store(log(store), zxid, until));
     } catch (MissingTransactions e) {
       throw e;
     } catch (IOException e) {
       progress.hasNone(e.getMessage());
       LOG.warn("transactions are stored later: {}", e.getMessage());
+      return Optional.empty();
     }
   }
 

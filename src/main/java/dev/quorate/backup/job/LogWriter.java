@@ -69,15 +69,18 @@ final class LogWriter {
    * @param log with the present key
    * @param committed the last transaction that counts; a server may have written more
    * @param until when every transaction that was committed by then is among them
+   * @return whether the server had written all of them to its files
    */
-  void store(TransactionLog log, long committed, Instant until) throws IOException {
+  boolean store(TransactionLog log, long committed, Instant until) throws IOException {
     var before = lead.begin();
     for (long end : ends(committed)) {
       keep(log, end, Instant.EPOCH, Optional.empty());
     }
-    if (keep(log, committed, until, before)) {
+    boolean isAll = keep(log, committed, until, before);
+    if (isAll) {
       lead.hasAll(until);
     }
+    return isAll;
   }
 
   /** Where parts end on the way to a transaction that is too far ahead for one. */

@@ -43,6 +43,9 @@ public final class BackupPod {
   /** Then something is wrong that will not mend itself. */
   private static final long LONGEST_SECONDS = 6 * 3600;
 
+  /** The time that a deleted log pod has to upload the transactions that it has received. */
+  private static final long FINAL_UPLOAD_SECONDS = 30;
+
   private static final String SCRATCH = "ephemeral-storage";
 
   /** Else the Cluster Autoscaler keeps the node of a pod whose controller it does not know. */
@@ -111,6 +114,7 @@ public final class BackupPod {
             .orElse(plain)
             .editSpec()
             .withRestartPolicy("Always")
+            .withTerminationGracePeriodSeconds(FINAL_UPLOAD_SECONDS)
             .editFirstContainer()
             .withReadinessProbe(stored())
             .endContainer()

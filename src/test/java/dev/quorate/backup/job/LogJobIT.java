@@ -1,0 +1,169 @@
+package dev.quorate.backup.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.backup.LogFiles;
+import dev.quorate.backup.store.Archive;
+import dev.quorate.backup.store.TransactionLog;
+import dev.quorate.local.process.ZooKeeperDistribution;
+import dev.quorate.model.job.BackupTask;
+import dev.quorate.model.job.StoragePlace;
+import dev.quorate.testing.BareEnsemble;
+import dev.quorate.testing.Eventually;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A log pod, here a JVM beside a real server, keeps no received transaction to itself. */
+@Tag("storage")
+class LogJobIT {
+  private static final Duration NEVER = Duration.ofDays(1);
+  private static final int WRITES = 200;
+
+  @TempDir Path folder;
+  private BareEnsemble ensemble;
+  private CuratorFramework client;
+  private Process pod;
+
+  /** Its arguments are the server's host, a folder, and the time between two uploads. */
+  static final class LogPod {
+    private LogPod() {}
+
+    public static void main(String[] args) throws Exception {
+      var line = "server.1=%s:2888:3888:participant;%1$s:2181".formatted(args[0]);
+      var settings = Map.of("tickTime", "1000", "initLimit", "20", "syncLimit", "3");
+      var folder = Path.of(args[1]);
+      new LogJob(
+              new BackupTask(
+                  "log",
+                  "ns/zk",
+                  "uid",
+                  null,
+                  null,
+                  List.of(line),
+                  settings,
+                  place(folder),
+                  null,
+                  null),
+              args[0].replaceFirst("\\d+$", "253"),
+              Optional::empty,
+              Files.createDirectory(folder.resolve("work")),
+              Duration.ofMinutes(1),
+              Duration.parse(args[2]),
+              new LogProgress(InstantSource.system()))
+          .runUntilTerminated();
+    }
+  }
+
+  private static StoragePlace place(Path folder) {
+    return new StoragePlace("ns/zk", folder.resolve("store").toString(), null, null, null);
+  }
+
+  @AfterEach
+  void end() throws InterruptedException {
+    pod.destroyForcibly().waitFor();
+    client.close();
+    ensemble.close();
+  }
+
+  /** Returns the zxid of the last write, once the pod has received it. */
+  private long followWrites(Duration betweenUploads) throws Exception {
+    ensemble = BareEnsemble.of(ZooKeeperDistribution.usual(), 1, 0).start();
+    var host = ensemble.server(1).host();
+    client = CuratorFrameworkFactory.newClient(host + ":2181", new RetryOneTime(100));
+    client.start();
+    pod =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                LogPod.class.getName(),
+                host,
+                folder.toString(),
+                betweenUploads.toString())
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolve("pod.log").toFile())
+            .start();
+    Eventually.holds("the first backup is stored", () -> !manifests().isEmpty());
+    awaitReceived("following");
+    for (int i = 0; i < WRITES; i++) {
+      client.setData().forPath("/", new byte[100]);
+    }
+    return awaitReceived("last");
+  }
+
+  private List<Path> manifests() throws IOException {
+    try (var files = Files.list(Files.createDirectories(folder.resolve("store/ns/zk")))) {
+      return files.filter(file -> file.toString().endsWith(".json")).toList();
+    }
+  }
+
+  private long awaitReceived(String name) throws Exception {
+    client.create().forPath("/" + name);
+    var files = folder.resolve("work/member/version-2");
+    Eventually.holds(
+        "the pod has received /" + name,
+        () -> {
+          for (var file : LogFiles.of(files)) {
+            if (Files.readString(file, StandardCharsets.ISO_8859_1).contains("/" + name)) {
+              return true;
+            }
+          }
+          return false;
+        });
+    return client.checkExists().forPath("/" + name).getCzxid();
+  }
+
+  /** The zxid that a restore reaches from the first backup. */
+  private long stored() throws IOException {
+    try (var store = Stores.open(place(folder))) {
+      var backup = new Archive(store, Optional.empty(), folder).all().getFirst();
+      var log = new TransactionLog(store, backup.log(), Optional.empty(), folder);
+      return TransactionLog.end(log.parts(), backup.zxid());
+    }
+  }
+
+  private void assertStoresOnSigterm(long last) throws Exception {
+    assertThat(stored()).isLessThan(last - WRITES);
+
+    pod.destroy();
+
+    assertThat(pod.waitFor(Duration.ofSeconds(30))).as("exits within its grace period").isTrue();
+    assertThat(stored()).isEqualTo(last);
+  }
+
+  @Test
+  void uploadsOnSigtermWhileTheEnsembleRuns() throws Exception {
+    assertStoresOnSigterm(followWrites(NEVER));
+  }
+
+  @Test
+  void uploadsOnSigtermAfterTheMembersHaveStopped() throws Exception {
+    long last = followWrites(NEVER);
+    ensemble.server(1).kill();
+
+    assertStoresOnSigterm(last);
+  }
+
+  @Test
+  void uploadsWithoutALeaderWhileItKeepsRunning() throws Exception {
+    long last = followWrites(Duration.ofSeconds(10));
+    ensemble.server(1).kill();
+
+    Eventually.holds("the last write is stored", () -> stored() == last);
+  }
+}
