@@ -5,15 +5,18 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.facts.ObservedState;
 import dev.quorate.facts.PodFacts;
+import dev.quorate.model.TlsStage;
 import dev.quorate.validation.subject.LoggedIn;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Constants;
 import java.net.HttpURLConnection;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Whom would a change of encryption lock out? Only while one is asked for are users listed, and
@@ -32,13 +35,29 @@ record LoggedInUsers(KubernetesClient client, Set<String> namespaces) {
                 && state
                     .expected()
                     .anyMatch(m -> m.pod().filter(PodFacts::refusesPlaintext).isEmpty());
-    return changes ? list(cluster) : LoggedIn.NOBODY;
+    return changes ? list(cluster, isPending(tls.isPresent(), state)) : LoggedIn.NOBODY;
   }
 
-  private LoggedIn list(ZookeeperCluster cluster) {
+  /**
+   * Whether members still accept the logins that the change would lock out. After the change, a
+   * missing permission must not invalidate the spec, for example whenever a pod is replaced.
+   */
+  private static boolean isPending(boolean wantsTls, ObservedState state) {
+    return wantsTls
+        ? state.pods().anyMatch(pod -> !pod.refusesPlaintext())
+        : Stream.concat(state.pods().map(PodFacts::tls), state.nextTls())
+            .anyMatch(TlsStage::servesTls);
+  }
+
+  private LoggedIn list(ZookeeperCluster cluster, boolean isPending) {
     var byCertificate = new TreeSet<String>();
     var byPassword = new TreeSet<String>();
-    for (var user : users()) {
+    var users = new ArrayList<ZookeeperUser>();
+    var forbidden = new TreeSet<String>();
+    for (var namespace : namespaces) {
+      usersIn(namespace).ifPresentOrElse(users::addAll, () -> forbidden.add(text(namespace)));
+    }
+    for (var user : users) {
       var spec = user.getSpec();
       if (isProvided(user) && spec.clusterRef().isTo(cluster, user)) {
         var name = user.getMetadata().getNamespace() + "/" + user.getMetadata().getName();
@@ -47,7 +66,16 @@ record LoggedInUsers(KubernetesClient client, Set<String> namespaces) {
         (hasPassword ? byPassword : byCertificate).add(name);
       }
     }
-    return new LoggedIn(byCertificate, byPassword);
+    var unknown =
+        Optional.of("it has no permission to list them in " + String.join(", ", forbidden))
+            .filter(_ -> isPending && !forbidden.isEmpty());
+    return new LoggedIn(byCertificate, byPassword, unknown);
+  }
+
+  private static String text(String namespace) {
+    return namespace.equals(Constants.WATCH_ALL_NAMESPACES)
+        ? "all namespaces"
+        : "the namespace " + namespace;
   }
 
   /** Others cannot log in yet, so there is nobody to lock out. */
@@ -58,21 +86,20 @@ record LoggedInUsers(KubernetesClient client, Set<String> namespaces) {
         && user.getStatus().identity() != null;
   }
 
-  /** None where their definition is not installed. */
-  private List<ZookeeperUser> users() {
+  /** Empty if the operator may not list them. Without their CRD there are no users. */
+  private Optional<List<ZookeeperUser>> usersIn(String namespace) {
     var all = client.resources(ZookeeperUser.class);
     try {
-      return namespaces.contains(Constants.WATCH_ALL_NAMESPACES)
-          ? all.inAnyNamespace().list().getItems()
-          : namespaces.stream()
-              .flatMap(namespace -> all.inNamespace(namespace).list().getItems().stream())
-              .toList();
+      return Optional.of(
+          namespace.equals(Constants.WATCH_ALL_NAMESPACES)
+              ? all.inAnyNamespace().list().getItems()
+              : all.inNamespace(namespace).list().getItems());
     } catch (KubernetesClientException e) {
-      if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
-          || e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
-        return List.of();
-      }
-      throw e;
+      return switch (e.getCode()) {
+        case HttpURLConnection.HTTP_NOT_FOUND -> Optional.of(List.of());
+        case HttpURLConnection.HTTP_FORBIDDEN -> Optional.empty();
+        default -> throw e;
+      };
     }
   }
 }

@@ -55,4 +55,18 @@ class LoggedInUsersTest {
     assertThat(refusals("tls: {clients: Accepted}", PASSWORDS)).isEmpty();
     assertThat(refusals("", PASSWORDS)).isEmpty();
   }
+
+  @Test
+  void usersThatCannotBeListedBlockBothChanges() {
+    var unknown = new LoggedIn(new TreeSet<>(), new TreeSet<>(), Optional.of("no permission"));
+
+    assertThat(refusals("", unknown))
+        .singleElement()
+        .asString()
+        .contains("spec.tls,", "no permission", "RBAC");
+    assertThat(refusals("\ntls: {clients: Required}", unknown))
+        .singleElement()
+        .asString()
+        .contains("spec.tls.clients", "no permission");
+  }
 }

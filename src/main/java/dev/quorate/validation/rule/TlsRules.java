@@ -89,6 +89,14 @@ public final class TlsRules {
               + some(users.byPassword()),
           "change their type to Certificate first, or write Accepted");
     }
+    users
+        .unknown()
+        .filter(_ -> tls == null || !isForced)
+        .ifPresent(why ->
+            report.refuse(
+                tls == null ? "spec.tls" : "spec.tls.clients",
+                "the operator cannot check whether this change locks out ZookeeperUsers: " + why,
+                "apply the RBAC permissions of this release, or revert the change"));
   }
 
   /** Whether clients are asked to use it, and to have a certificate. */
