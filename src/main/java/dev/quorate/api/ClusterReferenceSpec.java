@@ -7,15 +7,16 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
-/** Which ensemble a user or a znode belongs to. */
+/** The ensemble that a user, a znode, a backup or a schedule refers to. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ClusterReferenceSpec(
     @JsonPropertyDescription("Name of the ZookeeperCluster.") @Required @Size(min = 1, max = 63)
         String name,
     @JsonPropertyDescription(
-            "Its namespace; it has to admit this one in spec.applications.namespaces. Default: this"
-                + " namespace.")
+            "Namespace of the ZookeeperCluster. A ZookeeperUser or ZookeeperZnode may name a different"
+                + " namespace if the ZookeeperCluster admits its own in spec.applications.namespaces."
+                + " A backup or schedule may not. Default: this namespace.")
         @Size(min = 1, max = 63)
         String namespace) {
 
@@ -25,7 +26,9 @@ public record ClusterReferenceSpec(
    * @param resource that has the reference
    */
   public String namespaceFor(HasMetadata resource) {
-    return namespace == null ? resource.getMetadata().getNamespace() : namespace.strip();
+    return namespace == null || namespace.isBlank()
+        ? resource.getMetadata().getNamespace()
+        : namespace.strip();
   }
 
   /**

@@ -11,7 +11,8 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ZnodeAccessSpec(
-    @JsonPropertyDescription("Name of a ZookeeperUser; one of another namespace as namespace/name.")
+    @JsonPropertyDescription(
+            "Name of a ZookeeperUser, or namespace/name for a user in a different namespace that the ensemble admits.")
         @Required
         @Size(min = 1, max = 127)
         String user,

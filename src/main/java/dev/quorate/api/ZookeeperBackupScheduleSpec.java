@@ -20,7 +20,7 @@ import java.util.List;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonDeserialize(using = ZookeeperBackupScheduleSpec.Reader.class)
 public record ZookeeperBackupScheduleSpec(
-    @JsonPropertyDescription("The ensemble, in this namespace.") @Required
+    @JsonPropertyDescription("The ensemble to back up. It must be in this namespace.") @Required
         ClusterReferenceSpec clusterRef,
     @JsonPropertyDescription(
             "When one is made, as five fields of cron: minute, hour, day of the month, month, day of the"

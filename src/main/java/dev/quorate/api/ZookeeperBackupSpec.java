@@ -20,7 +20,7 @@ import java.util.List;
     value = "self == oldSelf",
     message = "spec: cannot change, because the backup is what it is; make another ZookeeperBackup")
 public record ZookeeperBackupSpec(
-    @JsonPropertyDescription("The ensemble, in this namespace.") @Required
+    @JsonPropertyDescription("The ensemble to back up. It must be in this namespace.") @Required
         ClusterReferenceSpec clusterRef,
     @JsonPropertyDescription("Where the backup is kept.") @Required BackupStorageSpec storage,
     List<String> unreadable) {

@@ -38,8 +38,8 @@ public record ZookeeperZnodeSpec(
         @Size(min = 2, max = 1024)
         String path,
     @JsonPropertyDescription(
-            "Name of the ZookeeperUser who may do everything there; one of another namespace as"
-                + " namespace/name. Default: nobody, and everybody may do everything.")
+            "Name of the ZookeeperUser who may do everything there, or namespace/name for a user"
+                + " in a different namespace that the ensemble admits. Default: nobody, and everybody may do everything.")
         @Size(min = 1, max = 127)
         String owner,
     @JsonPropertyDescription("Who else may do what there. Default: nobody.") @Size(max = 100)
@@ -55,7 +55,9 @@ public record ZookeeperZnodeSpec(
         Boolean adopt,
     @JsonPropertyDescription(
             "When this resource is deleted: Retain keeps the data, Delete removes the path and all that"
-                + " is below it. Default: Retain.")
+                + " is below it. Deleting the CRD or the ZookeeperCluster never removes the data."
+                + " Deleting the namespace removes it only if this resource has the annotation"
+                + " zookeeper.quorate.dev/allow-deletion=true. Default: Retain.")
         RetentionPolicy retention,
     List<String> unreadable) {
   /** Values of the wrong type are left out and named. */

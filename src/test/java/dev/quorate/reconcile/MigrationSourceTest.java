@@ -1,0 +1,55 @@
+package dev.quorate.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.Yaml;
+import dev.quorate.validation.Validated;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A migration copies all data, so a ZookeeperCluster in another namespace has to admit it. */
+class MigrationSourceTest {
+  private static final String MEMBER = "zk-0.zk-members.zoo.svc.cluster.local";
+
+  private static Optional<String> rejection(
+      String namespace, String host, String admitted, ObservedStates state) {
+    var source =
+        Yaml.of(
+            ZookeeperCluster.class,
+            "{metadata: {name: zk, namespace: zoo}, spec: {applications: {namespaces: [%s]}}}",
+            admitted);
+    var copy =
+        Yaml.of(
+            ZookeeperCluster.class,
+            "{metadata: {name: copy, namespace: %s}, spec: {migrateFrom: {servers: ['server.1=%s:2888:3888;2181']}}}",
+            namespace,
+            host);
+    return new MigrationSource(() -> Stream.of(source, copy))
+        .rejection(copy, state.build())
+        .map(refused -> ((Validated.Refused) refused).message());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {MEMBER, MEMBER + ".", "zk-0.zk-members.zoo", "ZK-0.ZK-Members.Zoo.svc"})
+  void membersOfAnEnsembleThatDoesNotAdmitTheNamespaceAreRejected(String host) {
+    assertThat(rejection("team", host, "shop", ObservedStates.nothing(3)).orElseThrow())
+        .startsWith(
+            "spec.migrateFrom.servers: ZookeeperCluster zoo/zk does not admit the namespace team");
+  }
+
+  @Test
+  void admittedLocalExternalAndRunningMigrationsAreAccepted() {
+    var fresh = ObservedStates.nothing(3);
+
+    assertThat(rejection("team", MEMBER, "team", fresh)).isEmpty();
+    assertThat(rejection("team", MEMBER, "'*'", fresh)).isEmpty();
+    assertThat(rejection("zoo", MEMBER, "", fresh)).isEmpty();
+    assertThat(rejection("team", "old-0.old-headless.zoo.svc", "", fresh)).isEmpty();
+    assertThat(rejection("team", MEMBER, "", ObservedStates.healthy(3))).isEmpty();
+  }
+}
