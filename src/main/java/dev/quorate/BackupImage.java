@@ -1,6 +1,7 @@
 package dev.quorate;
 
 import dev.quorate.model.JobImage;
+import dev.quorate.resource.backup.ImageSource;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -12,7 +13,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,9 +20,10 @@ import org.slf4j.LoggerFactory;
  * The image that takes and restores backups: the operator's own, unless another one is configured.
  * Empty while nobody knows it.
  */
-final class BackupImage implements Supplier<JobImage> {
+final class BackupImage implements ImageSource {
   private static final Logger LOG = LoggerFactory.getLogger(BackupImage.class);
   private static final Duration BETWEEN_QUESTIONS = Duration.ofMinutes(1);
+  private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
 
   /** As the manifests name the container that runs the operator. */
   private static final String CONTAINER = "quorate";
@@ -36,6 +37,7 @@ final class BackupImage implements Supplier<JobImage> {
   private final KubernetesClient client;
   private final InstantSource clock;
   private JobImage found = JobImage.UNKNOWN;
+  private Optional<String> failure = Optional.empty();
   private Instant next = Instant.MIN;
 
   /**
@@ -53,24 +55,39 @@ final class BackupImage implements Supplier<JobImage> {
   @Override
   public synchronized JobImage get() {
     if (!found.isKnown() && pod.isPresent() && clock.instant().isAfter(next)) {
-      next = clock.instant().plus(BETWEEN_QUESTIONS);
-      found = ownImage(pod.get());
+      read(pod.get());
     }
     return configured.isEmpty() ? found : new JobImage(configured, found.pullSecrets());
   }
 
-  private JobImage ownImage(String name) {
+  @Override
+  public synchronized Optional<String> readFailure() {
+    return failure;
+  }
+
+  private void read(String name) {
     try {
-      return Optional.ofNullable(client.pods().inNamespace(namespace).withName(name).get())
-          .map(Pod::getSpec)
-          .flatMap(own ->
-              program(own.getContainers())
-                  .map(program -> new JobImage(program.getImage(), pullSecrets(own))))
-          .orElse(JobImage.UNKNOWN);
+      found = ownImage(name);
+      // A caller that has just got no image may still ask why.
+      failure = failure.filter(_ -> found.isKnown());
+      next = clock.instant().plus(BETWEEN_QUESTIONS);
     } catch (KubernetesClientException e) {
-      LOG.debug("the operator's own pod cannot be read: {}", e.getMessage());
-      return JobImage.UNKNOWN;
+      var cause = Optional.of(String.valueOf(e.getMessage()));
+      if (!cause.equals(failure)) {
+        LOG.warn("cannot read the operator's pod to determine the backup image: {}", cause.get());
+      }
+      failure = cause;
+      next = clock.instant().plus(configured.isEmpty() ? AFTER_FAILURE : BETWEEN_QUESTIONS);
     }
+  }
+
+  private JobImage ownImage(String name) {
+    return Optional.ofNullable(client.pods().inNamespace(namespace).withName(name).get())
+        .map(Pod::getSpec)
+        .flatMap(own ->
+            program(own.getContainers())
+                .map(program -> new JobImage(program.getImage(), pullSecrets(own))))
+        .orElse(JobImage.UNKNOWN);
   }
 
   private static List<String> pullSecrets(PodSpec own) {

@@ -200,14 +200,17 @@ final class LoopWiring {
   }
 
   private static BackupLoops.Surroundings backups(
-      OperatorProcess.LoopDependencies given, Supplier<JobImage> image) {
+      OperatorProcess.LoopDependencies given, BackupImage image) {
     return new BackupLoops.Surroundings(
         terms(given), installation(given), image, given.meters().backups(), Clock.systemUTC());
   }
 
   private static ResourceLoops.Terms terms(OperatorProcess.LoopDependencies given) {
     return new ResourceLoops.Terms(
-        given.client(), OperatorProcess.loopSettings(given.config()), given.blind());
+        given.client(),
+        OperatorProcess.loopSettings(given.config()),
+        given.loopMeters(),
+        given.blind());
   }
 
   private static Planner planner(OperatorConfig config) {

@@ -30,6 +30,11 @@ public record ObjectWriter(KubernetesClient client) {
     }
   }
 
+  /** A dry run; throws what the API server would answer if the object were created. */
+  public void tryCreation(HasMetadata object) {
+    client.resource(object).dryRun().create();
+  }
+
   /** Takes away what it says of its owners, who are gone. */
   public void disown(HasMetadata object) {
     client

@@ -4,8 +4,10 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 
 /** Counts and times what the control loop does, without a series per cluster. */
@@ -17,6 +19,10 @@ public final class LoopMeters {
   private final Counter requeues;
 
   public LoopMeters(MeterRegistry registry) {
+    this(registry, result -> counter(registry, Metric.RECONCILES, "result", result));
+  }
+
+  private LoopMeters(MeterRegistry registry, Function<String, Counter> results) {
     this.registry = registry;
     duration =
         Timer.builder(Metric.RECONCILE_SECONDS.meter())
@@ -31,11 +37,21 @@ public final class LoopMeters {
                 Duration.ofSeconds(2),
                 Duration.ofSeconds(10))
             .register(registry);
-    successes = counter(Metric.RECONCILES, "result", "success");
-    failures = counter(Metric.RECONCILES, "result", "failure");
+    successes = results.apply("success");
+    failures = results.apply("failure");
     requeues = counter(Metric.WATCHDOG_REQUEUES);
     // There from the start, or the first failure would be no increase.
     List.of("sent", "failed", "dropped").forEach(this::notifications);
+  }
+
+  /**
+   * Meters for the controller of another kind. Only its results are exported, under a separate
+   * name, so that the series about ensembles keep their labels and their meaning.
+   */
+  public LoopMeters ofController(String controller) {
+    return new LoopMeters(
+        new CompositeMeterRegistry(),
+        result -> counter(Metric.RESOURCE_RECONCILES, "controller", controller, "result", result));
   }
 
   /** One look at a cluster went through. */
@@ -86,6 +102,10 @@ public final class LoopMeters {
   }
 
   private Counter counter(Metric metric, String... tags) {
+    return counter(registry, metric, tags);
+  }
+
+  private static Counter counter(MeterRegistry registry, Metric metric, String... tags) {
     return Counter.builder(metric.meter()).description(metric.help()).tags(tags).register(registry);
   }
 }

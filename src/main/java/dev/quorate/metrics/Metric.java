@@ -16,6 +16,12 @@ public enum Metric {
       "quorate_reconciles_total",
       "Looks at clusters, by result: success, or failure when it is tried again later.",
       Scope.RESULT),
+  RESOURCE_RECONCILES(
+      Type.COUNTER,
+      "quorate_resource_reconciles_total",
+      "Reconciliations of users, znodes, backups and schedules, by controller and result: success,"
+          + " or failure when the reconciliation is retried.",
+      Scope.CONTROLLER),
   RECONCILE_QUEUE(
       Type.GAUGE, "quorate_reconcile_queue", "Clusters that wait for a free worker right now."),
   WATCHDOG_REQUEUES(
@@ -174,6 +180,7 @@ public enum Metric {
   private enum Scope {
     PROCESS,
     RESULT,
+    CONTROLLER,
     REQUEST,
     CLUSTER,
     BLOCKER,
@@ -190,6 +197,7 @@ public enum Metric {
       return switch (this) {
         case PROCESS -> List.of();
         case RESULT -> List.of("result");
+        case CONTROLLER -> List.of("controller", "result");
         case REQUEST -> List.of("verb", "code");
         case CLUSTER -> List.of("namespace", "cluster");
         case BLOCKER -> List.of("namespace", "cluster", "reason");

@@ -4,13 +4,17 @@ import dev.quorate.api.ClusterReferenceSpec;
 import dev.quorate.api.OperatorStatus;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.model.Reason;
+import dev.quorate.validation.NamespaceReference;
+import dev.quorate.validation.NamespaceReference.Target;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.net.HttpURLConnection;
 import java.util.Optional;
 
 /**
- * Finds the ensemble that a user or a znode refers to, or says why there is none for it.
+ * Resolves the {@code clusterRef} of every kind, and applies the namespace rule to it.
  *
  * @param installation what other installations of the operator call this one
  */
@@ -27,6 +31,9 @@ public record EnsembleLookup(
 
     /** There is none yet. */
     record NotHere(Finding why) implements Answer {}
+
+    /** The resource's namespace has no access to the ensemble, and learns nothing about it. */
+    record Denied(Finding why) implements Answer {}
 
     /** There is none any more, or never was. */
     record Gone(Finding why) implements Answer {}
@@ -45,23 +52,60 @@ public record EnsembleLookup(
     return reference != null && reference.name() != null && id(resource, reference).equals(cluster);
   }
 
-  /** Only when it admits the resource. */
+  /** The only way from a reference to an ensemble. */
   public Answer find(HasMetadata resource, ClusterReferenceSpec reference) {
-    var found = locate(resource, reference);
-    return found instanceof Answer.Here(KnownEnsemble known)
-            && !known.ensemble().admits(resource.getMetadata().getNamespace())
-        ? notAdmitted(resource, id(resource, reference))
-        : found;
-  }
-
-  public Answer locate(HasMetadata resource, ClusterReferenceSpec reference) {
     if (reference == null || reference.name() == null) {
       return new Answer.NotHere(
           Finding.invalid(
               "spec.clusterRef.name: is missing; write the name of a ZookeeperCluster"));
     }
     var id = id(resource, reference);
-    return ensembles.find(id).map(known -> of(id, known)).orElseGet(() -> unknown(id));
+    var known = ensembles.find(id);
+    if (known.isEmpty() && NamespaceReference.clusterRefOf(resource).canBeAdmitted()) {
+      return unknown(id);
+    }
+    return denial(resource, id, known)
+        .<Answer>map(Answer.Denied::new)
+        .orElseGet(() -> known.map(one -> of(id, one)).orElseGet(() -> unknown(id)));
+  }
+
+  /** Why the resource has no access, as far as the ensemble is known. Sends no request. */
+  public Optional<Finding> denial(HasMetadata resource, ClusterReferenceSpec reference) {
+    if (reference == null || reference.name() == null) {
+      return Optional.empty();
+    }
+    var id = id(resource, reference);
+    return denial(resource, id, ensembles.find(id));
+  }
+
+  private static Optional<Finding> denial(
+      HasMetadata resource, ResourceID id, Optional<KnownEnsemble> known) {
+    var target =
+        known
+            .map(one -> Target.of(one.ensemble()))
+            .orElseGet(() -> Target.unknown(id.getNamespace().orElseThrow(), id.getName()));
+    return denial(
+        NamespaceReference.clusterRefOf(resource), resource.getMetadata().getNamespace(), target);
+  }
+
+  /**
+   * The result of the namespace rule for a reference.
+   *
+   * @param namespace that would get access to the ensemble
+   */
+  public static Optional<Finding> denial(
+      NamespaceReference reference, String namespace, Target ensemble) {
+    var reason = reference.canBeAdmitted() ? Reason.NAMESPACE_NOT_ADMITTED : Reason.INVALID_SPEC;
+    return reference
+        .objection(namespace, ensemble)
+        .map(refusal -> Finding.bad(reason, refusal.message()));
+  }
+
+  /** The ensemble in whatever state it is; empty if it is unknown or the resource has no access. */
+  public Optional<KnownEnsemble> known(HasMetadata resource, ClusterReferenceSpec reference) {
+    return isKnown(resource, reference) && denial(resource, reference).isEmpty()
+        ? ensembles.find(id(resource, reference))
+        : Optional.empty();
   }
 
   /**
@@ -86,15 +130,20 @@ public record EnsembleLookup(
         : waits("ZookeeperCluster %s has not formed yet".formatted(text(id)));
   }
 
-  private static Answer notAdmitted(HasMetadata resource, ResourceID id) {
-    return new Answer.NotHere(
-        Finding.bad(
-            Reason.NAMESPACE_NOT_ADMITTED,
-            "ZookeeperCluster %s does not admit the namespace %s; it can be added to its spec.applications.namespaces"
-                .formatted(text(id), resource.getMetadata().getNamespace())));
+  private Answer unknown(ResourceID id) {
+    try {
+      return read(id);
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      return waits(
+          "spec.clusterRef.namespace: the operator has no permission to read ZookeeperCluster %s; name a namespace that the operator watches"
+              .formatted(text(id)));
+    }
   }
 
-  private Answer unknown(ResourceID id) {
+  private Answer read(ResourceID id) {
     var cluster =
         client
             .resources(ZookeeperCluster.class)

@@ -19,6 +19,7 @@ import java.util.OptionalLong;
  *     somebody else
  * @param members that can be asked, as {@code host:port}
  * @param dataSize bytes of all nodes then; empty when nobody has said
+ * @param hasPods whether the pod of any member exists, even a terminating one
  */
 public record KnownEnsemble(
     Ensemble ensemble,
@@ -26,7 +27,8 @@ public record KnownEnsemble(
     Optional<AuthorityFacts> authorities,
     Optional<CertificateFacts> issued,
     List<String> members,
-    OptionalLong dataSize) {
+    OptionalLong dataSize,
+    boolean hasPods) {
   public KnownEnsemble {
     members = List.copyOf(members);
   }
@@ -45,12 +47,23 @@ public record KnownEnsemble(
         <= members.size();
   }
 
+  /** Whether {@code spec.stopped} is true and members may still accept writes. */
+  public boolean isStopping() {
+    return ensemble.stopped() && hasPods;
+  }
+
+  /** The same with a newer spec and newer information about pods. */
+  KnownEnsemble with(Ensemble newer, boolean podsExist) {
+    return new KnownEnsemble(newer, topology, authorities, issued, members, dataSize, podsExist);
+  }
+
   /** Whether applications are told the same by both. */
   public boolean tellsTheSameAs(KnownEnsemble other) {
     return ensemble.equals(other.ensemble)
         && topology.equals(other.topology)
         && authorities.equals(other.authorities)
-        && issued.equals(other.issued);
+        && issued.equals(other.issued)
+        && isStopping() == other.isStopping();
   }
 
   /** Whether every member takes TLS from clients. */

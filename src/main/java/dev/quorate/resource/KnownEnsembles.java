@@ -1,6 +1,7 @@
 package dev.quorate.resource;
 
 import dev.quorate.health.Formation;
+import dev.quorate.model.Ensemble;
 import dev.quorate.model.Names;
 import dev.quorate.plan.Plan;
 import dev.quorate.planner.membership.Contacts;
@@ -17,8 +18,11 @@ import java.util.function.Consumer;
 /** Remembers what passes over ensembles have found, for the loops over other resources. */
 public final class KnownEnsembles {
   private final Map<ResourceID, KnownEnsemble> known = new ConcurrentHashMap<>();
-  private final Map<ResourceID, Plan> plans = new ConcurrentHashMap<>();
+  private final Map<ResourceID, Seen> seen = new ConcurrentHashMap<>();
   private final List<Consumer<ResourceID>> listeners = new CopyOnWriteArrayList<>();
+
+  /** A reconciliation with the same values as the previous one has found nothing new. */
+  private record Seen(Plan plan, Ensemble ensemble, boolean hasPods) {}
 
   /** Has somebody told of each ensemble that is not what it was. */
   public void listen(Consumer<ResourceID> who) {
@@ -29,15 +33,18 @@ public final class KnownEnsembles {
     listeners.forEach(listener -> listener.accept(cluster));
   }
 
-  /** A pass has come to its end; one that found nothing new has the plan of the one before. */
+  /** Takes the result of a reconciliation. */
   public void passed(Pass pass) {
-    if (pass instanceof Pass.Planned planned
-        && !planned.plan().equals(plans.put(id(pass), planned.plan()))) {
-      learn(planned);
+    if (pass instanceof Pass.Planned planned) {
+      boolean hasPods = planned.state().pods().findAny().isPresent();
+      var now = new Seen(planned.plan(), planned.validated().ensemble(), hasPods);
+      if (!now.equals(seen.put(id(pass), now))) {
+        learn(planned, hasPods);
+      }
     }
   }
 
-  private void learn(Pass.Planned pass) {
+  private void learn(Pass.Planned pass, boolean hasPods) {
     var ensemble = pass.validated().ensemble();
     var state = pass.state();
     TopologyDecision.decide(ensemble, state, Formation.of(state))
@@ -48,7 +55,13 @@ public final class KnownEnsembles {
                 state.tls().authorities(),
                 state.tls().member(),
                 members(pass),
-                state.dataSize()))
+                state.dataSize(),
+                hasPods))
+        // The admitted namespaces have to follow the spec even while the topology is unknown.
+        .or(() ->
+            find(id(pass))
+                .filter(before -> before.ensemble().owner().equals(ensemble.owner()))
+                .map(before -> before.with(ensemble, hasPods)))
         .ifPresent(now -> know(id(pass), now));
   }
 
@@ -79,7 +92,7 @@ public final class KnownEnsembles {
   /** An ensemble is gone, or left to another installation. */
   public void remove(String namespace, String cluster) {
     var id = new ResourceID(cluster, namespace);
-    plans.remove(id);
+    seen.remove(id);
     if (known.remove(id) != null) {
       tell(id);
     }

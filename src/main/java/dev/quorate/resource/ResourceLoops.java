@@ -7,9 +7,11 @@ import dev.quorate.reconcile.LoopSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -24,9 +26,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class ResourceLoops implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ResourceLoops.class);
-  private static final int SECONDS_BETWEEN_LOOKS = 30;
+  private static final Duration BETWEEN_ATTEMPTS = Duration.ofSeconds(30);
 
   private final Terms terms;
+  private final Duration betweenAttempts;
   private final List<Class<? extends HasMetadata>> types = new ArrayList<>();
   private final List<ControlLoop<?>> loops = new ArrayList<>();
   private final ScheduledExecutorService starter =
@@ -39,15 +42,21 @@ public final class ResourceLoops implements AutoCloseable {
    *
    * @param blind told when a cache has stopped for good
    */
-  public record Terms(KubernetesClient client, LoopSettings settings, Consumer<String> blind) {}
+  public record Terms(
+      KubernetesClient client, LoopSettings settings, LoopMeters meters, Consumer<String> blind) {}
 
   public ResourceLoops(Terms terms) {
+    this(terms, BETWEEN_ATTEMPTS);
+  }
+
+  ResourceLoops(Terms terms, Duration betweenAttempts) {
     this.terms = terms;
+    this.betweenAttempts = betweenAttempts;
   }
 
   /**
-   * Adds one, which waits for {@link #begin}. What it does is not counted among the passes over
-   * ensembles.
+   * Adds one, which waits for {@link #begin}. Its reconciliations are counted separately from those
+   * of ensembles.
    *
    * @param gone told the namespace and name of a resource that is gone
    */
@@ -58,7 +67,7 @@ public final class ResourceLoops implements AutoCloseable {
             terms.client(),
             reconciler,
             terms.settings().every(Pace.AT_REST),
-            new LoopMeters(new SimpleMeterRegistry()),
+            terms.meters().ofController(HasMetadata.getSingular(type)),
             new ControlLoop.Owner() {
               @Override
               public void gone(String namespace, String name) {
@@ -81,26 +90,45 @@ public final class ResourceLoops implements AutoCloseable {
    * @param begun run when all loops have
    */
   public void begin(Runnable begun) {
-    starter.execute(() -> beginOrTryAgain(begun));
+    Queue<Runnable> steps = new ArrayDeque<>();
+    loops.forEach(loop -> steps.add(loop::start));
+    loops.forEach(loop -> steps.add(loop::open));
+    steps.add(begun);
+    starter.execute(() -> beginOrTryAgain(steps));
   }
 
-  private void beginOrTryAgain(Runnable begun) {
-    var missing = Definitions.missing(terms.client(), types, terms.settings().namespaces());
-    if (missing.isPresent()) {
-      if (!told) {
-        LOG.warn(
-            "{} are left alone until {}",
-            String.join(" and ", types.stream().map(t -> t.getSimpleName() + "s").toList()),
-            missing.get());
-        told = true;
+  /** The next attempt continues with the step that failed. */
+  private void beginOrTryAgain(Queue<Runnable> steps) {
+    try {
+      if (areDefined()) {
+        while (!steps.isEmpty()) {
+          steps.element().run();
+          steps.remove();
+        }
+        return;
       }
-      var _ =
-          starter.schedule(() -> beginOrTryAgain(begun), SECONDS_BETWEEN_LOOKS, TimeUnit.SECONDS);
-      return;
+    } catch (RuntimeException e) {
+      if (starter.isShutdown()) {
+        return;
+      }
+      LOG.error("the controllers of {} failed to start; the operator tries again", kinds(), e);
     }
-    loops.forEach(ControlLoop::start);
-    loops.forEach(ControlLoop::open);
-    begun.run();
+    var _ =
+        starter.schedule(
+            () -> beginOrTryAgain(steps), betweenAttempts.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private boolean areDefined() {
+    var missing = Definitions.missing(terms.client(), types, terms.settings().namespaces());
+    if (missing.isPresent() && !told) {
+      LOG.warn("{} are left alone until {}", kinds(), missing.get());
+      told = true;
+    }
+    return missing.isEmpty();
+  }
+
+  private String kinds() {
+    return String.join(" and ", types.stream().map(type -> type.getSimpleName() + "s").toList());
   }
 
   /** One for each loop, begun or not. */

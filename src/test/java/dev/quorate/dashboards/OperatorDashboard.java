@@ -75,6 +75,16 @@ final class OperatorDashboard {
                 "{{result}}",
                 "sum by (result) (rate(quorate_reconciles_total[" + Query.READ + "]))"),
         Panel.lines(
+                "Failed reconciliations of other kinds",
+                Unit.PER_SECOND,
+                "Reconciliations of users, znodes, backups and schedules that ended with an error and are retried.",
+                "when failures continue; the operator's log has the cause.")
+            .show(
+                "{{controller}}",
+                "sum by (controller) (rate(quorate_resource_reconciles_total{result=\"failure\"}["
+                    + Query.READ
+                    + "]))"),
+        Panel.lines(
                 "Duration of a look",
                 Unit.SECONDS,
                 "How long one look takes, with everything that is done about it. Slow members and a slow Kubernetes API make it longer.",

@@ -53,6 +53,7 @@ class MetricTest {
     loop.succeeded(Duration.ofMillis(3));
     loop.failed(Duration.ofMillis(3));
     loop.requeued();
+    loop.ofController("zookeeperuser").failed(Duration.ofMillis(3));
     loop.requested("get", "200");
     loop.notified("sent");
     for (Metric gauge :

@@ -1,5 +1,6 @@
 package dev.quorate.resource.application;
 
+import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.model.Labels;
 import dev.quorate.resource.EnsembleLookup;
@@ -213,14 +214,17 @@ final class Directory {
         .toList();
   }
 
-  /** The lists that a user is in. */
-  Lists listsOf(ResourceID user) {
+  /** The ACLs that a user is in. Znodes of other ensembles have no say, whomever they name. */
+  Lists listsOf(ZookeeperUser resource) {
+    var user = ResourceID.fromResource(resource);
+    var cluster = EnsembleLookup.id(resource, resource.getSpec().clusterRef());
     return new Lists() {
       @Override
       public Optional<String> obstacle() {
         boolean hasNone =
             links.complete().getAsBoolean()
-                && placesOf(user).allMatch(place -> place.filter(p -> !p.isMade()).isPresent());
+                && placesOf(user, cluster)
+                    .allMatch(place -> place.filter(p -> !p.isMade()).isPresent());
         return hasNone
             ? Optional.of(
                 "the login stays as it is: no ZookeeperZnode that is ready names this user, so lists"
@@ -232,7 +236,7 @@ final class Directory {
       @Override
       public boolean have(SortedSet<String> logins) {
         return links.complete().getAsBoolean()
-            && placesOf(user)
+            && placesOf(user, cluster)
                 .allMatch(
                     place -> place.filter(p -> !p.isMade() || hasAll(p, user, logins)).isPresent());
       }
@@ -245,8 +249,11 @@ final class Directory {
   }
 
   /** Empty for a znode that was not looked at yet. */
-  private Stream<Optional<Place>> placesOf(ResourceID user) {
+  private Stream<Optional<Place>> placesOf(ResourceID user, ResourceID cluster) {
     return znodesWith(user)
+        .filter(znode ->
+            znode.getSpec() != null
+                && EnsembleLookup.isOf(cluster, znode, znode.getSpec().clusterRef()))
         .filter(znode -> !znode.isMarkedForDeletion() || znode.hasFinalizer(HELD))
         .map(znode -> Optional.ofNullable(places.get(ResourceID.fromResource(znode))));
   }

@@ -5,6 +5,8 @@ import dev.quorate.model.Reason;
 import dev.quorate.resource.EnsembleLookup;
 import dev.quorate.resource.Finding;
 import dev.quorate.resource.KnownEnsemble;
+import dev.quorate.validation.NamespaceReference;
+import dev.quorate.validation.NamespaceReference.Target;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.Comparator;
 import java.util.List;
@@ -53,7 +55,9 @@ record Neighbours(ZookeeperZnode znode, List<ZookeeperZnode> asking, String home
   }
 
   private static boolean mayBeMade(ZookeeperZnode znode, KnownEnsemble ensemble) {
-    return ensemble.ensemble().admits(znode.getMetadata().getNamespace())
+    return NamespaceReference.ZNODE_CLUSTER
+            .objection(znode.getMetadata().getNamespace(), Target.of(ensemble.ensemble()))
+            .isEmpty()
         && ZnodePath.objection(znode, ensemble.ensemble().names().namespace()).isEmpty();
   }
 

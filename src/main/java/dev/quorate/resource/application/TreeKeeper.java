@@ -97,12 +97,14 @@ record TreeKeeper(
     var present = records.read(znode);
     var left = directory.leftTo(znode);
     boolean isNoted = present.isOf(path);
+    // The ConfigMap is in the resource's namespace, where it may have been written by hand.
+    boolean isWithinReach = ZnodePath.isWithinReach(znode, ensemble.ensemble().names().namespace());
     return new Pass(
         znode,
         ensemble,
         present,
         isNoted ? present.read() : left.orElse(ZnodeRecord.NONE),
-        isNoted || Neighbours.wasMade(znode) || left.isPresent(),
+        isWithinReach && (isNoted || Neighbours.wasMade(znode) || left.isPresent()),
         clock.instant());
   }
 
@@ -170,6 +172,13 @@ record TreeKeeper(
   /** Tells why a resource is refused; what it had before stays and is kept. */
   Kept refuse(ZookeeperZnode znode, KnownEnsemble ensemble, Finding why) {
     return refuse(begin(znode, ensemble), why);
+  }
+
+  /** A resource that never had access must not delay the password rotation of users it names. */
+  void deny(ZookeeperZnode znode) {
+    if (!Neighbours.wasMade(znode)) {
+      directory.place(ResourceID.fromResource(znode), Place.NONE);
+    }
   }
 
   private Kept refuse(Pass pass, Finding why) {

@@ -70,6 +70,7 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
           UpdateControl.<ZookeeperUser>noUpdate().rescheduleAfter(Pace.WHILE_WAITING);
       case EnsembleLookup.Answer.Paused(Finding why) -> tell(user, Optional.empty(), why, context);
       case EnsembleLookup.Answer.NotHere(Finding why) -> tell(user, Optional.empty(), why, context);
+      case EnsembleLookup.Answer.Denied(Finding why) -> tell(user, Optional.empty(), why, context);
       case EnsembleLookup.Answer.Gone(Finding why) -> tell(user, Optional.empty(), why, context);
       case EnsembleLookup.Answer.Elsewhere _ ->
           UpdateControl.<ZookeeperUser>noUpdate().rescheduleAfter(Pace.AT_REST);
@@ -156,13 +157,24 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
       Optional<IssuedLogin> login,
       Finding finding,
       Context<ZookeeperUser> context) {
-    var known = login.map(IssuedLogin::identity).or(() -> secrets.known(user));
+    var known = login.map(IssuedLogin::identity).or(() -> previousIdentity(user));
     if (login.isEmpty() && user.getSpec() != null && user.getSpec().clusterRef() != null) {
       // Whoever has logged in so far may go on, whatever is wrong by now.
       identify(user, known);
     }
     write(user, known, finding, context);
     return UpdateControl.<ZookeeperUser>noUpdate().rescheduleAfter(Pace.after(finding));
+  }
+
+  /**
+   * Anyone who can write Secrets in the user's namespace can claim a login. That claim counts only
+   * if the namespace has access to the ensemble, or had access when the login was issued.
+   */
+  private Optional<Identity> previousIdentity(ZookeeperUser user) {
+    boolean wasIssued = user.getStatus() != null && user.getStatus().identity() != null;
+    boolean isDenied =
+        user.getSpec() != null && ensembles.denial(user, user.getSpec().clusterRef()).isPresent();
+    return isDenied && !wasIssued ? Optional.empty() : secrets.known(user);
   }
 
   /**

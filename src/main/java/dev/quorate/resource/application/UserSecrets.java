@@ -136,7 +136,7 @@ final class UserSecrets {
     var now = clock.instant();
     return now.isBefore(created.plus(FOR_ITS_ZNODE))
         || (now.isBefore(since.plus(FOR_ITS_LISTS))
-            && !directory.listsOf(ResourceID.fromResource(user)).have(login.identity().ids()));
+            && !directory.listsOf(user).have(login.identity().ids()));
   }
 
   /** Nothing while this is no news. */
@@ -179,7 +179,7 @@ final class UserSecrets {
                 Owned.annotation(user, Labels.ROTATE_AT),
                 authorities(ensemble)),
             present,
-            directory.listsOf(id),
+            directory.listsOf(user),
             clock.instant());
   }
 

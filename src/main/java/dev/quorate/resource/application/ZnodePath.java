@@ -33,6 +33,16 @@ final class ZnodePath {
   }
 
   /**
+   * Whether the path is one that the resource's namespace may use.
+   *
+   * @param home namespace of the ensemble
+   */
+  static boolean isWithinReach(ZookeeperZnode znode, String home) {
+    var namespace = znode.getMetadata().getNamespace();
+    return home.equals(namespace) || isBelow(of(znode), top(namespace));
+  }
+
+  /**
    * @param home namespace of the ensemble, whose resources may be anywhere
    */
   static Optional<Finding> objection(ZookeeperZnode znode, String home) {
@@ -54,7 +64,7 @@ final class ZnodePath {
               "spec.path: %s belongs to ZooKeeper; choose another one".formatted(path)));
     }
     var own = top(znode.getMetadata().getNamespace());
-    return home.equals(znode.getMetadata().getNamespace()) || isBelow(path, own)
+    return isWithinReach(znode, home)
         ? Optional.empty()
         : Optional.of(
             Finding.invalid(

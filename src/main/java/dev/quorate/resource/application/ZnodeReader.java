@@ -13,6 +13,8 @@ import dev.quorate.resource.tree.Identity;
 import dev.quorate.resource.tree.Ownership;
 import dev.quorate.resource.tree.WantedQuota;
 import dev.quorate.resource.tree.WantedTree;
+import dev.quorate.validation.NamespaceReference;
+import dev.quorate.validation.NamespaceReference.Target;
 import dev.quorate.zookeeper.Permission;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
@@ -60,7 +62,8 @@ record ZnodeReader(
             Unreadable.finding(znode.getSpec().unreadable()),
             ZnodePath.objection(znode, ensemble.ensemble().names().namespace()),
             neighbours.inTheWay(ours),
-            ZnodeObjections.toRights(znode, ensemble.ensemble().names().namespace()))
+            ZnodeObjections.toRights(znode, ensemble.ensemble().names().namespace()),
+            deniedUser())
         .flatMap(Optional::stream)
         .findFirst()
         .<Read>map(Read.Refused::new)
@@ -79,6 +82,22 @@ record ZnodeReader(
     return !ensemble.ensemble().names().namespace().equals(znode.getMetadata().getNamespace());
   }
 
+  /** Users keep the permissions that they got while their namespace was admitted. */
+  private Optional<Finding> deniedUser() {
+    var owner = UserReference.owner(znode);
+    return UserReference.all(znode).stream()
+        .filter(user -> !noted.granted().contains(Identity.name(user)))
+        .flatMap(user ->
+            EnsembleLookup.denial(
+                owner.filter(user::equals).isPresent()
+                    ? NamespaceReference.ZNODE_OWNER
+                    : NamespaceReference.ZNODE_ACCESS,
+                user.getNamespace().orElseThrow(),
+                Target.of(ensemble.ensemble()))
+                .stream())
+        .findFirst();
+  }
+
   private Optional<Finding> missingUser() {
     var cluster = EnsembleLookup.id(znode, znode.getSpec().clusterRef());
     return UserReference.all(znode).stream()
@@ -88,12 +107,15 @@ record ZnodeReader(
 
   /** Each ensemble has authorities of its own, and a Secret leads to one. */
   private Optional<Finding> objection(ResourceID user, ResourceID cluster) {
-    var other = directory.clusterOf(user);
+    boolean isLocal = user.getNamespace().orElseThrow().equals(znode.getMetadata().getNamespace());
+    // The status must not reveal which other ensembles a different namespace uses.
+    var other = directory.clusterOf(user).filter(its -> isLocal || its.equals(cluster));
     if (other.isEmpty()) {
       return Optional.of(
           Finding.bad(
               Reason.USER_MISSING,
-              "there is no ZookeeperUser %s that is ready".formatted(EnsembleLookup.text(user))));
+              "there is no ZookeeperUser %s that is ready for this ensemble"
+                  .formatted(EnsembleLookup.text(user))));
     }
     return other.get().equals(cluster)
         ? Optional.empty()

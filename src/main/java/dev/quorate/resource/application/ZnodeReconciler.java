@@ -76,6 +76,10 @@ final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
           when !ensembles.isKnown(znode, znode.getSpec().clusterRef()) ->
           leave(znode, why, context);
       case EnsembleLookup.Answer.NotHere(Finding why) -> refuse(znode, why, context);
+      case EnsembleLookup.Answer.Denied(Finding why) -> {
+        trees.deny(znode);
+        yield refuse(znode, why, context);
+      }
       case EnsembleLookup.Answer.Gone(Finding why) -> refuse(znode, why, context);
       case EnsembleLookup.Answer.Elsewhere _ ->
           UpdateControl.<ZookeeperZnode>noUpdate().rescheduleAfter(Pace.AT_REST);
@@ -88,7 +92,10 @@ final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
     if (!znode.hasFinalizer(Directory.HELD)) {
       return UpdateControl.noUpdate();
     }
-    var place = ensembles.locate(znode, znode.getSpec().clusterRef());
+    if (ZnodeRemoval.erases(znode) && DeletionCause.isTooRecent(znode, clock.instant())) {
+      return UpdateControl.<ZookeeperZnode>noUpdate().rescheduleAfter(Pace.SOON);
+    }
+    var place = ensembles.find(znode, znode.getSpec().clusterRef());
     if (place instanceof EnsembleLookup.Answer.Elsewhere) {
       return UpdateControl.<ZookeeperZnode>noUpdate().rescheduleAfter(Pace.AT_REST);
     }

@@ -10,16 +10,26 @@ import dev.quorate.resource.KnownEnsemble;
 import dev.quorate.zookeeper.RequestFailedException;
 import dev.quorate.zookeeper.TreeQuota;
 import dev.quorate.zookeeper.TreeSession;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.util.Optional;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes away what a deleted resource leaves in the ensemble: its quota, and its data where that was
- * asked for. Only a resource that has either is held back by a finalizer, and that is added when
- * the path is its own: so it also says whose data it is.
+ * asked for. Only a resource that has either is held back by a finalizer, which is added when the
+ * path has become its own. The finalizer does not prove that, because anyone can write it into a
+ * manifest.
  */
 record ZnodeRemoval(Function<KnownEnsemble, TreeSession> sessions, Directory directory) {
+  private static final Logger LOG = LoggerFactory.getLogger(ZnodeRemoval.class);
+
+  static boolean erases(ZookeeperZnode znode) {
+    return znode.getSpec().retention() == RetentionPolicy.DELETE;
+  }
 
   /** Has the operator asked before the resource goes, or no longer. */
   static void prepare(ZookeeperZnode znode, Context<ZookeeperZnode> context) {
@@ -32,8 +42,7 @@ record ZnodeRemoval(Function<KnownEnsemble, TreeSession> sessions, Directory dir
   }
 
   private static boolean leavesSomething(ZookeeperZnode znode) {
-    var spec = znode.getSpec();
-    return spec.quota() != null || spec.retention() == RetentionPolicy.DELETE;
+    return znode.getSpec().quota() != null || erases(znode);
   }
 
   /**
@@ -77,8 +86,10 @@ record ZnodeRemoval(Function<KnownEnsemble, TreeSession> sessions, Directory dir
       ZookeeperZnode znode, EnsembleLookup.Answer place, Context<ZookeeperZnode> context) {
     var obstacle =
         switch (place) {
-          case EnsembleLookup.Answer.Here(KnownEnsemble ensemble) -> clear(znode, ensemble);
-          case EnsembleLookup.Answer.Gone _ -> Optional.<String>empty();
+          case EnsembleLookup.Answer.Here(KnownEnsemble ensemble) ->
+              clear(znode, ensemble, context.getClient());
+          case EnsembleLookup.Answer.Gone _, EnsembleLookup.Answer.Denied _ ->
+              Optional.<String>empty();
           case EnsembleLookup.Answer.Paused(Finding why) -> Optional.of(why.message());
           case EnsembleLookup.Answer.NotHere(Finding why) -> Optional.of(why.message());
           case EnsembleLookup.Answer.Elsewhere _ ->
@@ -103,15 +114,42 @@ record ZnodeRemoval(Function<KnownEnsemble, TreeSession> sessions, Directory dir
         .formatted(znode.getMetadata().getName(), znode.getMetadata().getNamespace());
   }
 
+  private static boolean ownsItsPath(ZookeeperZnode znode, String home) {
+    return Neighbours.wasMade(znode) && ZnodePath.objection(znode, home).isEmpty();
+  }
+
+  private static boolean isDeliberate(ZookeeperZnode znode, KubernetesClient client) {
+    var sideEffect = new DeletionCause(client).sideEffect(znode);
+    sideEffect.ifPresent(why ->
+        LOG.warn(
+            "the data in {} is kept despite retention: Delete, because {}",
+            ZnodePath.of(znode),
+            why));
+    return sideEffect.isEmpty() && isStillRequested(znode, client);
+  }
+
+  /**
+   * The cache may not show yet that the retention was changed or the finalizer removed. This read
+   * also fails if the operator has lost its permissions together with a deleted namespace.
+   */
+  private static boolean isStillRequested(ZookeeperZnode znode, KubernetesClient client) {
+    var live = client.resource(znode).get();
+    return live != null
+        && live.getMetadata().getUid().equals(znode.getMetadata().getUid())
+        && live.hasFinalizer(Directory.HELD)
+        && erases(live);
+  }
+
   /** Why something is still there. */
-  private Optional<String> clear(ZookeeperZnode znode, KnownEnsemble ensemble) {
+  private Optional<String> clear(
+      ZookeeperZnode znode, KnownEnsemble ensemble, KubernetesClient client) {
     var path = ZnodePath.of(znode);
     var neighbours = Neighbours.of(znode, ensemble, directory);
-    if (neighbours.hasHeir()) {
+    if (!ownsItsPath(znode, neighbours.home()) || neighbours.hasHeir()) {
       return Optional.empty();
     }
     try (var session = sessions.apply(ensemble)) {
-      if (znode.getSpec().retention() == RetentionPolicy.DELETE) {
+      if (erases(znode) && isDeliberate(znode, client)) {
         var dependent = neighbours.dependent();
         if (dependent.isPresent()) {
           return Optional.of(
@@ -124,6 +162,9 @@ record ZnodeRemoval(Function<KnownEnsemble, TreeSession> sessions, Directory dir
       return Optional.empty();
     } catch (RequestFailedException e) {
       return Optional.of("the ensemble does not answer: " + e.getMessage());
+    } catch (KubernetesClientException e) {
+      return Optional.of(
+          "the operator cannot check why the resource is deleted: " + e.getMessage());
     }
   }
 }

@@ -6,7 +6,6 @@ import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.execute.EventPublisher;
 import dev.quorate.execute.ObjectWriter;
 import dev.quorate.metrics.BackupMeters;
-import dev.quorate.model.JobImage;
 import dev.quorate.model.job.BackupTask;
 import dev.quorate.reconcile.ControlLoop;
 import dev.quorate.reconcile.LoopHealth;
@@ -18,7 +17,6 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** The loops over backups and their schedules. */
 public final class BackupLoops implements AutoCloseable {
@@ -39,7 +37,7 @@ public final class BackupLoops implements AutoCloseable {
   public record Surroundings(
       ResourceLoops.Terms terms,
       String installation,
-      Supplier<JobImage> image,
+      ImageSource image,
       BackupMeters meters,
       InstantSource clock) {}
 

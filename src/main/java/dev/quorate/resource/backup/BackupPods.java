@@ -3,7 +3,6 @@ package dev.quorate.resource.backup;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.desired.pod.BackupPod;
 import dev.quorate.execute.ObjectWriter;
-import dev.quorate.model.JobImage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.job.BackupTask;
@@ -24,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Makes and reads the pods that take backups.
@@ -34,13 +32,13 @@ import java.util.function.Supplier;
  */
 record BackupPods(
     ObjectWriter writer,
-    Supplier<JobImage> image,
+    ImageSource image,
     Function<ZookeeperBackup, Optional<BackupTask.Keep>> keep) {
 
-  static final Finding WITHOUT_IMAGE =
+  private static final Finding WITHOUT_IMAGE =
       Finding.bad(
           Reason.BACKUP_FAILED,
-          "the operator runs outside of a pod, so nobody knows its image; set QUORATE_BACKUP_IMAGE for it");
+          "the operator cannot determine its own image, because it runs outside of a pod or its container is not named quorate; set QUORATE_BACKUP_IMAGE for the operator");
 
   private static final String ENDING = "-backup";
 
@@ -77,9 +75,25 @@ record BackupPods(
                     .formatted(OwnPods.name(newest))));
   }
 
+  /** Why there is no image. A failed request is repeated, so it must not fail a backup. */
+  static Optional<Finding> withoutImage(ImageSource image) {
+    if (image.get().isKnown()) {
+      return Optional.empty();
+    }
+    return image
+        .readFailure()
+        .map(why ->
+            Finding.bad(
+                Reason.WAITING_FOR_CLUSTER,
+                "the operator cannot read its own pod to determine the backup image, and keeps trying: %s; if this persists, set QUORATE_BACKUP_IMAGE for the operator"
+                    .formatted(why)))
+        .or(() -> Optional.of(WITHOUT_IMAGE));
+  }
+
   Finding create(ZookeeperBackup backup, KnownEnsemble known, OwnPods own) {
-    if (!image.get().isKnown()) {
-      return WITHOUT_IMAGE;
+    var withoutImage = withoutImage(image);
+    if (withoutImage.isPresent()) {
+      return withoutImage.get();
     }
     var ensemble = known.ensemble();
     var names = ensemble.names();

@@ -122,6 +122,7 @@ final class BackupReconciler implements Reconciler<ZookeeperBackup> {
               context);
       case EnsembleLookup.Answer.Paused(Finding why) -> tell(backup, why, context);
       case EnsembleLookup.Answer.NotHere(Finding why) -> tell(backup, why, context);
+      case EnsembleLookup.Answer.Denied(Finding why) -> tell(backup, why, context);
       case EnsembleLookup.Answer.Gone(Finding why) -> tell(backup, why, context);
       case EnsembleLookup.Answer.Elsewhere _ ->
           UpdateControl.<ZookeeperBackup>noUpdate().rescheduleAfter(Pace.AT_REST);
@@ -130,11 +131,6 @@ final class BackupReconciler implements Reconciler<ZookeeperBackup> {
 
   /** A member that is away for minutes may be away for a week. */
   private Optional<Finding> obstacle(ZookeeperBackup backup, KnownEnsemble known) {
-    if (!known.ensemble().names().namespace().equals(backup.getMetadata().getNamespace())) {
-      return Optional.of(
-          Finding.invalid(
-              "spec.clusterRef.namespace: a backup is in the namespace of its ensemble; leave it out"));
-    }
     if (known.members().isEmpty()) {
       return Optional.of(
           Finding.bad(

@@ -3,7 +3,6 @@ package dev.quorate.resource.backup;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.desired.pod.BackupPod;
 import dev.quorate.execute.ObjectWriter;
-import dev.quorate.model.JobImage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.resource.EnsembleLookup;
@@ -19,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -27,18 +25,17 @@ import java.util.stream.Stream;
  *
  * @param image that they run; empty while nobody knows it
  */
-record LogPods(ObjectWriter writer, Supplier<JobImage> image, BackupSource ensembles) {
+record LogPods(ObjectWriter writer, ImageSource image, BackupSource ensembles) {
   private static final String ENDING = "-log";
 
   /** Why a schedule cannot make any backup, whether one is due or not. */
   Optional<Finding> obstacle(ZookeeperBackupSchedule schedule) {
-    if (!image.get().isKnown()) {
-      return Optional.of(BackupPods.WITHOUT_IMAGE);
-    }
-    return ensembles.locate(schedule, schedule.getSpec().clusterRef())
-            instanceof EnsembleLookup.Answer.Gone(Finding why)
-        ? Optional.of(why)
-        : Optional.empty();
+    return BackupPods.withoutImage(image)
+        .or(() ->
+            ensembles.locate(schedule, schedule.getSpec().clusterRef())
+                    instanceof EnsembleLookup.Answer.Gone(Finding why)
+                ? Optional.of(why)
+                : Optional.empty());
   }
 
   /** Why a schedule makes no backups for now, as somebody wants it. */
@@ -63,7 +60,9 @@ record LogPods(ObjectWriter writer, Supplier<JobImage> image, BackupSource ensem
    */
   Optional<Finding> keep(ZookeeperBackupSchedule schedule, OwnPods own) {
     if (!isWanted(schedule)) {
-      delete(own.all().stream());
+      if (!awaitsLastWrites(schedule)) {
+        deleteAll(own);
+      }
       return Optional.empty();
     }
     return switch (ensembles.locate(schedule, schedule.getSpec().clusterRef())) {
@@ -74,14 +73,27 @@ record LogPods(ObjectWriter writer, Supplier<JobImage> image, BackupSource ensem
     };
   }
 
+  /** Members that are being stopped acknowledge writes until their servers have exited. */
+  private boolean awaitsLastWrites(ZookeeperBackupSchedule schedule) {
+    var spec = schedule.getSpec();
+    return Boolean.TRUE.equals(spec.continuous())
+        && !Boolean.TRUE.equals(spec.suspend())
+        && ensembles.isStopping(schedule, spec.clusterRef());
+  }
+
+  void deleteAll(OwnPods own) {
+    delete(own.all().stream());
+  }
+
   private Optional<Finding> keep(
       ZookeeperBackupSchedule schedule, KnownEnsemble known, OwnPods own) {
-    if (!image.get().isKnown()) {
-      return Optional.of(BackupPods.WITHOUT_IMAGE);
+    var withoutImage = BackupPods.withoutImage(image);
+    if (withoutImage.isPresent()) {
+      return withoutImage;
     }
     var wanted = wanted(schedule, known, own);
     if (isInTheWay(known, wanted)) {
-      delete(own.all().stream());
+      deleteAll(own);
       return Optional.empty();
     }
     int count = LogState.wantedPods(schedule);

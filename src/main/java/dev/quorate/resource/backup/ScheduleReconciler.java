@@ -70,13 +70,17 @@ final class ScheduleReconciler implements Reconciler<ZookeeperBackupSchedule> {
     }
     var now = clock.instant();
     var spec = schedule.getSpec();
+    var own = OwnPods.of(schedule, context.getSecondaryResources(Pod.class), now);
+    var denial = logs.ensembles().denial(schedule, spec.clusterRef());
+    if (denial.isPresent()) {
+      logs.deleteAll(own);
+      return reject(schedule, denial.get(), Optional.empty(), context);
+    }
     var objection =
         StorageObjection.of(spec.unreadable(), spec.storage()).or(() -> Timetable.objection(spec));
     if (objection.isPresent()) {
-      tell(schedule, new Situation(null, Optional.empty()), objection.get(), context);
-      return UpdateControl.<ZookeeperBackupSchedule>noUpdate().rescheduleAfter(Pace.AT_REST);
+      return reject(schedule, objection.get(), log(schedule, own, objection), context);
     }
-    var own = OwnPods.of(schedule, context.getSecondaryResources(Pod.class), now);
     var withoutLog = logs.keep(schedule, own);
     var state = ScheduleState.of(schedule, backupsOf(schedule));
     var suspension = logs.suspension(schedule);
@@ -86,20 +90,8 @@ final class ScheduleReconciler implements Reconciler<ZookeeperBackupSchedule> {
       tell(schedule, new Situation(state, Optional.empty()), suspended, context);
       return UpdateControl.<ZookeeperBackupSchedule>noUpdate().rescheduleAfter(Pace.AT_REST);
     }
-    var situation =
-        new Situation(
-            state,
-            logs.isWanted(schedule)
-                ? Optional.of(LogState.of(schedule, own, withoutLog))
-                : Optional.empty());
-    meters.record(
-        schedule.getMetadata().getNamespace(),
-        schedule.getMetadata().getName(),
-        new BackupMeters.Numbers(
-            state.since(),
-            state.isOverdue(now),
-            situation.log().map(LogState::isStored),
-            situation.log().filter(log -> !log.isStored()).map(LogState::since)));
+    var situation = new Situation(state, log(schedule, own, withoutLog));
+    measure(schedule, state.since(), state.isOverdue(now), situation.log());
     var refusal =
         logs.obstacle(schedule)
             .or(() -> state.missing(now).flatMap(name -> make(name, schedule)))
@@ -108,6 +100,40 @@ final class ScheduleReconciler implements Reconciler<ZookeeperBackupSchedule> {
     boolean isWaiting = refusal.isPresent() || own.present().stream().anyMatch(OwnPods::isDeleted);
     return UpdateControl.<ZookeeperBackupSchedule>noUpdate()
         .rescheduleAfter(isWaiting ? Pace.WHILE_WAITING : situation.pause(now));
+  }
+
+  /** An invalid schedule takes no backups, so it counts as overdue unless it is suspended. */
+  private UpdateControl<ZookeeperBackupSchedule> reject(
+      ZookeeperBackupSchedule schedule,
+      Finding why,
+      Optional<LogState> log,
+      Context<ZookeeperBackupSchedule> context) {
+    if (logs.suspension(schedule).isPresent()) {
+      meters.remove(schedule.getMetadata().getNamespace(), schedule.getMetadata().getName());
+    } else {
+      measure(schedule, ScheduleState.since(schedule, backupsOf(schedule)), true, log);
+    }
+    tell(schedule, new Situation(null, log), why, context);
+    return UpdateControl.<ZookeeperBackupSchedule>noUpdate().rescheduleAfter(Pace.AT_REST);
+  }
+
+  private Optional<LogState> log(
+      ZookeeperBackupSchedule schedule, OwnPods own, Optional<Finding> obstacle) {
+    return logs.isWanted(schedule)
+        ? Optional.of(LogState.of(schedule, own, obstacle))
+        : Optional.empty();
+  }
+
+  private void measure(
+      ZookeeperBackupSchedule schedule, Instant newest, boolean isOverdue, Optional<LogState> log) {
+    meters.record(
+        schedule.getMetadata().getNamespace(),
+        schedule.getMetadata().getName(),
+        new BackupMeters.Numbers(
+            newest,
+            isOverdue,
+            log.map(LogState::isStored),
+            log.filter(state -> !state.isStored()).map(LogState::since)));
   }
 
   /**
@@ -136,9 +162,18 @@ final class ScheduleReconciler implements Reconciler<ZookeeperBackupSchedule> {
     }
   }
 
+  /** A backup that the namespace rule rejects never finishes, and would block all later ones. */
   private List<ZookeeperBackup> backupsOf(ZookeeperBackupSchedule schedule) {
     var id = Optional.of(ResourceID.fromResource(schedule));
-    return backups.get().filter(backup -> BackupPods.schedule(backup).equals(id)).toList();
+    return backups
+        .get()
+        .filter(backup -> BackupPods.schedule(backup).equals(id) && !isDenied(backup))
+        .toList();
+  }
+
+  private boolean isDenied(ZookeeperBackup backup) {
+    return backup.getSpec() != null
+        && logs.ensembles().denial(backup, backup.getSpec().clusterRef()).isPresent();
   }
 
   /**

@@ -76,6 +76,15 @@ record ScheduleState(
     return good().map(ScheduleState::taken).orElse(begun);
   }
 
+  /** The same for a schedule whose times may be invalid. */
+  static Instant since(ZookeeperBackupSchedule schedule, List<ZookeeperBackup> backups) {
+    return backups.stream()
+        .filter(backup -> BackupState.of(backup) == BackupState.COMPLETED)
+        .map(ScheduleState::taken)
+        .max(Comparator.naturalOrder())
+        .orElseGet(() -> OwnPods.created(schedule));
+  }
+
   /** Whether two times have come since. */
   boolean isOverdue(Instant now) {
     return times

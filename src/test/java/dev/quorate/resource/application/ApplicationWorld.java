@@ -1,6 +1,7 @@
 package dev.quorate.resource.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperUser;
@@ -10,6 +11,7 @@ import dev.quorate.certificate.SigningKeys;
 import dev.quorate.facts.CertificateFacts;
 import dev.quorate.local.api.ApiServer;
 import dev.quorate.local.api.rest.Audit;
+import dev.quorate.metrics.LoopMeters;
 import dev.quorate.model.Keys;
 import dev.quorate.model.Labels;
 import dev.quorate.model.SecretData;
@@ -30,6 +32,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -73,7 +76,7 @@ final class ApplicationWorld implements AutoCloseable {
               openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}
       """;
 
-  private static final String CLUSTER =
+  static final String CLUSTER =
       """
       apiVersion: zookeeper.quorate.dev/v1alpha1
       kind: ZookeeperCluster
@@ -81,17 +84,33 @@ final class ApplicationWorld implements AutoCloseable {
       spec: {}
       """;
 
-  private final ApiServer api = ApiServer.start();
-  private final KubernetesClient client = api.client();
+  private final Optional<ApiServer> api;
+  private final KubernetesClient client;
   private final ThisServer server = ThisServer.start();
   private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
   private final AtomicInteger looks = new AtomicInteger();
   private SigningKeys authorities = SigningKeys.create(now());
   private Optional<CertificateFacts> issued = Optional.empty();
+  private String[] admitted = {"*"};
   private KnownEnsembles ensembles;
   private ApplicationLoops loops;
 
   ApplicationWorld(String... namespaces) {
+    this(ApiServer.start(), namespaces);
+  }
+
+  /** On an API server that the caller has started, and closes. */
+  ApplicationWorld(KubernetesClient client, String... namespaces) {
+    this(Optional.empty(), client, namespaces);
+  }
+
+  private ApplicationWorld(ApiServer api, String... namespaces) {
+    this(Optional.of(api), api.client(), namespaces);
+  }
+
+  private ApplicationWorld(Optional<ApiServer> api, KubernetesClient client, String... namespaces) {
+    this.api = api;
+    this.client = client;
     for (var kind : List.of("zookeeperusers", "zookeeperznodes")) {
       apply(Path.of("crds", kind + ".zookeeper.quorate.dev.yaml"));
     }
@@ -100,7 +119,7 @@ final class ApplicationWorld implements AutoCloseable {
       makeNamespace(namespace);
     }
     makeNamespace("zoo");
-    apply(CLUSTER);
+    Eventually.passes(() -> assertThatNoException().isThrownBy(() -> apply(CLUSTER)));
     write("zk-ca", authorities.texts());
     startOperator();
   }
@@ -171,6 +190,7 @@ final class ApplicationWorld implements AutoCloseable {
                 new ResourceLoops.Terms(
                     client,
                     new LoopSettings(Set.of(), 4, Duration.ofSeconds(1), PATIENCE),
+                    new LoopMeters(new SimpleMeterRegistry()),
                     _ -> {}),
                 "test",
                 _ -> server.superuser(),
@@ -187,12 +207,17 @@ final class ApplicationWorld implements AutoCloseable {
     }
   }
 
+  void admitOnly(String... namespaces) {
+    admitted = namespaces.clone();
+    know(true);
+  }
+
   private void know(String name, boolean active) {
     var sketch =
         Ensembles.of(1)
             .named(name)
             .in("zoo")
-            .admitting("*")
+            .admitting(admitted)
             .config("enforceQuota", "true")
             .tls(false);
     var ensemble = (active ? sketch : sketch.paused()).build();
@@ -204,7 +229,8 @@ final class ApplicationWorld implements AutoCloseable {
             Optional.of(authorities.facts()),
             issued,
             List.of(server.address()),
-            OptionalLong.empty()));
+            OptionalLong.empty(),
+            true));
   }
 
   void stopOperator() {
@@ -228,8 +254,9 @@ final class ApplicationWorld implements AutoCloseable {
 
   /** What the operator has asked for, and what it has written, since this was asked last. */
   List<Audit.Entry> requests() {
-    var entries = api.audit().entries(e -> !e.request().manager().equals("kubectl"));
-    api.audit().clear();
+    var audit = api.orElseThrow().audit();
+    var entries = audit.entries(e -> !e.request().manager().equals("kubectl"));
+    audit.clear();
     return entries;
   }
 
@@ -270,7 +297,7 @@ final class ApplicationWorld implements AutoCloseable {
             .formatted(name, namespace, spec.isEmpty() ? "" : ", " + spec));
   }
 
-  private void apply(String manifest) {
+  void apply(String manifest) {
     client.resource(manifest).fieldManager("kubectl").forceConflicts().serverSideApply();
   }
 
@@ -352,7 +379,9 @@ final class ApplicationWorld implements AutoCloseable {
   public void close() {
     loops.close();
     server.close();
-    client.close();
-    api.close();
+    api.ifPresent(own -> {
+      client.close();
+      own.close();
+    });
   }
 }

@@ -6,7 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.local.api.ApiServer;
-import dev.quorate.metrics.BackupMeters;
+import dev.quorate.metrics.ClusterMeters;
+import dev.quorate.metrics.LoopMeters;
 import dev.quorate.model.JobImage;
 import dev.quorate.reconcile.LoopSettings;
 import dev.quorate.resource.KnownEnsembles;
@@ -22,7 +23,11 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +46,8 @@ class BackupLoopsTest {
   private final ApiServer server = ApiServer.start();
   private final KubernetesClient client = server.client();
   private final KnownEnsembles ensembles = new KnownEnsembles();
+  private final ClusterMeters meters = new ClusterMeters();
+  private volatile Optional<String> imageFailure = Optional.empty();
   private volatile Duration later = Duration.ZERO;
   private final BackupLoops loops =
       new BackupLoops(
@@ -49,12 +56,25 @@ class BackupLoopsTest {
                   client,
                   new LoopSettings(
                       Set.of(NAMESPACE), 2, Duration.ofSeconds(10), Duration.ofSeconds(10)),
+                  new LoopMeters(new SimpleMeterRegistry()),
                   _ -> {}),
               "quorate",
-              () -> JobImage.of("quorate:1"),
-              new BackupMeters(),
+              new Image(),
+              meters.backups(),
               this::now),
           ensembles);
+
+  private final class Image implements ImageSource {
+    @Override
+    public JobImage get() {
+      return imageFailure.isPresent() ? JobImage.UNKNOWN : JobImage.of("quorate:1");
+    }
+
+    @Override
+    public Optional<String> readFailure() {
+      return imageFailure;
+    }
+  }
 
   private Instant now() {
     return Instant.now().plus(later);
@@ -261,5 +281,66 @@ class BackupLoopsTest {
     create("ZookeeperBackupSchedule", "wrong", ", schedule: 0 1 30 2 *");
     awaitReady(ZookeeperBackupSchedule.class, "paused", "True BackupsSuspended", Kstatus.CURRENT);
     awaitReady(ZookeeperBackupSchedule.class, "wrong", "False InvalidSpec", Kstatus.FAILED);
+  }
+
+  @Test
+  void aScheduleThatBecomesInvalidIsOverdueUnlessItIsSuspended() {
+    PassedEnsembles.pass(ensembles, Ensembles.three(), ObservedStates.healthy(3));
+    create("ZookeeperBackupSchedule", "nightly", ", schedule: '@daily'");
+    Eventually.passes(() -> assertThat(overdue()).containsExactly(0.0));
+
+    edit("nightly", "{\"timeZone\": \"Europe/Berln\"}");
+    awaitReady(ZookeeperBackupSchedule.class, "nightly", "False InvalidSpec", Kstatus.FAILED);
+    assertThat(overdue()).containsExactly(1.0);
+
+    edit("nightly", "{\"suspend\": true}");
+    Eventually.passes(() -> assertThat(overdue()).isEmpty());
+  }
+
+  private List<Double> overdue() {
+    return meters.collect().stream()
+        .filter(metric -> metric.getMetadata().getName().equals("quorate_backup_overdue"))
+        .flatMap(metric -> ((GaugeSnapshot) metric).getDataPoints().stream())
+        .map(point -> point.getValue())
+        .toList();
+  }
+
+  private void edit(String schedule, String spec) {
+    client
+        .resources(ZookeeperBackupSchedule.class)
+        .inNamespace(NAMESPACE)
+        .withName(schedule)
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": %s}".formatted(spec));
+  }
+
+  @Test
+  void aBackupWaitsWhileTheOperatorCannotReadItsOwnPod() {
+    imageFailure = Optional.of("connection reset");
+    PassedEnsembles.pass(ensembles, Ensembles.three(), ObservedStates.healthy(3));
+    create("ZookeeperBackup", "now", "");
+    awaitReady(ZookeeperBackup.class, "now", "False WaitingForCluster", Kstatus.IN_PROGRESS);
+    assertThat(resource(ZookeeperBackup.class, "now").getStatus().conditions().getFirst().message())
+        .contains("connection reset");
+
+    imageFailure = Optional.empty();
+    PassedEnsembles.pass(ensembles, Ensembles.of(3).paused().build(), ObservedStates.healthy(3));
+
+    awaitPod("now-backup");
+  }
+
+  @Test
+  void theLogPodIsDeletedOnlyAfterTheLastMemberOfAStoppedEnsemble() {
+    PassedEnsembles.pass(ensembles, Ensembles.three(), ObservedStates.healthy(3));
+    create("ZookeeperBackupSchedule", "nightly", ", schedule: '@daily', continuous: true");
+    awaitPod("nightly-log");
+    var stopped = Ensembles.of(3).stopped().build();
+    var last = ObservedStates.healthy(3).replicas(0).podMissing(1).podMissing(2).terminating(3);
+
+    PassedEnsembles.pass(ensembles, stopped, last);
+    awaitReady(ZookeeperBackupSchedule.class, "nightly", "True BackupsSuspended", Kstatus.CURRENT);
+    assertThat(pod("nightly-log").isMarkedForDeletion()).isFalse();
+
+    PassedEnsembles.pass(ensembles, stopped, last.podMissing(3));
+    Eventually.holds("the log pod is deleted", () -> pod("nightly-log").isMarkedForDeletion());
   }
 }

@@ -1,0 +1,95 @@
+package dev.quorate.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.api.ZookeeperBackup;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+
+/** Resources in another namespace get no data of an ensemble, and do not disturb its clients. */
+@Tag("node")
+class NamespaceIsolationE2E extends NodeStory {
+  private static final String ENSEMBLE = "e2e-isolated";
+  private static final String TEAM = "e2e-neighbour";
+  private static final String SCHEDULE = "zookeeperbackupschedule/copy";
+
+  /** With the ServiceAccount of the members, nothing but the operator keeps a log pod out. */
+  private static final String RESOURCES =
+      """
+      apiVersion: v1
+      kind: ServiceAccount
+      metadata: {name: zk}
+      ---
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: {name: own}
+      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+      ---
+      apiVersion: zookeeper.quorate.dev/v1alpha1
+      kind: ZookeeperBackupSchedule
+      metadata: {name: copy}
+      spec: {clusterRef: %1$s, schedule: "*/10 * * * *", continuous: true, storage: {claimName: own}}
+      ---
+      apiVersion: zookeeper.quorate.dev/v1alpha1
+      kind: ZookeeperBackup
+      metadata: {name: once}
+      spec: {clusterRef: %1$s, storage: {claimName: own}}
+      ---
+      apiVersion: zookeeper.quorate.dev/v1alpha1
+      kind: ZookeeperUser
+      metadata: {name: app}
+      spec: {clusterRef: %1$s, type: Password}
+      ---
+      apiVersion: zookeeper.quorate.dev/v1alpha1
+      kind: ZookeeperZnode
+      metadata: {name: app, finalizers: [zookeeper.quorate.dev/znode]}
+      spec: {clusterRef: %1$s, path: /private, retention: Delete}
+      """
+          .formatted("{name: zk, namespace: " + ENSEMBLE + "}");
+
+  @Test
+  void anotherNamespaceNeitherCopiesNorErasesData(TestReporter reporter) throws Exception {
+    beginUnderLoad(ENSEMBLE);
+    var members = zk.uids();
+    try (var _ = TestNamespace.of(cluster, TEAM);
+        var client = story.client("zk-client")) {
+      client.create().forPath("/private");
+      cluster.kubectlWith(RESOURCES, "apply", "-n", TEAM, "-f", "-");
+
+      awaitReady("zookeeperuser/app", "False NamespaceNotAdmitted");
+      awaitReady("zookeeperznode/app", "False NamespaceNotAdmitted");
+      assertNoBackups();
+      cluster.kubectl("delete", "zookeeperznode/app", "-n", TEAM, "--timeout=60s");
+      assertThat(client.checkExists().forPath("/private")).isNotNull();
+
+      // Admitting a namespace gives it users and znodes, but still no backups.
+      var admitting = "{\"spec\":{\"applications\":{\"namespaces\":[\"%s\"]}}}".formatted(TEAM);
+      kubectl("patch", "zookeepercluster/zk", "--type=merge", "-p", admitting);
+      awaitReady("zookeeperuser/app", "True");
+      assertNoBackups();
+    }
+    assertThat(zk.uids()).isEqualTo(members);
+    assertThat(load.assertKept(reporter).acknowledged()).isPositive();
+  }
+
+  private void assertNoBackups() {
+    awaitReady(SCHEDULE, "False InvalidSpec spec.clusterRef.namespace: ");
+    awaitReady("zookeeperbackup/once", "False InvalidSpec spec.clusterRef.namespace: ");
+    assertThat(cluster.client().pods().inNamespace(TEAM).list().getItems()).isEmpty();
+    assertThat(
+            cluster.client().resources(ZookeeperBackup.class).inNamespace(TEAM).list().getItems())
+        .hasSize(1);
+  }
+
+  private void awaitReady(String resource, String beginning) {
+    var ready =
+        "jsonpath={%1$s.status} {%1$s.reason} {%1$s.message}"
+            .formatted(".status.conditions[?(@.type=='Ready')]");
+    cluster.await(
+        TEAM,
+        () ->
+            assertThat(cluster.kubectl("get", resource, "-n", TEAM, "-o", ready))
+                .startsWith(beginning));
+  }
+}

@@ -1,0 +1,189 @@
+package dev.quorate.resource.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.api.Condition;
+import dev.quorate.api.ZookeeperBackup;
+import dev.quorate.api.ZookeeperBackupSchedule;
+import dev.quorate.local.api.ApiServer;
+import dev.quorate.metrics.BackupMeters;
+import dev.quorate.metrics.LoopMeters;
+import dev.quorate.model.JobImage;
+import dev.quorate.reconcile.LoopSettings;
+import dev.quorate.resource.KnownEnsembles;
+import dev.quorate.resource.ResourceLoops;
+import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.Eventually;
+import dev.quorate.testing.ObservedStates;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Backups and schedules in the namespace {@code team} get nothing from the ensemble ns/zk. */
+class ForeignBackupsTest {
+  private static final String FOREIGN = "{name: zk, namespace: ns}";
+  private static final String REJECTION =
+      "spec.clusterRef.namespace: a %1$s in the namespace team cannot back up an ensemble in the"
+          + " namespace ns, because a backup contains every znode regardless of its ACL; create the"
+          + " %1$s in the namespace of the ensemble, and omit this field";
+
+  private final ApiServer server = ApiServer.start();
+  private final KubernetesClient client = server.client();
+  private final KnownEnsembles ensembles = new KnownEnsembles();
+  private final Duration patience = Duration.ofSeconds(10);
+
+  /** Two days ahead, so that a backup of every schedule is due. */
+  private final BackupLoops loops =
+      new BackupLoops(
+          new BackupLoops.Surroundings(
+              new ResourceLoops.Terms(
+                  client,
+                  new LoopSettings(Set.of(), 2, patience, patience),
+                  new LoopMeters(new SimpleMeterRegistry()),
+                  _ -> {}),
+              "quorate",
+              () -> JobImage.of("quorate:1"),
+              new BackupMeters(),
+              () -> Instant.now().plus(Duration.ofDays(2))),
+          ensembles);
+
+  @BeforeEach
+  void installCrds() throws Exception {
+    apply("apiVersion: v1\nkind: Namespace\nmetadata: {name: team}");
+    for (String kind : List.of("zookeeperbackups", "zookeeperbackupschedules")) {
+      apply(Files.readString(Path.of("crds", kind + ".zookeeper.quorate.dev.yaml")));
+    }
+  }
+
+  @AfterEach
+  void end() {
+    loops.close();
+    client.close();
+    server.close();
+  }
+
+  private HasMetadata apply(String manifest) {
+    return client.resource(manifest).serverSideApply();
+  }
+
+  private HasMetadata schedule(String clusterRef, String more) {
+    return apply(
+        """
+        apiVersion: zookeeper.quorate.dev/v1alpha1
+        kind: ZookeeperBackupSchedule
+        metadata: {name: copy, namespace: team}
+        spec: {clusterRef: %s, schedule: '@daily', continuous: true, storage: {claimName: own}%s}
+        """
+            .formatted(clusterRef, more));
+  }
+
+  private void backup(String name) {
+    apply(
+        """
+        apiVersion: zookeeper.quorate.dev/v1alpha1
+        kind: ZookeeperBackup
+        metadata: {name: %s, namespace: team, labels: {zookeeper.quorate.dev/schedule: copy}}
+        spec: {clusterRef: %s, storage: {claimName: own}}
+        """
+            .formatted(name, FOREIGN));
+  }
+
+  private void awaitRejectedSchedule() {
+    Eventually.passes(() -> {
+      var status =
+          client
+              .resources(ZookeeperBackupSchedule.class)
+              .inNamespace("team")
+              .withName("copy")
+              .get()
+              .getStatus();
+      assertThat(status).isNotNull();
+      assertRejected(status.conditions(), "ZookeeperBackupSchedule");
+      assertThat(status.next()).isNull();
+    });
+  }
+
+  private static void assertRejected(List<Condition> conditions, String kind) {
+    assertThat(conditions).extracting(Condition::type).containsExactly("Ready", "Stalled");
+    assertThat(conditions).extracting(Condition::reason).containsOnly("InvalidSpec");
+    assertThat(conditions).extracting(Condition::message).containsOnly(REJECTION.formatted(kind));
+  }
+
+  private List<Pod> pods() {
+    return client.pods().inNamespace("team").list().getItems();
+  }
+
+  private List<ZookeeperBackup> backups() {
+    return client.resources(ZookeeperBackup.class).inNamespace("team").list().getItems();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"running", "admitting", "paused", "stopped", "missing"})
+  void getNoPodAndTheSameStatusInEveryStateOfTheEnsemble(String state) {
+    var sketch =
+        switch (state) {
+          case "admitting" -> Ensembles.of(3).admitting("*");
+          case "paused" -> Ensembles.of(3).paused();
+          case "stopped" -> Ensembles.of(3).stopped();
+          default -> Ensembles.of(3);
+        };
+    if (!state.equals("missing")) {
+      PassedEnsembles.pass(ensembles, sketch.build(), ObservedStates.healthy(3));
+    }
+    schedule("{name: ' zk', namespace: 'ns '}", "");
+    backup("once");
+    loops.begin();
+
+    awaitRejectedSchedule();
+    Eventually.holds("the backup has a status", () -> backups().getFirst().getStatus() != null);
+    assertRejected(backups().getFirst().getStatus().conditions(), "ZookeeperBackup");
+    assertThat(backups()).hasSize(1);
+    assertThat(pods()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", timeZone: Nowhere"})
+  void anExistingLogPodIsDeletedWhateverElseIsWrong(String more) {
+    var uid = schedule(FOREIGN, more).getMetadata().getUid();
+    apply(
+        """
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: copy-log
+          namespace: team
+          labels: {zookeeper.quorate.dev/backup-of: zk}
+          ownerReferences:
+            - {apiVersion: zookeeper.quorate.dev/v1alpha1, kind: ZookeeperBackupSchedule, name: copy, uid: %s, controller: true}
+        spec: {containers: [{name: backup, image: 'quorate:0'}]}
+        """
+            .formatted(uid));
+    loops.begin();
+
+    awaitRejectedSchedule();
+    assertThat(pods()).isEmpty();
+  }
+
+  @Test
+  void aCorrectedScheduleIsNotBlockedByItsRejectedBackups() {
+    PassedEnsembles.pass(ensembles, Ensembles.of(3).in("team").build(), ObservedStates.healthy(3));
+    backup("copy-earlier");
+    schedule("{name: zk, namespace: team}", "");
+    loops.begin();
+
+    Eventually.passes(() -> assertThat(backups()).hasSize(2));
+    Eventually.passes(() -> assertThat(pods()).extracting(OwnPods::name).contains("copy-log"));
+  }
+}

@@ -1,0 +1,39 @@
+package dev.quorate.resource.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.facts.Probed;
+import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.ObservedStates;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.util.ArrayList;
+import org.junit.jupiter.api.Test;
+
+/** The other controllers learn of a new spec even if the plan for the ensemble stays the same. */
+class KnownEnsemblesTest {
+  private static final ResourceID ZK = new ResourceID("zk", "ns");
+
+  private static void assertFollowsTheSpecIn(ObservedStates state) {
+    var before = Ensembles.of(3).admitting("shop").build();
+    var known = PassedEnsembles.of(before, ObservedStates.healthy(3));
+    PassedEnsembles.pass(known, before, state);
+    var told = new ArrayList<ResourceID>();
+    known.listen(told::add);
+
+    PassedEnsembles.pass(known, Ensembles.of(3).admitting("bi").build(), state);
+
+    assertThat(known.find(ZK).orElseThrow().ensemble().admitted()).containsExactly("bi");
+    assertThat(told).containsExactly(ZK);
+  }
+
+  @Test
+  void admittedNamespacesChangeWhileTheEnsembleWaitsForAMember() {
+    assertFollowsTheSpecIn(ObservedStates.healthy(3).unreachable(3));
+  }
+
+  @Test
+  void admittedNamespacesChangeWhileTheMembershipIsUnknown() {
+    assertFollowsTheSpecIn(
+        ObservedStates.healthy(3).unreachable().membership(Probed.unknown("unreadable")));
+  }
+}
