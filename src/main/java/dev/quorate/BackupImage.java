@@ -1,7 +1,7 @@
 package dev.quorate;
 
 import dev.quorate.model.JobImage;
-import dev.quorate.resource.backup.ImageSource;
+import dev.quorate.resource.ImageSource;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -145,17 +145,16 @@ public record LogJob(
       }
       hasEnded = observer.hasEnded(REACTION);
     }
-    if (observer.peer().isPresent()) {
-      storeRemainder(observer.peer().get().received(), writer, store);
-    }
+    storeRemainder(observer, writer, store);
     if (hasEnded) {
       throw new IOException("the server that follows the ensemble has ended");
     }
   }
 
   /** The files of this pod may be the only copy outside the members' volumes. */
-  private void storeRemainder(OptionalLong received, LogWriter writer, BackupStore store)
+  private void storeRemainder(UnlistedObserver observer, LogWriter writer, BackupStore store)
       throws MissingTransactions, InterruptedException {
+    var received = observer.peer().map(FollowingPeer::received).orElse(OptionalLong.empty());
     if (received.isEmpty()) {
       return;
     }
@@ -165,7 +164,7 @@ public record LogJob(
         LOG.info("all received transactions are stored, up to 0x{}", zxid);
         return;
       }
-      Thread.sleep(BETWEEN_FINAL_UPLOADS);
+      boolean _ = observer.hasEnded(BETWEEN_FINAL_UPLOADS);
     }
     LOG.error("the last transactions up to 0x{} could not be stored", zxid);
   }

@@ -10,6 +10,7 @@ import dev.quorate.model.job.BackupTask;
 import dev.quorate.reconcile.ControlLoop;
 import dev.quorate.reconcile.LoopHealth;
 import dev.quorate.resource.EnsembleLookup;
+import dev.quorate.resource.ImageSource;
 import dev.quorate.resource.KnownEnsembles;
 import dev.quorate.resource.ResourceLoops;
 import dev.quorate.resource.Statuses;

@@ -9,6 +9,7 @@ import dev.quorate.model.job.BackupTask;
 import dev.quorate.observe.JobPod;
 import dev.quorate.observe.ObjectEvents;
 import dev.quorate.resource.Finding;
+import dev.quorate.resource.ImageSource;
 import dev.quorate.resource.KnownEnsemble;
 import dev.quorate.resource.Owned;
 import dev.quorate.validation.rule.BackupStorageRules;

@@ -7,6 +7,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.resource.EnsembleLookup;
 import dev.quorate.resource.Finding;
+import dev.quorate.resource.ImageSource;
 import dev.quorate.resource.KnownEnsemble;
 import dev.quorate.resource.Owned;
 import dev.quorate.validation.rule.BackupStorageRules;

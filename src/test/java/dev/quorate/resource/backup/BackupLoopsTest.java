@@ -10,6 +10,7 @@ import dev.quorate.metrics.ClusterMeters;
 import dev.quorate.metrics.LoopMeters;
 import dev.quorate.model.JobImage;
 import dev.quorate.reconcile.LoopSettings;
+import dev.quorate.resource.ImageSource;
 import dev.quorate.resource.KnownEnsembles;
 import dev.quorate.resource.ResourceLoops;
 import dev.quorate.testing.Ensembles;

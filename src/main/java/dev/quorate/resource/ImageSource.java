@@ -1,4 +1,4 @@
-package dev.quorate.resource.backup;
+package dev.quorate.resource;
 
 import dev.quorate.model.JobImage;
 import java.util.Optional;
