@@ -93,7 +93,7 @@ public final class BackupMain {
               PATIENCE,
               BETWEEN_LOOKS,
               progress)
-          .run(() -> false);
+          .runUntilTerminated();
     } catch (IOException e) {
       LOG.error("transactions are not stored: {}", e.getMessage());
     }

@@ -168,8 +168,12 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
     var seen =
         parts.observer().observe(names, ResourceReader.says(cluster, names, before), context);
     var recent = new Recent(findings.filling(), LeaderHistory.unplannedElection(before));
+    var validated =
+        new MigrationSource(context.getPrimaryCache()::list)
+            .rejection(cluster, seen.state())
+            .orElseGet(() -> validate(cluster, seen, context));
     var pass =
-        switch (validate(cluster, seen, context)) {
+        switch (validated) {
           case Validated.Refused refused -> new Pass.Refused(names, refused, seen.state());
           case Validated.Accepted accepted -> act(cluster, accepted, seen, recent, context);
         };
