@@ -18,6 +18,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,19 +40,44 @@ public final class BackupMain {
   private static final Duration PATIENCE = Duration.ofMinutes(30);
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(10);
 
+  private static final int WRONG_USAGE = 2;
+
+  /** What a pod is started for; its argument is the name in lower case. */
+  enum Task {
+    BACKUP,
+    FOLLOW,
+    TRY,
+    RESTORE;
+
+    /** Empty unless the arguments are exactly one task. */
+    static Optional<Task> of(List<String> arguments) {
+      return Stream.of(values())
+          .filter(task -> arguments.equals(List.of(task.name().toLowerCase(Locale.ROOT))))
+          .findFirst();
+    }
+  }
+
   private BackupMain() {}
 
   public static void main(String[] args) throws InterruptedException {
     AddressOrder.choose(System.getenv(), System.getProperties());
     LogSetup.apply(
         new OperatorConfig.Log(OperatorConfig.Log.Format.TEXT, OperatorConfig.Log.Level.INFO));
+    var task = Task.of(List.of(args));
+    if (task.isEmpty()) {
+      LOG.error(
+          "unknown task {}; expected one of backup, follow, try or restore. Check that this pod has"
+              + " the operator's image (QUORATE_BACKUP_IMAGE)",
+          List.of(args));
+      System.exit(WRONG_USAGE);
+    }
     var environment = new JobEnvironment(System.getenv());
     boolean done =
-        switch (args[0]) {
-          case "restore" -> restore(environment);
-          case "try" -> read(environment);
-          case "follow" -> follow(environment);
-          default -> back(environment);
+        switch (task.orElseThrow()) {
+          case BACKUP -> back(environment);
+          case FOLLOW -> follow(environment);
+          case TRY -> read(environment);
+          case RESTORE -> restore(environment);
         };
     // ZooKeeper's threads may still wait for something.
     System.exit(done ? 0 : 1);
@@ -135,6 +163,7 @@ public final class BackupMain {
       return true;
     } catch (IOException e) {
       LOG.error("nothing is restored: {}", e.getMessage());
+      writeLastWords(e.getMessage());
       return false;
     }
   }
