@@ -1,6 +1,8 @@
 package dev.quorate.backup;
 
+import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.BufferedInputStream;
@@ -14,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,18 +28,14 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.BinaryOutputArchive;
-import org.apache.jute.OutputArchive;
-import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.TxnLogEntry;
 import org.apache.zookeeper.server.persistence.FileHeader;
 import org.apache.zookeeper.server.persistence.FileSnap;
-import org.apache.zookeeper.server.persistence.FileTxnLog;
-import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.persistence.SnapStream;
 import org.apache.zookeeper.server.util.SerializeUtils;
 import org.apache.zookeeper.txn.CreateSessionTxn;
-import org.apache.zookeeper.txn.TxnDigest;
 import org.apache.zookeeper.txn.TxnHeader;
 
 /**
@@ -52,7 +51,6 @@ public final class Database {
   /** With the usual one, a gigabyte takes two million calls of the system. */
   private static final int BUFFER = 1 << 16;
 
-  private static final int DIGEST_VERSION = 2;
   private static final int SNAPSHOT_VERSION = 2;
   private static final long ANY_DATABASE = -1;
 
@@ -77,24 +75,28 @@ public final class Database {
    * @throws IOException when they cannot be read, or are not one whole state
    */
   public static Database ofMember(Path folder) throws IOException {
-    var tree = new WrittenTree();
+    var tree = new PortableTree();
     var broken = new AtomicBoolean();
     tree.addDigestWatcher(_ -> broken.set(true));
     var sessions = new ConcurrentHashMap<Long, Integer>();
-    var files = new FileTxnSnapLog(folder.toFile(), folder.toFile());
-    long zxid;
-    try {
-      zxid = files.restore(tree, sessions, (_, _, _) -> {});
-    } finally {
-      files.close();
+    var files = folder.resolve("version-2");
+    if (new FileSnap(files.toFile()).deserialize(tree, sessions) == -1) {
+      throw new IOException("the member has no complete snapshot");
     }
-    var end = tree.getDigestFromLoadedSnapshot();
-    if (broken.get() || (end != null && end.getZxid() > zxid)) {
+    try (var log = new LogReader(files, tree.lastProcessedZxid)) {
+      for (var entry = log.next(); entry != null; entry = log.next()) {
+        track(entry, sessions);
+        tree.processTxn(entry.getHeader(), entry.getTxn());
+        tree.compareDigest(entry.getHeader(), entry.getTxn(), entry.getDigest());
+      }
+    }
+    var digest = tree.getDigestFromLoadedSnapshot();
+    long end = digest == null ? tree.endWithoutDigest() : digest.getZxid();
+    if (broken.get() || end > tree.lastProcessedZxid) {
       throw new IOException(
           "the log does not lead to the end of the snapshot, so the data is not one state");
     }
-    tree.lastProcessedZxid = zxid;
-    var leaders = folder.resolve("version-2/currentEpoch");
+    var leaders = files.resolve("currentEpoch");
     return new Database(
         tree,
         sessions,
@@ -107,7 +109,7 @@ public final class Database {
    * @throws IOException when it is damaged, or none
    */
   public static Database ofBackup(Path file) throws IOException {
-    var tree = new WrittenTree();
+    var tree = new PortableTree();
     var sessions = new ConcurrentHashMap<Long, Integer>();
     try (var stream = new CheckedInputStream(unpack(file), new Adler32())) {
       var archive = BinaryInputArchive.getArchive(stream);
@@ -144,20 +146,6 @@ public final class Database {
   }
 
   /**
-   * Writes the digest of what it has. A server writes that of the last transaction which it has
-   * seen itself, and none when it has only loaded files.
-   */
-  private static final class WrittenTree extends DataTree {
-    @Override
-    public boolean serializeZxidDigest(OutputArchive archive) throws IOException {
-      archive.writeLong(lastProcessedZxid, "zxid");
-      archive.writeInt(DIGEST_VERSION, "digestVersion");
-      archive.writeLong(getTreeDigest(), "digest");
-      return true;
-    }
-  }
-
-  /**
    * Goes on by the transactions of a server. Each says what the tree is like after it, so a log
    * that belongs to other data is found out.
    *
@@ -166,9 +154,9 @@ public final class Database {
    * @throws IOException when one is missing, or the log is that of another history
    */
   public void replay(Path folder, long upTo) throws IOException {
-    try (var log = new FileTxnLog(folder.toFile()).read(1)) {
-      for (boolean more = log.getHeader() != null; more; more = log.next()) {
-        var header = log.getHeader();
+    try (var log = new LogReader(folder, zxid())) {
+      for (var entry = log.next(); entry != null; entry = log.next()) {
+        var header = entry.getHeader();
         if (Long.compareUnsigned(header.getZxid(), zxid()) <= 0) {
           continue;
         }
@@ -178,20 +166,27 @@ public final class Database {
         if (!LogFiles.follows(header.getZxid(), zxid())) {
           throw new MissingTransactions(zxid(), header.getZxid());
         }
-        apply(header, log.getTxn(), log.getDigest());
+        apply(entry);
       }
     }
   }
 
-  private void apply(TxnHeader header, Record transaction, TxnDigest after) throws IOException {
-    tree.processTxn(header, transaction, after);
+  private void apply(TxnLogEntry entry) throws IOException {
+    var header = entry.getHeader();
+    var after = entry.getDigest();
+    tree.processTxn(header, entry.getTxn(), after);
     if (after != null
-        && after.getVersion() == DIGEST_VERSION
+        && after.getVersion() == PortableTree.DIGEST_VERSION
         && after.getTreeDigest() != tree.getTreeDigest()) {
       throw new IOException(
           "transaction 0x%x belongs to other data than that before it".formatted(header.getZxid()));
     }
-    if (transaction instanceof CreateSessionTxn session) {
+    track(entry, sessions);
+  }
+
+  private static void track(TxnLogEntry entry, Map<Long, Integer> sessions) {
+    var header = entry.getHeader();
+    if (entry.getTxn() instanceof CreateSessionTxn session) {
       sessions.put(header.getClientId(), session.getTimeOut());
     } else if (header.getType() == ZooDefs.OpCode.closeSession) {
       sessions.remove(header.getClientId());
@@ -213,28 +208,41 @@ public final class Database {
    * @return what to check it for
    */
   public Contents write(Path file) throws IOException {
-    try (var out = FileChannel.open(file, Set.of(CREATE_NEW, WRITE), FOR_ITS_OWNER);
-        var packed = new GZIPOutputStream(Channels.newOutputStream(out), BUFFER)) {
-      writeSnapshot(packed);
-      packed.finish();
-      out.force(true);
-    }
+    writePacked(file, true);
     return contents();
   }
 
-  /** As {@link FileSnap} does, which only writes into a file that is not packed. */
-  private void writeSnapshot(OutputStream out) throws IOException {
-    var buffer = new BufferedOutputStream(out);
+  /** Writes the snapshot of {@link #writeAsMember} into a new gzip file. */
+  public void writeForMember(Path file) throws IOException {
+    writePacked(file, false);
+  }
+
+  private void writePacked(Path file, boolean isBackup) throws IOException {
+    try (var out = FileChannel.open(file, Set.of(CREATE_NEW, WRITE), FOR_ITS_OWNER);
+        var packed = new GZIPOutputStream(Channels.newOutputStream(out), BUFFER)) {
+      writeSnapshot(packed, isBackup);
+      packed.finish();
+      out.force(true);
+    }
+  }
+
+  /**
+   * Writes the format of {@link FileSnap}. A backup ends with the digest and the last zxid. A
+   * member's snapshot has neither: a server fails on a section that its settings do not expect, but
+   * every server accepts that both are missing.
+   */
+  private void writeSnapshot(OutputStream out, boolean isBackup) throws IOException {
+    var buffer = new BufferedOutputStream(out, BUFFER);
     var stream = new CheckedOutputStream(buffer, new Adler32());
     var archive = BinaryOutputArchive.getArchive(stream);
     new FileHeader(FileSnap.SNAP_MAGIC, SNAPSHOT_VERSION, ANY_DATABASE)
         .serialize(archive, "fileheader");
     SerializeUtils.serializeSnapshot(tree, archive, sessions);
     SnapStream.sealStream(stream, archive);
-    if (tree.serializeZxidDigest(archive)) {
+    if (isBackup && tree.serializeZxidDigest(archive)) {
       SnapStream.sealStream(stream, archive);
     }
-    if (tree.serializeLastProcessedZxid(archive)) {
+    if (isBackup && tree.serializeLastProcessedZxid(archive)) {
       SnapStream.sealStream(stream, archive);
     }
     buffer.flush();
@@ -243,7 +251,7 @@ public final class Database {
   /** How many bytes a member's snapshot of it has. */
   public long size() throws IOException {
     var counter = new Counter();
-    writeSnapshot(counter);
+    writeSnapshot(counter, false);
     return counter.bytes;
   }
 
@@ -305,14 +313,16 @@ public final class Database {
    */
   public void writeAsMember(Path folder, long epoch) throws IOException {
     var snapshot = folder.resolve("snapshot." + Long.toHexString(zxid()));
-    new FileSnap(folder.toFile()).serialize(tree, sessions, snapshot.toFile(), true);
+    try (var out = FileChannel.open(snapshot, CREATE, TRUNCATE_EXISTING, WRITE)) {
+      writeSnapshot(Channels.newOutputStream(out), false);
+      out.force(true);
+    }
     Files.writeString(folder.resolve("acceptedEpoch"), Long.toString(epoch));
     Files.writeString(folder.resolve("currentEpoch"), Long.toString(epoch));
   }
 
-  /** Nodes that a server deletes when it does not know that they live for some time. */
-  public Set<String> timedNodes() {
-    return tree.getTtls();
+  DataTree tree() {
+    return tree;
   }
 
   /** How many nodes there are, ZooKeeper's own included. */

@@ -32,9 +32,9 @@ public final class LogFiles {
     long last = after;
     long notLater = 0;
     long latest = 0;
-    try (var log = new FileTxnLog(folder.toFile()).read(1)) {
-      for (boolean more = log.getHeader() != null; more; more = log.next()) {
-        var header = log.getHeader();
+    try (var log = new LogReader(folder, after)) {
+      for (var entry = log.next(); entry != null; entry = log.next()) {
+        var header = entry.getHeader();
         if (Long.compareUnsigned(header.getZxid(), last) <= 0) {
           continue;
         }
@@ -63,33 +63,23 @@ public final class LogFiles {
    */
   public static long copy(Path server, long after, long upTo, Path target) throws IOException {
     long last = after;
-    var links = links(server, Files.createDirectory(target.resolve("links")));
     var copy = new FileTxnLog(target.toFile());
-    try (var log = new FileTxnLog(links.toFile()).read(after + 1)) {
-      for (boolean more = log.getHeader() != null;
-          more && Long.compareUnsigned(log.getHeader().getZxid(), upTo) <= 0;
-          more = log.next()) {
-        long next = log.getHeader().getZxid();
+    try (var log = new LogReader(server, after)) {
+      for (var entry = log.next();
+          entry != null && Long.compareUnsigned(entry.getHeader().getZxid(), upTo) <= 0;
+          entry = log.next()) {
+        long next = entry.getHeader().getZxid();
         if (!follows(next, last)) {
           throw new MissingTransactions(last, next);
         }
-        copy.append(new Request(log.getHeader(), log.getTxn(), log.getDigest()));
+        copy.append(new Request(entry.getHeader(), entry.getTxn(), entry.getDigest()));
         last = next;
       }
       copy.commit();
     } finally {
       copy.close();
-      Folders.delete(links);
     }
     return last;
-  }
-
-  /** ZooKeeper's reader deletes a file that has been begun and is still empty. */
-  private static Path links(Path server, Path folder) throws IOException {
-    for (var file : of(server)) {
-      Files.createSymbolicLink(folder.resolve(file.getFileName()), file.toAbsolutePath());
-    }
-    return folder;
   }
 
   /** The files of a log, the oldest first. */

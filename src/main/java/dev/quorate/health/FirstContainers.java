@@ -3,9 +3,11 @@ package dev.quorate.health;
 import dev.quorate.facts.Obstacle;
 import dev.quorate.facts.PodFacts;
 import dev.quorate.facts.PodFacts.ContainerState;
+import dev.quorate.facts.PodFacts.Exit;
 import dev.quorate.model.Keys;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Redaction;
 import java.util.Optional;
 
 /** What keeps a server from starting that other containers have to end, or to start, before. */
@@ -40,9 +42,16 @@ final class FirstContainers {
             new MemberHealth(
                 member,
                 Reason.CRASH_LOOP,
-                "the server waits for %s, which %s"
-                    .formatted(name, PodReadiness.ended(pod, container, exit))))
+                "the server waits for %s, which %s".formatted(name, ended(pod, container, exit))))
         .or(() -> isOurs(container) ? Optional.empty() : unfinished(member, container, name));
+  }
+
+  /** A restore explains itself in one line, whose remedy must not be cut off like a log line. */
+  private static String ended(PodFacts pod, Obstacle.Container container, Exit exit) {
+    return Keys.RESTORE_CONTAINER.equals(container.name()) && exit.message().lines().count() == 1
+        ? "has failed and is restarted: %s. If you change spec.restoreFrom, also delete pod %s"
+            .formatted(Redaction.of(exit.message().strip()), pod.name())
+        : PodReadiness.ended(pod, container, exit);
   }
 
   private static Optional<MemberHealth> unfinished(

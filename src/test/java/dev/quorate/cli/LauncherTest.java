@@ -76,6 +76,7 @@ class LauncherTest {
     assertThat(start(home.resolve("bin/quorate"), "status", "a b"))
         .contains("-Dquorate.program=quorate", "-Dquorate.runbooks=" + home.resolve("runbooks"))
         .contains(home.resolve("lib") + "/*", "-Dquorate.screen=false")
+        .contains("--enable-native-access=ALL-UNNAMED")
         .endsWith("dev.quorate.cli.Main", "status", "a b");
   }
 

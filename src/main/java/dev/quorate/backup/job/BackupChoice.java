@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -20,59 +21,66 @@ import java.util.stream.Collectors;
  * @param name that somebody has given; null for the newest one
  */
 record BackupChoice(String name, String path) {
+  /** A container's termination message holds only 4096 bytes. */
+  private static final int MOST_LISTED = 8;
+
   private static final Comparator<StoredBackup> BY_DATA =
       Comparator.comparing(StoredBackup::zxid, Long::compareUnsigned);
 
   /** The newest that may be meant. */
   StoredBackup newest(Archive archive) throws IOException {
-    return candidates(archive).stream().max(BY_DATA).orElseThrow();
+    return meant(archive, Instant.MAX).stream().max(BY_DATA).orElseThrow();
   }
 
-  private List<StoredBackup> candidates(Archive archive) throws IOException {
-    if (name == null) {
-      return ofOneEnsemble(archive.all());
-    }
-    var named = archive.find(name);
-    if (named.isEmpty()) {
-      throw new IOException("there is no backup %s below %s".formatted(name, path));
-    }
-    if (named.size() > 1) {
+  private List<StoredBackup> meant(Archive archive, Instant until) throws IOException {
+    var found = name == null ? archive.all() : archive.find(name);
+    if (found.isEmpty()) {
       throw new IOException(
-          "several ensembles have a backup %s below %s: name %s"
-              .formatted(
-                  name,
-                  path,
-                  named.stream().map(StoredBackup::file).collect(Collectors.joining(" or "))));
+          "there is no backup %sbelow %s".formatted(name == null ? "" : name + " ", path));
     }
-    return named;
+    if (found.stream().allMatch(backup -> isOfSame(backup, found.getFirst()))) {
+      return found;
+    }
+    throw new IOException(
+        name == null
+            ? "%s has backups of several ensembles, so the newest one may be that of a drill; set spec.restoreFrom.backup, for example to %s"
+                .formatted(path, choices(found, until))
+            : "several ensembles have a backup %s below %s; use the full name %s. To restore a running ensemble, first create a ZookeeperBackup with that full name, which finds the file"
+                .formatted(name, path, choices(found, until)));
   }
 
-  /** One that was made again under its name follows the one before; all others are others. */
-  private List<StoredBackup> ofOneEnsemble(List<StoredBackup> all) throws IOException {
-    var newest = all.stream().max(Comparator.comparing(StoredBackup::time));
-    if (newest.isEmpty()) {
-      throw new IOException("there is no backup below " + path);
-    }
-    var own = all.stream().filter(backup -> isOfSame(backup, newest.get())).toList();
-    var first = own.stream().map(StoredBackup::time).min(Comparator.naturalOrder()).orElseThrow();
-    var others =
+  /**
+   * One backup of each ensemble, the oldest ensemble first. An ensemble that was created again
+   * under its name cannot be told from a drill in another Kubernetes cluster: only the uids differ.
+   */
+  private static String choices(List<StoredBackup> all, Instant until) {
+    var ensembles =
         all.stream()
-            .filter(backup -> !isOfSame(backup, newest.get()))
-            .filter(backup ->
-                !backup.manifest().cluster().equals(newest.get().manifest().cluster())
-                    || !backup.time().isBefore(first))
-            .max(Comparator.comparing(StoredBackup::time));
-    if (others.isPresent()) {
-      throw new IOException(
-          "below %s are backups of several ensembles; name the one that is meant, for example %s of %s or %s of %s"
-              .formatted(
-                  path,
-                  newest.get().name(),
-                  newest.get().manifest().cluster(),
-                  others.get().name(),
-                  others.get().manifest().cluster()));
-    }
-    return own;
+            .sorted(Comparator.comparing(StoredBackup::time))
+            .collect(
+                Collectors.groupingBy(
+                    backup -> backup.manifest().uid(), LinkedHashMap::new, Collectors.toList()))
+            .values();
+    var listed =
+        ensembles.stream()
+            .limit(MOST_LISTED)
+            .map(backups -> choice(backups, until))
+            .collect(Collectors.joining(" or "));
+    return ensembles.size() > MOST_LISTED
+        ? "%s; %d later ensembles are not listed".formatted(listed, ensembles.size() - MOST_LISTED)
+        : listed;
+  }
+
+  /** The newest of an ensemble's backups from which the target time can be reached. */
+  private static String choice(List<StoredBackup> backups, Instant until) {
+    var backup =
+        backups.reversed().stream()
+            .filter(one -> !from(one).isAfter(until))
+            .findFirst()
+            .orElse(backups.getFirst());
+    return "%s (%s, taken at %s, %d znodes)"
+        .formatted(
+            backup.file(), backup.manifest().cluster(), backup.time(), backup.manifest().nodes());
   }
 
   private static boolean isOfSame(StoredBackup one, StoredBackup other) {
@@ -84,7 +92,7 @@ record BackupChoice(String name, String path) {
    * after a gap or a restore, with one that the log has taken, and that no resource tells of.
    */
   private List<StoredBackup> candidates(Archive archive, Instant until) throws IOException {
-    var meant = candidates(archive);
+    var meant = meant(archive, until);
     return name == null || meant.getFirst().time().isAfter(until)
         ? meant
         : archive.all().stream().filter(backup -> isOfSame(backup, meant.getFirst())).toList();

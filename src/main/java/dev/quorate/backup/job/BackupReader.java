@@ -1,6 +1,7 @@
 package dev.quorate.backup.job;
 
 import dev.quorate.backup.Database;
+import dev.quorate.backup.MemberFit;
 import dev.quorate.backup.store.Archive;
 import dev.quorate.backup.store.BackupKey;
 import dev.quorate.backup.store.BackupStore;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -62,7 +62,8 @@ public record BackupReader(WantedData wanted, Optional<BackupKey> key, InstantSo
           wanted.until() == null
               ? read(archive, choice.newest(archive))
               : readUntil(archive, choice);
-      refuseTimedNodes(contents.database());
+      MemberFit.check(
+          contents.database(), Optional.ofNullable(wanted.limits()), wanted.keepsTimedNodes());
       return contents;
     }
   }
@@ -129,15 +130,5 @@ public record BackupReader(WantedData wanted, Optional<BackupKey> key, InstantSo
 
   private TransactionLog log(BackupStore store, StoredBackup backup, Path work) {
     return new TransactionLog(store, backup.log(), key, work);
-  }
-
-  /** A server without that option takes who owns them for a session that has ended. */
-  private void refuseTimedNodes(Database database) throws IOException {
-    var timed = database.timedNodes();
-    if (!timed.isEmpty() && !wanted.keepsTimedNodes()) {
-      throw new IOException(
-          "%d nodes of the backup live for some time, %s for example, and this cluster would delete them; set extendedTypesEnabled: \"true\" in spec.config first"
-              .formatted(timed.size(), List.copyOf(timed).getFirst()));
-    }
   }
 }

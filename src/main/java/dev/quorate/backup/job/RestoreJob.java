@@ -4,6 +4,7 @@ import dev.quorate.backup.Database;
 import dev.quorate.backup.Folders;
 import dev.quorate.backup.NewEpoch;
 import dev.quorate.backup.store.BackupKey;
+import dev.quorate.model.Keys;
 import dev.quorate.model.job.RestoreTask;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -83,16 +84,27 @@ public record RestoreJob(RestoreTask task, Optional<BackupKey> key, Path pod, In
           ? Optional.empty()
           : Optional.of("it has been done, or has not begun");
     }
-    if (line(Path.of(task.membership(), "formed")).equals("true")
-        || Files.exists(data.resolve(LISTS).resolve(RESTORED))) {
+    if (line(Path.of(task.membership(), Keys.FORMED)).equals("true") || isRestoredForThis(data)) {
       return Optional.of("it has been done");
     }
     if (Files.exists(data.resolve(DATABASE)) || Files.exists(data.resolve(LISTS))) {
       throw new IOException(
-          "the volume has data of an earlier cluster. Nothing was changed; to begin with the backup,"
-              + " delete the claim of this pod and the pod");
+          "the volume has data of an earlier ZookeeperCluster, so the backup is not restored and"
+              + " nothing was changed. To restore the backup, delete this pod's PVCs and the pod. To"
+              + " keep the data, delete the ZookeeperCluster but not its PVCs, and create it again"
+              + " without spec.restoreFrom");
     }
     return Optional.empty();
+  }
+
+  /** A volume that was restored for an earlier resource, such as a drill, does not count. */
+  private boolean isRestoredForThis(Path data) throws IOException {
+    var marker = data.resolve(LISTS).resolve(RESTORED);
+    return Files.exists(marker) && line(marker).equals(clusterUid());
+  }
+
+  private String clusterUid() throws IOException {
+    return line(Path.of(task.membership(), Keys.CLUSTER_UID));
   }
 
   /** Empty when there is no such file. */
@@ -132,7 +144,7 @@ public record RestoreJob(RestoreTask task, Optional<BackupKey> key, Path pod, In
     database.as(epoch << Integer.SIZE).writeAsMember(files, epoch);
     var lists = Files.createDirectory(work.resolve(LISTS));
     Files.writeString(lists.resolve("started-as"), "state=member\n");
-    Files.writeString(lists.resolve(RESTORED), "");
+    Files.writeString(lists.resolve(RESTORED), clusterUid() + "\n");
     if (task.history() != null) {
       Files.writeString(lists.resolve(HISTORY), task.history() + "\n");
     }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import javax.security.sasl.SaslException;
+import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
@@ -83,6 +84,11 @@ final class UnlistedObserver implements AutoCloseable {
   static UnlistedObserver start(
       BackupTask task, String address, Path folder, InstantSource clock, Optional<Instant> heard)
       throws IOException {
+    // The format of the leader's transactions depends on it. ZooKeeper reads the property only
+    // once,
+    // which may have been before the configuration is parsed.
+    ZooKeeperServer.setCloseSessionTxnEnabled(
+        Boolean.parseBoolean(task.settings().getOrDefault("closeSessionTxn.enabled", "true")));
     return new UnlistedObserver(
         config(task.servers(), task.settings(), address, folder), new Server(clock, heard));
   }

@@ -9,7 +9,8 @@ import java.util.TreeMap;
 
 /** What a server needs of {@code zoo.cfg} that only follows, and serves nobody. */
 public final class FollowerConfig {
-  private static final Set<String> TIMES = Set.of("tickTime", "initLimit", "syncLimit");
+  private static final Set<String> SHARED =
+      Set.of("tickTime", "initLimit", "syncLimit", "closeSessionTxn.enabled");
   private static final Set<String> OF_MEMBERS = Set.of("sslQuorum", "portUnification", "fips-mode");
   private static final String QUORUM = "ssl.quorum.";
 
@@ -20,7 +21,7 @@ public final class FollowerConfig {
    */
   public static Map<String, String> of(Ensemble ensemble, TlsStage stage, String certificates) {
     var keys = new TreeMap<>(ZooCfg.asked(ensemble));
-    keys.keySet().retainAll(TIMES);
+    keys.keySet().retainAll(SHARED);
     TlsConfig.of(ensemble, stage)
         .forEach((key, value) -> {
           if (key.startsWith(QUORUM) || OF_MEMBERS.contains(key)) {

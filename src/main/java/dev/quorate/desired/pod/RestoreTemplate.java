@@ -1,5 +1,6 @@
 package dev.quorate.desired.pod;
 
+import dev.quorate.desired.config.ZooCfg;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Keys;
 import dev.quorate.model.Mount;
@@ -7,6 +8,7 @@ import dev.quorate.model.Restore;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.Topology;
+import dev.quorate.model.job.MemberLimits;
 import dev.quorate.model.job.RestoreTask;
 import dev.quorate.model.job.WantedData;
 import io.fabric8.kubernetes.api.model.Container;
@@ -53,7 +55,8 @@ final class RestoreTemplate {
         BackupAccess.place(restore.storage()),
         restore.backup().orElse(null),
         restore.until().orElse(null),
-        Boolean.parseBoolean(ensemble.config().get("extendedTypesEnabled")));
+        MemberLimits.keepsTimedNodes(ensemble.config()),
+        MemberLimits.of(ZooCfg.asked(ensemble), ensemble.jvm()));
   }
 
   private static Container restoring(

@@ -116,8 +116,8 @@ public final class BackupTrial {
         .map(problem ->
             Blocker.of(
                 Reason.BACKUP_UNREADABLE,
-                "%s cannot be restored, so every member goes on as it is. Pod %s tries again: %s"
-                    .formatted(backup.label(), pod, problem)))
+                "%s cannot be restored, so every member goes on as it is. Pod %s tries again: %s%s"
+                    .formatted(backup.label(), pod, problem, memoryAdvice(problem))))
         .or(() ->
             trial
                 .filter(RestoreTrial::passed)
@@ -128,6 +128,12 @@ public final class BackupTrial {
                 Reason.RESTORE_PENDING,
                 "pod %s reads %s; when it has come through, the members stop for it%s"
                     .formatted(pod, backup.label(), needs(backup))));
+  }
+
+  private static String memoryAdvice(String problem) {
+    return problem.contains("OutOfMemoryError") || problem.contains("OOMKilled")
+        ? "; the data does not fit into a member's memory, so raise spec.pod.resources.limits.memory and spec.jvm.heap"
+        : "";
   }
 
   private static String needs(Restore backup) {

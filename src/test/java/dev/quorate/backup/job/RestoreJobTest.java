@@ -84,7 +84,7 @@ class RestoreJobTest {
         .withMessageContainingAll("several ensembles", "team/zk", "others/zk");
     assertThatIOException()
         .isThrownBy(() -> read("nightly", null))
-        .withMessageContaining("nightly.others or nightly.team");
+        .withMessageContainingAll("nightly.team (team/zk", "nightly.others (others/zk");
     assertThat(read("nightly.team", null)).doesNotContain("of-others");
   }
 

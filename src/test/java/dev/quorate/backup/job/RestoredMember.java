@@ -42,6 +42,10 @@ final class RestoredMember {
     Files.write(membership.resolve("servers"), Collections.nCopies(members, SERVER));
   }
 
+  void belongsTo(String clusterUid) throws IOException {
+    Files.writeString(membership.resolve("cluster-uid"), clusterUid);
+  }
+
   /** The operator has stopped all others. */
   void begins(String mark) throws IOException {
     Files.writeString(membership.resolve("history"), mark);

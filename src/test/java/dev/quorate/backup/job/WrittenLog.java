@@ -70,6 +70,12 @@ final class WrittenLog {
    * @param cluster as {@code namespace/name}; its uid is the namespace
    */
   void backUp(Archive archive, String name, String cluster, Instant taken) throws IOException {
+    backUp(archive, name, cluster, cluster.replaceFirst("/.*", ""), taken);
+  }
+
+  /** The same for a resource with that uid. */
+  void backUp(Archive archive, String name, String cluster, String uid, Instant taken)
+      throws IOException {
     var data = Files.createTempDirectory(folder, "member");
     var files = Files.createDirectory(data.resolve("version-2"));
     var sessions = new ConcurrentHashMap<Long, Integer>();
@@ -84,7 +90,7 @@ final class WrittenLog {
         plain,
         new Manifest(
             cluster,
-            cluster.replaceFirst("/.*", ""),
+            uid,
             null,
             null,
             taken.toString(),

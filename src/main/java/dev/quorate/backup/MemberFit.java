@@ -1,0 +1,108 @@
+package dev.quorate.backup;
+
+import dev.quorate.model.job.HeapEstimate;
+import dev.quorate.model.job.MemberLimits;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.apache.zookeeper.server.DataNode;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.EphemeralType;
+
+/**
+ * Checks that a member can load restored data. A member receives only a snapshot without ephemeral
+ * znodes, so those do not count, and neither do the transactions that were replayed.
+ */
+public final class MemberFit {
+  private static final long MEBIBYTE = 1 << 20;
+
+  /** Room for the other fields of a request that writes the znode. */
+  private static final int REQUEST = 1024;
+
+  private static final int LONGEST_QUOTE = 200;
+
+  private final DataTree tree;
+  private final MemberLimits limits;
+  private final HeapEstimate heap;
+  private long longest;
+  private String longestPath = "";
+
+  private MemberFit(DataTree tree, MemberLimits limits) {
+    this.tree = tree;
+    this.limits = limits;
+    this.heap = new HeapEstimate(limits);
+  }
+
+  /**
+   * Rejects data that the members would fail to load, or would change.
+   *
+   * @param limits of the members; empty when they are unknown
+   * @throws IOException with every setting that has to change, and its new value
+   */
+  public static void check(
+      Database database, Optional<MemberLimits> limits, boolean keepsTimedNodes)
+      throws IOException {
+    List<String> problems = new ArrayList<>();
+    limits.ifPresent(known -> problems.addAll(new MemberFit(database.tree(), known).problems()));
+    var timed = database.tree().getTtls();
+    if (!timed.isEmpty() && !keepsTimedNodes) {
+      problems.add(
+          "the data has %d TTL znodes, for example %s, which the members would delete; set extendedTypesEnabled: \"true\" in spec.config"
+              .formatted(timed.size(), shortened(Collections.min(timed))));
+    }
+    if (!problems.isEmpty()) {
+      throw new IOException(String.join(". Also, ", problems));
+    }
+  }
+
+  private List<String> problems() {
+    var paths = new ArrayDeque<>(List.of(""));
+    while (!paths.isEmpty()) {
+      var path = paths.pop();
+      var node = tree.getNode(path);
+      if (EphemeralType.get(node.stat.getEphemeralOwner()) != EphemeralType.NORMAL) {
+        measure(path.isEmpty() ? "/" : path, node);
+        node.getChildren().forEach(child -> paths.push(path + "/" + child));
+      }
+    }
+    List<String> problems = new ArrayList<>();
+    if (longest > limits.longestField()) {
+      problems.add(
+          "znode %s has %d bytes, and the members load at most %d (jute.maxbuffer plus jute.maxbuffer.extrasize); set jute.maxbuffer: \"%d\" or more in spec.config"
+              .formatted(shortened(longestPath), longest, limits.longestField(), neededBuffer()));
+    }
+    heap.shortage().ifPresent(problems::add);
+    return problems;
+  }
+
+  private void measure(String path, DataNode node) {
+    int data = node.getData() == null ? 0 : node.getData().length;
+    heap.add(path, data);
+    long field = Math.max(data, length(path));
+    for (var entry : tree.getACL(node)) {
+      field = Math.max(field, length(entry.getId().getId()));
+    }
+    if (field > longest) {
+      longest = field;
+      longestPath = path;
+    }
+  }
+
+  /** Enough for clients to write the znode again, which the extra buffer does not allow. */
+  private long neededBuffer() {
+    return Math.ceilDiv(longest + length(longestPath) + REQUEST, MEBIBYTE) * MEBIBYTE;
+  }
+
+  private static int length(String text) {
+    return text == null ? 0 : text.getBytes(StandardCharsets.UTF_8).length;
+  }
+
+  /** A container's termination message holds only 4096 bytes. */
+  private static String shortened(String path) {
+    return path.length() <= LONGEST_QUOTE ? path : path.substring(0, LONGEST_QUOTE) + "...";
+  }
+}

@@ -1,0 +1,61 @@
+package dev.quorate.model.job;
+
+import java.util.Optional;
+
+/**
+ * Adds up the heap that a member needs to hold a data tree. The result is a lower bound: watches,
+ * sessions and requests need more.
+ */
+public final class HeapEstimate {
+  private static final long MEBIBYTE = 1 << 20;
+
+  /** The objects of one znode, without its path and data. */
+  private static final int ZNODE = 260;
+
+  /** What a server without data uses. */
+  private static final long SERVER = 16 * MEBIBYTE;
+
+  private static final int ARRAY_HEADER = 16;
+  private static final int G1_REGIONS = 2048;
+  private static final long LARGEST_G1_REGION = 32 * MEBIBYTE;
+
+  /** Above this share of the heap, the garbage collector has no room to work. */
+  private static final int USABLE_PERCENT = 95;
+
+  private final MemberLimits limits;
+  private final long region;
+  private long bytes = SERVER;
+
+  public HeapEstimate(MemberLimits limits) {
+    this.limits = limits;
+    this.region =
+        Math.clamp(
+            Long.highestOneBit(limits.heapMebibytes() * MEBIBYTE / G1_REGIONS),
+            MEBIBYTE,
+            LARGEST_G1_REGION);
+  }
+
+  /** Counts one znode. Its name is stored twice: in its path, and in its parent. */
+  public void add(String path, int dataLength) {
+    long array = (long) ARRAY_HEADER + dataLength;
+    boolean isHumongous = limits.usesG1() && array > region / 2;
+    bytes += ZNODE + 2L * path.length() - path.lastIndexOf('/');
+    bytes += isHumongous ? Math.ceilDiv(array, region) * region : array;
+  }
+
+  /** Counts znodes whose paths and data are unknown. */
+  public void addEmpty(long znodes) {
+    bytes += znodes * ZNODE;
+  }
+
+  /** Says why the heap is too small and which size to set; empty when the data may fit. */
+  public Optional<String> shortage() {
+    long heap = limits.heapMebibytes() * MEBIBYTE;
+    long needed = Math.ceilDiv(bytes, MEBIBYTE);
+    return heap == 0 || bytes <= heap * USABLE_PERCENT / 100
+        ? Optional.empty()
+        : Optional.of(
+            "the data needs at least %dMi of heap, and the members have %dMi; set spec.jvm.heap to %dMi or more, with a memory limit above that"
+                .formatted(needed, limits.heapMebibytes(), 2 * needed));
+  }
+}

@@ -1,0 +1,211 @@
+package dev.quorate.backup.job;
+
+import static org.apache.zookeeper.CreateMode.EPHEMERAL;
+import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import dev.quorate.backup.Database;
+import dev.quorate.backup.MemberFit;
+import dev.quorate.backup.store.Archive;
+import dev.quorate.backup.store.FolderStore;
+import dev.quorate.local.process.BareServer;
+import dev.quorate.local.process.ZooKeeperDistribution;
+import dev.quorate.model.Jvm;
+import dev.quorate.model.job.BackupTask;
+import dev.quorate.model.job.MemberLimits;
+import dev.quorate.testing.BareEnsemble;
+import dev.quorate.testing.Eventually;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.server.ZooKeeperServer;
+import org.apache.zookeeper.txn.CreateTxn;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Backups and the restore trial agree with real servers, whatever their settings are. */
+@Tag("storage")
+@Isolated("changes how all servers of this JVM read transactions")
+class MemberSettingsIT {
+  private static final long EPOCH = 5;
+
+  @TempDir Path folder;
+
+  @AfterEach
+  void resetThisJvm() {
+    ZooKeeperServer.setCloseSessionTxnEnabled(true);
+    System.clearProperty("zookeeper.closeSessionTxn.enabled");
+  }
+
+  /** Goes through a backup file, as every restore does. */
+  private Database backup(int znodes, int bytes) throws IOException {
+    var work = Files.createTempDirectory(folder, "source");
+    var source = new WrittenLog(work);
+    for (int i = 0; i < znodes; i++) {
+      var node = new CreateTxn("/node-" + i, new byte[bytes], OPEN_ACL_UNSAFE, false, -1);
+      source.commit(OpCode.create, node, Instant.EPOCH);
+    }
+    var archive = new Archive(new FolderStore(work.resolve("store")), Optional.empty(), work);
+    source.backUp(archive, "one", "team/zk", Instant.EPOCH);
+    archive.read(archive.all().getFirst(), work.resolve("backup"));
+    return Database.ofBackup(work.resolve("backup"));
+  }
+
+  private static Path data(BareServer server) {
+    return server.folder().resolve("data");
+  }
+
+  private static BareServer restore(Database database, BareEnsemble ensemble) throws IOException {
+    var files = Files.createDirectory(data(ensemble.server(1)).resolve("version-2"));
+    database.as(EPOCH << Integer.SIZE).writeAsMember(files, EPOCH);
+    return ensemble.server(1);
+  }
+
+  private static CuratorFramework client(BareServer server) {
+    var client = CuratorFrameworkFactory.newClient(server.host() + ":2181", new RetryOneTime(100));
+    client.start();
+    return client;
+  }
+
+  private static void closeSessionWithEphemerals(BareServer server) throws Exception {
+    try (var client = client(server)) {
+      client.create().withMode(EPHEMERAL).forPath("/lock-1");
+      client.create().withMode(EPHEMERAL).forPath("/lock-2");
+    }
+  }
+
+  static Stream<Arguments> settings() {
+    var usual = ZooKeeperDistribution.usual();
+    return Stream.of(
+        Arguments.of(ZooKeeperDistribution.oldest(), "digest.enabled=false"),
+        Arguments.of(ZooKeeperDistribution.newest(), "digest.enabled=false"),
+        Arguments.of(usual, "digest.enabled=true"),
+        Arguments.of(usual, "digest.enabled=false snapshot.compression.method=snappy"),
+        Arguments.of(usual, "serializeLastProcessedZxid.enabled=false"),
+        Arguments.of(usual, "closeSessionTxn.enabled=false"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("settings")
+  void memberLoadsARestoreAndIsBackedUpAgain(ZooKeeperDistribution release, String settings)
+      throws Exception {
+    try (var ensemble = BareEnsemble.of(release, 1, 0, (settings + " snapCount=20").split(" "))) {
+      var server = restore(backup(1, 10), ensemble);
+      ensemble.start();
+      try (var client = client(server)) {
+        for (int i = 0; i < 30; i++) {
+          client.create().forPath("/new-" + i);
+          closeSessionWithEphemerals(server);
+        }
+      }
+      server.kill();
+      // Without the restored snapshot, only those that the server has written are left.
+      Files.delete(data(server).resolve("version-2/snapshot.500000000"));
+
+      var file = folder.resolve("again.gz");
+      Database.ofMember(data(server)).write(file);
+
+      assertThat(Database.ofBackup(file).children("/"))
+          .contains("node-0", "new-29")
+          .doesNotContain("lock-1", "lock-2");
+    }
+  }
+
+  @Test
+  void backupPodFollowsALeaderThatListsNoPaths() throws Exception {
+    var settings =
+        Map.of(
+            "tickTime",
+            "1000",
+            "initLimit",
+            "20",
+            "syncLimit",
+            "5",
+            "closeSessionTxn.enabled",
+            "false");
+    try (var ensemble =
+        BareEnsemble.of(ZooKeeperDistribution.usual(), 1, 0, "closeSessionTxn.enabled=false")
+            .start()) {
+      var server = ensemble.server(1);
+      var line = "server.1=%s:2888:3888:participant;%1$s:2181".formatted(server.host());
+      var task =
+          new BackupTask(
+              "log", "team/zk", "uid", null, null, List.of(line), settings, null, null, null);
+      var address = server.host().replaceFirst("\\d+$", "254");
+      var member = folder.resolve("member");
+      try (var observer =
+              UnlistedObserver.start(
+                  task, address, member, InstantSource.system(), Optional.empty());
+          var client = client(server)) {
+        observer.awaitData(Duration.ofMinutes(1));
+        for (int i = 0; i < 10; i++) {
+          closeSessionWithEphemerals(server);
+        }
+        client.create().forPath("/last");
+
+        Eventually.holds(
+            "the observer has logged every transaction",
+            () -> Database.ofMember(member).children("/").contains("last"));
+      }
+    }
+  }
+
+  private void trialAgreesWithServer(
+      Database fits, Database tooLarge, MemberLimits limits, String failure, String... options)
+      throws IOException {
+    MemberFit.check(fits, Optional.of(limits), false);
+    assertThatIOException().isThrownBy(() -> MemberFit.check(tooLarge, Optional.of(limits), false));
+    try (var ensemble = BareEnsemble.of(ZooKeeperDistribution.usual(), 1, 0)) {
+      restore(fits, ensemble);
+      ensemble.start(options);
+    }
+    try (var ensemble = BareEnsemble.of(ZooKeeperDistribution.usual(), 1, 0)) {
+      var server = restore(tooLarge, ensemble);
+      server.start(options);
+      Eventually.holds(failure, () -> Files.readString(server.log()).contains(failure));
+    }
+  }
+
+  @Test
+  void bufferLimitIsThatOfAServerToTheByte() throws IOException {
+    var limits = MemberLimits.of(Map.of("jute.maxbuffer", "50000"), new Jvm(96, List.of()));
+
+    trialAgreesWithServer(
+        backup(1, 100_000),
+        backup(1, 100_001),
+        limits,
+        "Unreasonable length = 100001",
+        "-Djute.maxbuffer=50000");
+  }
+
+  @Test
+  void heapLimitIsCloseToThatOfAServer() throws IOException {
+    trialAgreesWithServer(
+        backup(44, 530_000),
+        backup(62, 530_000),
+        MemberLimits.of(Map.of(), new Jvm(64, List.of())),
+        "OutOfMemoryError",
+        "-Xms64m",
+        "-Xmx64m",
+        "-XX:-UseSerialGC",
+        "-XX:+UseG1GC");
+  }
+}

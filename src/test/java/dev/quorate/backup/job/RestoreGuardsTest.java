@@ -1,0 +1,166 @@
+package dev.quorate.backup.job;
+
+import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import dev.quorate.backup.store.Archive;
+import dev.quorate.backup.store.FolderStore;
+import dev.quorate.backup.store.TransactionLog;
+import dev.quorate.model.Jvm;
+import dev.quorate.model.job.MemberLimits;
+import dev.quorate.model.job.StoragePlace;
+import dev.quorate.model.job.WantedData;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.txn.CloseSessionTxn;
+import org.apache.zookeeper.txn.CreateTxn;
+import org.apache.zookeeper.txn.DeleteTxn;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A restore rejects data that may be the wrong data, or that the members cannot load. */
+class RestoreGuardsTest {
+  private static final Instant NIGHT = Instant.parse("2026-01-20T01:00:00Z");
+  private static final Jvm JVM = new Jvm(64, List.of());
+
+  @TempDir Path folder;
+  private WrittenLog server;
+  private Archive archive;
+  private LogWriter writer;
+  private MemberLimits limits = MemberLimits.of(Map.of("jute.maxbuffer", "4096"), JVM);
+
+  @BeforeEach
+  void begin() throws IOException {
+    server = new WrittenLog(folder);
+    archive = new Archive(new FolderStore(folder.resolve("store")), Optional.empty(), folder);
+    server.backUp(archive, "nightly", "team/zk", NIGHT);
+    var start = new LogBeginning.Start(server.zxid(), Instant.EPOCH, NIGHT);
+    writer = new LogWriter(server.files(), folder, start, LogWriter.Sizes.USUAL);
+  }
+
+  private static Instant hours(int later) {
+    return NIGHT.plus(Duration.ofHours(later));
+  }
+
+  private StoragePlace place() {
+    return new StoragePlace("store", folder.toString(), null, null, null);
+  }
+
+  private Set<String> read(String name, Instant until) throws IOException {
+    var wanted = new WantedData(place(), name, until, false, limits);
+    return new BackupReader(wanted, Optional.empty(), InstantSource.fixed(hours(24)))
+        .read(Files.createTempDirectory(folder, "work"))
+        .database()
+        .children("/");
+  }
+
+  private void create(String path, int bytes, boolean isEphemeral, int hour) throws IOException {
+    var node = new CreateTxn(path, new byte[bytes], OPEN_ACL_UNSAFE, isEphemeral, -1);
+    server.commit(OpCode.create, node, hours(hour));
+  }
+
+  private void archiveLog() throws IOException {
+    var log = new TransactionLog(archive.store(), "team", Optional.empty(), folder);
+    writer.store(log, server.zxid(), hours(8));
+    writer.store(log, server.zxid(), hours(9));
+  }
+
+  @Test
+  void drillWithTheSameNameIsNeverTakenForTheNewestBackup() throws IOException {
+    create("/of-drill", 0, false, 1);
+    server.backUp(archive, "later", "team/zk", "drill", hours(2));
+
+    for (var until : new Instant[] {null, hours(3)}) {
+      assertThatIOException()
+          .isThrownBy(() -> read(null, until))
+          .withMessageContainingAll("spec.restoreFrom.backup", "nightly.team", "later.drill");
+    }
+    assertThat(read("nightly.team", null)).doesNotContain("of-drill");
+    assertThat(read("later", null)).contains("of-drill");
+  }
+
+  @Test
+  void volumeThatADrillHasRestoredIsNotTakenForDone() throws IOException {
+    var member = new RestoredMember(folder, place());
+    member.belongsTo("drill");
+    member.restore(Optional.empty());
+    member.restore(Optional.empty());
+
+    member.belongsTo("production");
+
+    assertThatIOException()
+        .isThrownBy(() -> member.restore(Optional.empty()))
+        .withMessageContaining("data of an earlier ZookeeperCluster");
+    assertThat(member.setAside()).isEmpty();
+  }
+
+  @Test
+  void limitsApplyToTheDataAtTheTargetTime() throws IOException {
+    create("/ephemeral", 9000, true, 1);
+    create("/large", 8193, false, 3);
+    server.commit(OpCode.delete, new DeleteTxn("/large"), hours(5));
+    archiveLog();
+
+    assertThat(read(null, hours(2))).contains("ephemeral");
+    assertThatIOException()
+        .isThrownBy(() -> read(null, hours(4)))
+        .withMessageContainingAll("/large has 8193 bytes", "8192", "jute.maxbuffer: \"1048576\"");
+    assertThat(read(null, hours(6))).doesNotContain("large");
+  }
+
+  @Test
+  void longPathCountsLikeLargeData() throws IOException {
+    create("/" + "ä".repeat(5000), 0, false, 1);
+    archiveLog();
+
+    assertThatIOException()
+        .isThrownBy(() -> read(null, hours(2)))
+        .withMessageContaining("... has 10001 bytes");
+  }
+
+  @Test
+  void heapDependsOnTheGarbageCollector() throws IOException {
+    for (int i = 0; i < 50; i++) {
+      create("/node-" + i, 530_000, false, 1);
+    }
+    server.backUp(archive, "large", "team/zk", hours(2));
+
+    limits = MemberLimits.of(Map.of(), JVM);
+    assertThatIOException()
+        .isThrownBy(() -> read("large", null))
+        .withMessageContainingAll("the members have 64Mi", "set spec.jvm.heap to");
+    limits = MemberLimits.of(Map.of(), new Jvm(64, List.of("-XX:+UseSerialGC")));
+    assertThat(read("large", null)).contains("node-49");
+  }
+
+  /** Thirty paths make a transaction of 3 MB, and two look like the version of a digest. */
+  @ParameterizedTest
+  @CsvSource({"0, true", "2, true", "30, true", "0, false", "2, false"})
+  void closedSessionIsReplayedWithAndWithoutItsPaths(int ephemerals, boolean listsPaths)
+      throws IOException {
+    var paths = new ArrayList<String>();
+    for (int i = 0; i < ephemerals; i++) {
+      paths.add("/" + i + "x".repeat(100_000));
+      create(paths.getLast(), 0, true, 1);
+    }
+    server.commit(OpCode.closeSession, listsPaths ? new CloseSessionTxn(paths) : null, hours(1));
+    create("/after", 0, false, 2);
+    archiveLog();
+
+    assertThat(read(null, hours(3))).containsExactlyInAnyOrder("zookeeper", "after");
+  }
+}
