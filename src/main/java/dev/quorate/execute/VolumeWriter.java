@@ -29,7 +29,13 @@ record VolumeWriter(KubernetesClient client, String namespace) {
   private static final String SIZES = Labels.MANAGER + "-volumes";
 
   private static final List<String> RECORDS =
-      List.of(Labels.FORMED, Labels.MEMBERS, Labels.LEFT, Labels.REPAIR, Labels.REPLACE);
+      List.of(
+          Labels.FORMED,
+          Labels.MEMBERS,
+          Labels.LEFT,
+          Labels.REPAIR,
+          Labels.REPLACE,
+          Labels.RESTORE_FROM);
 
   /** The claim then has these records, and no others. */
   WriteResult annotate(Action.AnnotateClaim action) {

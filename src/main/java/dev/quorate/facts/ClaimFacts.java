@@ -16,6 +16,7 @@ import java.util.SortedSet;
  * @param repair the last repair of its member that was begun
  * @param wished uid of the pod on which a person has wished for new volumes; with the volume goes
  *     the wish
+ * @param restoreFrom the record of the {@code spec.restoreFrom} that it was last used with
  */
 public record ClaimFacts(
     String name,
@@ -26,18 +27,68 @@ public record ClaimFacts(
     Optional<String> leftVersion,
     boolean going,
     Optional<RepairMark> repair,
-    Optional<String> wished) {
+    Optional<String> wished,
+    Optional<String> restoreFrom) {
+
+  /** One of an ensemble without {@code spec.restoreFrom}. */
+  @SuppressWarnings("checkstyle:ParameterNumber")
+  public ClaimFacts(
+      String name,
+      MemberId member,
+      String uid,
+      Optional<String> formedVersion,
+      SortedSet<MemberId> members,
+      Optional<String> leftVersion,
+      boolean going,
+      Optional<RepairMark> repair,
+      Optional<String> wished) {
+    this(
+        name,
+        member,
+        uid,
+        formedVersion,
+        members,
+        leftVersion,
+        going,
+        repair,
+        wished,
+        Optional.empty());
+  }
+
+  /** The same with a different record of {@code spec.restoreFrom}. */
+  public ClaimFacts withRestoreFrom(Optional<String> record) {
+    return new ClaimFacts(
+        name, member, uid, formedVersion, members, leftVersion, going, repair, wished, record);
+  }
 
   /** The same with a wish that was made on a pod. */
   public ClaimFacts wishedOn(String pod) {
     return new ClaimFacts(
-        name, member, uid, formedVersion, members, leftVersion, going, repair, Optional.of(pod));
+        name,
+        member,
+        uid,
+        formedVersion,
+        members,
+        leftVersion,
+        going,
+        repair,
+        Optional.of(pod),
+        restoreFrom);
   }
 
   /** The same when nobody wishes for another volume any more. */
   public ClaimFacts withoutWish() {
     return new ClaimFacts(
-        name, member, uid, formedVersion, members, leftVersion, going, repair, Optional.empty());
+        name,
+        member,
+        uid,
+        formedVersion,
+        members,
+        leftVersion,
+        going,
+        repair,
+        Optional.empty(),
+        restoreFrom);
   }
 
   /** Whether a quorum that included this volume has ever served. */

@@ -38,6 +38,9 @@ public final class Labels {
   /** Claim annotation: the config version (hex) in which the member of this volume is current. */
   public static final String FORMED = GROUP + "/formed";
 
+  /** Claim annotation: with which {@code spec.restoreFrom} the volume is in use. */
+  public static final String RESTORE_FROM = GROUP + "/restore-from";
+
   /** Claim annotation: the ids of the voters of that configuration, for example {@code 1,2,3}. */
   public static final String MEMBERS = GROUP + "/members";
 

@@ -30,7 +30,8 @@ final class ClaimReader {
         Optional.ofNullable(annotations.get(Labels.LEFT)),
         isGoing(claim) || log.map(ClaimReader::isGoing).orElse(false),
         Optional.ofNullable(annotations.get(Labels.REPAIR)).flatMap(RepairMark::parse),
-        Optional.ofNullable(annotations.get(Labels.REPLACE)));
+        Optional.ofNullable(annotations.get(Labels.REPLACE)),
+        Optional.ofNullable(annotations.get(Labels.RESTORE_FROM)));
   }
 
   /** The pod on which somebody has wished for other volumes than this one. */

@@ -10,7 +10,8 @@ public record Stage(Reason reason, String message) {
           Reason.CERTIFICATE_EXPIRING,
           Reason.CERTIFICATE_NOT_TAKEN,
           Reason.CHANGING_AUTHORITIES,
-          Reason.ROOT_MISSING);
+          Reason.ROOT_MISSING,
+          Reason.SPEC_WARNING);
 
   /** Whether it tells of something that is to be done while the specification is in force. */
   public static boolean isReminder(Reason reason) {

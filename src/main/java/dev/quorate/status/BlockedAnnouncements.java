@@ -32,8 +32,10 @@ final class BlockedAnnouncements {
           Reason.JOINING_TAKES_LONG,
           Reason.RECONFIG_REFUSED,
           Reason.REPAIR_FAILED,
+          Reason.RESTORE_REFUSED,
           Reason.ROLLOUT_PAUSED,
           Reason.ROOT_MISSING,
+          Reason.SPEC_WARNING,
           Reason.SUPERUSER_REFUSED,
           Reason.VOLUME_CANNOT_GROW,
           Reason.VOLUME_CHANGE_REFUSED,
@@ -49,7 +51,10 @@ final class BlockedAnnouncements {
 
   static Stream<Announcement> of(PreviousStatus before, PreviousStatus after) {
     if (before.isMissing()) {
-      return Stream.empty();
+      // This one appears in the very first status, and stays.
+      return after.blocked().stream()
+          .filter(now -> Reason.RESTORE_REFUSED.text().equals(now.reason()))
+          .flatMap(now -> announcement(after, now).stream());
     }
     return Stream.of(
             after.blocked().stream()

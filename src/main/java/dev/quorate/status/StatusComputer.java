@@ -84,12 +84,18 @@ public final class StatusComputer {
     return before
         .formed()
         .or(() ->
-            pass instanceof Pass.Planned planned
+            pass instanceof Pass.Planned planned && !mayStillRestore(planned)
                 ? planned
                     .plan()
                     .formedVersion()
                     .map(version -> new FormedStatus(version, Timestamp.of(now)))
                 : Optional.empty());
+  }
+
+  /** The record on earlier PVCs must not outlive them, or the backup would never be restored. */
+  private static boolean mayStillRestore(Pass.Planned planned) {
+    return planned.validated().ensemble().restore().isPresent()
+        && planned.plan().revisions().isEmpty();
   }
 
   private static int voterPods(ConditionInput situation) {

@@ -72,6 +72,7 @@ public final class MemberSketch {
   boolean claimGoing;
   public Optional<RepairMark> repair = Optional.empty();
   public Optional<String> wished = Optional.empty();
+  private Optional<String> restoreFrom = Optional.empty();
   public Optional<Instant> runningSince = Optional.empty();
   public Optional<Instant> unreadySince = Optional.empty();
   public Optional<Instant> readySince = Optional.empty();
@@ -189,6 +190,11 @@ public final class MemberSketch {
     formedMembers = new TreeSet<>(config.voters());
   }
 
+  /** Its volume carries that record of {@code spec.restoreFrom}. */
+  public void claimUsedWith(Optional<String> record) {
+    restoreFrom = record;
+  }
+
   private void waits(Phase newPhase, ContainerState state) {
     pod = true;
     phase = newPhase;
@@ -254,7 +260,8 @@ public final class MemberSketch {
                 leftVersion,
                 claimGoing,
                 repair,
-                wished))
+                wished,
+                restoreFrom))
         : Optional.empty();
   }
 

@@ -1,32 +1,103 @@
 package dev.quorate.planner.quorum;
 
+import dev.quorate.desired.RestoreRecord;
+import dev.quorate.facts.ClaimFacts;
+import dev.quorate.facts.LiveObject;
 import dev.quorate.facts.ObservedState;
 import dev.quorate.facts.Probed;
 import dev.quorate.health.Formation;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.Labels;
+import dev.quorate.model.NewHistory;
 import dev.quorate.model.Reason;
 import dev.quorate.plan.Blocker;
+import dev.quorate.plan.PlanInput;
+import dev.quorate.plan.RuleResult;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Shall an ensemble begin with a backup, although its volumes have data of an earlier one? Neither
- * is given up without a word.
+ * Decides between {@code spec.restoreFrom} and the PVCs of an earlier ensemble of the same name. An
+ * ensemble that is brought back with the same {@code restoreFrom} and all of its PVCs continues
+ * with its data and gets a warning, because a repeated drill looks the same. In every other case no
+ * member starts until the user has chosen.
  */
 public final class RestoreCheck {
   private RestoreCheck() {}
 
+  /** Why no member may start; empty when there is no conflict. */
   public static List<Blocker> conflict(
       Ensemble ensemble, ObservedState state, Formation formation) {
-    boolean hasBegun =
-        state.formedInStatus() || !state.membership().equals(new Probed.Known<>(Optional.empty()));
-    return ensemble.restore().isEmpty() || hasBegun || !formation.isFormed()
+    if (ensemble.restore().isEmpty() || !formation.isFormed() || hasStarted(ensemble, state)) {
+      return List.of();
+    }
+    if (!isBroughtBack(ensemble, state, formation)) {
+      return refused(
+          "spec.restoreFrom is not applied, and no member is started, because an earlier ensemble of this name has left data%s. To restore the backup, delete its PVCs (kubectl delete pvc -l %s=%s); to continue with their data, remove spec.restoreFrom"
+              .formatted(inClaims(claims(state)), Labels.CLUSTER, ensemble.owner().name()));
+    }
+    return ensemble.newHistory().flatMap(NewHistory::backup).isEmpty()
         ? List.of()
-        : List.of(
-            Blocker.of(
-                Reason.RESTORE_REFUSED,
-                "spec.restoreFrom is for a cluster without data, and the volumes of an earlier one of"
-                    + " this name are there. To begin with the backup, delete their claims; to go on"
-                    + " with what they hold, remove spec.restoreFrom"));
+        : refused(
+            "no member is started, because the annotation %s would restore a backup over the data that an earlier ensemble of this name has left%s; remove the annotation to continue with that data"
+                .formatted(Labels.RESTORE, inClaims(claims(state))));
+  }
+
+  /** Warns for as long as the data comes from earlier PVCs instead of the backup. */
+  public static RuleResult skipped(PlanInput input) {
+    var inherited =
+        claims(input.state())
+            .filter(claim -> RestoreRecord.isInherited(input.ensemble(), claim.restoreFrom()))
+            .toList();
+    return inherited.isEmpty() || input.state().history().isPresent()
+        ? RuleResult.pass()
+        : RuleResult.tell(
+            List.of(
+                Blocker.of(
+                    Reason.SPEC_WARNING,
+                    "spec.restoreFrom was not applied: the members serve the data that an earlier ensemble of this name has left%s. If you want that data, remove spec.restoreFrom. If it is from a drill, delete this ZookeeperCluster and its PVCs, and create it again"
+                        .formatted(inClaims(inherited.stream())))));
+  }
+
+  /**
+   * Only objects prove that this resource got past the check. Its status does not, and neither does
+   * a ConfigMap of a deleted resource that still awaits garbage collection.
+   */
+  private static boolean hasStarted(Ensemble ensemble, ObservedState state) {
+    var uid = Optional.of(ensemble.owner().uid());
+    boolean hasMembership = !state.membership().equals(new Probed.Known<>(Optional.empty()));
+    boolean isLeftOver =
+        state
+            .object("ConfigMap", ensemble.names().membership())
+            .flatMap(LiveObject::controllerUid)
+            .filter(owner -> !owner.equals(ensemble.owner().uid()))
+            .isPresent();
+    return (hasMembership && !isLeftOver)
+        || state.objects().stream().anyMatch(object -> object.controllerUid().equals(uid));
+  }
+
+  private static boolean isBroughtBack(
+      Ensemble ensemble, ObservedState state, Formation formation) {
+    var kept =
+        claims(state)
+            .filter(claim -> !claim.going() && RestoreRecord.matches(ensemble, claim.restoreFrom()))
+            .map(ClaimFacts::member)
+            .toList();
+    return !formation.recordedVoters().isEmpty() && kept.containsAll(formation.recordedVoters());
+  }
+
+  private static Stream<ClaimFacts> claims(ObservedState state) {
+    return state.members().values().stream().flatMap(member -> member.claim().stream());
+  }
+
+  private static String inClaims(Stream<ClaimFacts> claims) {
+    var names = claims.map(ClaimFacts::name).collect(Collectors.joining(", "));
+    return names.isEmpty() ? "" : " in " + names;
+  }
+
+  private static List<Blocker> refused(String message) {
+    return List.of(Blocker.of(Reason.RESTORE_REFUSED, message));
   }
 }

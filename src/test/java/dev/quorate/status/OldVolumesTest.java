@@ -1,0 +1,146 @@
+package dev.quorate.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.api.BlockedStatus;
+import dev.quorate.api.Condition;
+import dev.quorate.api.ZookeeperClusterStatus;
+import dev.quorate.desired.RestoreRecord;
+import dev.quorate.facts.LiveObject;
+import dev.quorate.model.BackupStorage;
+import dev.quorate.model.Ensemble;
+import dev.quorate.model.JobImage;
+import dev.quorate.model.Labels;
+import dev.quorate.model.Restore;
+import dev.quorate.plan.Action;
+import dev.quorate.planner.PlannedSteps;
+import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.ObservedStates;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** PVCs of an earlier ensemble never replace {@code spec.restoreFrom} without notice. */
+class OldVolumesTest {
+  private static final Ensemble WANTED = restoring("nightly").build();
+  private static final Ensemble EARLIER = restoring("nightly").uid("earlier").build();
+
+  private static Restore backup(String name) {
+    var storage =
+        new BackupStorage("ns/zk", Optional.of("backups"), Optional.empty(), Optional.empty());
+    return new Restore(JobImage.of("quorate:1"), Optional.of(name), Optional.empty(), storage);
+  }
+
+  private static Ensembles restoring(String name) {
+    return Ensembles.of(3).restore(backup(name));
+  }
+
+  private static ObservedStates leftBy(Ensemble earlier, ObservedStates states, int... members) {
+    var record = RestoreRecord.of(earlier, Optional.empty());
+    for (int id : members) {
+      states.recordedClaim(id).change(id, member -> member.claimUsedWith(record));
+    }
+    return states;
+  }
+
+  private static ObservedStates leftBy(Ensemble earlier, int... members) {
+    return leftBy(earlier, ObservedStates.nothing(3), members);
+  }
+
+  private static ZookeeperClusterStatus status(Ensemble ensemble, ObservedStates states) {
+    return new StatusComputer()
+        .compute(null, 1, Passes.planned(ensemble, states), ObservedStates.NOW);
+  }
+
+  private static List<String> blocked(Ensemble ensemble, ObservedStates states) {
+    return status(ensemble, states).blocked().stream().map(BlockedStatus::reason).toList();
+  }
+
+  @Test
+  void dataThatWasNeverRestoredBlocksAndIsNotRecordedAsFormed() {
+    var status = status(WANTED, leftBy(Ensembles.of(3).build(), 2, 3));
+
+    assertThat(status.blocked())
+        .singleElement()
+        .asString()
+        .contains("RestoreRefused", "data-zk-1, data-zk-2", "remove spec.restoreFrom");
+    assertThat(status.formed()).isNull();
+  }
+
+  @Test
+  void statusDoesNotLiftTheBlock() {
+    var states = leftBy(Ensembles.of(3).build(), 1, 2, 3).formedInStatus(true);
+
+    assertThat(blocked(WANTED, states)).containsExactly("RestoreRefused");
+  }
+
+  @Test
+  void configMapOfTheDeletedResourceDoesNotLiftTheBlock() {
+    var leftOver =
+        new LiveObject(
+            "ConfigMap",
+            WANTED.names().membership(),
+            "uid-of-membership",
+            "7",
+            true,
+            Optional.of("earlier"),
+            Optional.of("zk"),
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+
+    assertThat(blocked(WANTED, ObservedStates.healthy(3).object(leftOver)))
+        .containsExactly("RestoreRefused");
+  }
+
+  @Test
+  void anotherBackupOrAMissingPvcBlocks() {
+    assertThat(blocked(restoring("weekly").build(), leftBy(EARLIER, 1, 2, 3)))
+        .containsExactly("RestoreRefused");
+    assertThat(blocked(WANTED, leftBy(EARLIER, 2, 3))).containsExactly("RestoreRefused");
+  }
+
+  @Test
+  void restoreAnnotationIsNotCarriedOutAgainOnKeptVolumes() {
+    var annotated = restoring("nightly").goBackTo(backup("nightly")).build();
+
+    assertThat(status(annotated, leftBy(EARLIER, 1, 2, 3)).blocked())
+        .singleElement()
+        .asString()
+        .contains("RestoreRefused", "remove the annotation");
+  }
+
+  @Test
+  void sameManifestIsBroughtBackAndStaysReadyWithAWarning() {
+    assertThat(blocked(WANTED, leftBy(EARLIER, 1, 2, 3))).doesNotContain("RestoreRefused");
+
+    var serving = status(WANTED, leftBy(EARLIER, ObservedStates.healthy(3), 1, 2, 3));
+
+    assertThat(serving.blocked())
+        .singleElement()
+        .asString()
+        .contains("SpecWarning", "spec.restoreFrom was not applied", "drill");
+    assertThat(serving.conditions())
+        .filteredOn(condition -> condition.type().equals("Ready"))
+        .extracting(Condition::status)
+        .containsExactly("True");
+  }
+
+  @Test
+  void restoreFromIsRecordedOnceWithoutAWarningOrARestart() {
+    var steps = new PlannedSteps();
+    var first = steps.plan(WANTED, ObservedStates.healthy(3));
+    var later = steps.plan(WANTED, leftBy(WANTED, ObservedStates.healthy(3), 1, 2, 3));
+
+    assertThat(first.actions())
+        .noneMatch(Action::isDisruptive)
+        .filteredOn(action ->
+            action instanceof Action.AnnotateClaim claim
+                && claim.annotations().containsKey(Labels.RESTORE_FROM)
+                && claim.annotations().containsKey(Labels.FORMED))
+        .hasSize(3);
+    assertThat(later.actions()).noneMatch(Action.AnnotateClaim.class::isInstance);
+    assertThat(later.blockers()).isEmpty();
+  }
+}
