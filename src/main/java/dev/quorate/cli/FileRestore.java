@@ -2,6 +2,7 @@ package dev.quorate.cli;
 
 import dev.quorate.backup.Database;
 import dev.quorate.backup.Folders;
+import dev.quorate.backup.MemberFit;
 import dev.quorate.backup.NewEpoch;
 import dev.quorate.cli.cluster.Changes;
 import dev.quorate.cli.cluster.ClusterFacts;
@@ -107,6 +108,8 @@ record FileRestore(
   /** Returns how the command ends. */
   int load(Path file) throws IOException {
     var database = Database.ofBackup(file);
+    var target = new RestoreTarget(connection, facts.resource());
+    MemberFit.check(database, Optional.of(target.limits()), target.keepsTimedNodes());
     var from = text(database.contents());
     long taken = database.zxid();
     long epoch = nextEpoch(database);
@@ -158,7 +161,7 @@ record FileRestore(
     var folder = Files.createTempDirectory("quorate-restore");
     try {
       var file = folder.resolve("snapshot.gz");
-      database.write(file);
+      database.writeForMember(file);
       try (InputStream backup = Files.newInputStream(file)) {
         BRING.run(
             place(),

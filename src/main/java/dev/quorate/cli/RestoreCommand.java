@@ -1,8 +1,8 @@
 package dev.quorate.cli;
 
 import dev.quorate.api.ZookeeperBackup;
+import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.cli.cluster.AnnotationWriter;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.ClusterReader;
@@ -13,13 +13,12 @@ import dev.quorate.cli.cluster.SessionAccess;
 import dev.quorate.cli.text.Hint;
 import dev.quorate.cli.text.Lines;
 import dev.quorate.cli.tree.MemberTree;
-import dev.quorate.model.Labels;
 import dev.quorate.validation.rule.RestorableBackup;
 import dev.quorate.zookeeper.ZnodeLook;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.temporal.ChronoUnit;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -61,6 +60,18 @@ final class RestoreCommand implements Callable<Integer> {
   private boolean yes;
 
   @Option(
+      names = "--no-wait",
+      description = "With --yes: request the restore, and do not wait for the result of its trial.")
+  private boolean noWait;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      defaultValue = "15m",
+      description = "With --yes: how long to wait for the trial (default: ${DEFAULT-VALUE}).")
+  private String timeout;
+
+  @Option(
       names = "--replace",
       description = "Replace the data that the cluster has. It stays on the volume for a week.")
   private boolean replace;
@@ -82,6 +93,7 @@ final class RestoreCommand implements Callable<Integer> {
   }
 
   private Integer goBack() {
+    var patience = patience();
     try (var connection = Connection.open(options, context)) {
       var facts = new ClusterReader(connection, context).withoutMembers(name);
       var stored =
@@ -98,24 +110,75 @@ final class RestoreCommand implements Callable<Integer> {
       }
       Lines.print(
           context.out(), consequences(taken(Optional.ofNullable(stored), facts.resource())));
-      if (yes) {
-        new AnnotationWriter(connection)
-            .onCluster(
-                name,
-                Labels.RESTORE,
-                backup + " " + context.clock().instant().truncatedTo(ChronoUnit.SECONDS),
-                Labels.RECOVER_FROM);
-      }
+      var obstacles = obstacles(connection, facts, stored);
+      obstacles.forEach(obstacle ->
+          context.out().println("The trial is expected to reject it: " + obstacle + "."));
+      int expected = obstacles.isEmpty() ? ExitCode.CLEAR : ExitCode.PROBLEMS;
+      var hold = hold(facts.resource());
+      hold.ifPresent(context.out()::println);
       var hint = new Hint(facts.namespace(), name);
-      Lines.print(
-          context.out(),
-          List.of(
-              yes
-                  ? hint.requested()
-                  : "Nothing has been changed. To do it: %s --backup %s --yes"
-                      .formatted(hint.command("restore"), backup)));
-      return ExitCode.CLEAR;
+      if (!yes) {
+        context
+            .out()
+            .printf(
+                "Nothing has been changed. %s: %s --backup %s --yes%n",
+                obstacles.isEmpty()
+                    ? "To do it"
+                    : "To run the trial anyway, and restore if it passes",
+                hint.command("restore"),
+                backup);
+        return expected;
+      }
+      var request = new RestoreRequest(connection, context, facts, backup);
+      request.send();
+      if (noWait || hold.isPresent()) {
+        context.out().println(hint.requested());
+        return expected;
+      }
+      return request.await(patience);
     }
+  }
+
+  /** Accepts what kubectl does, such as 90s, 10m or 1h30m. */
+  private Duration patience() {
+    var text = timeout.strip();
+    if (text.isEmpty() || !text.matches("(?i)(\\d{1,5}h)?(\\d{1,5}m)?(\\d{1,6}s)?")) {
+      throw new CommandException(
+          "--timeout: \"%s\" is not a duration; write for example 90s, 10m or 1h30m."
+              .formatted(timeout));
+    }
+    return Duration.parse("PT" + text);
+  }
+
+  private static List<String> obstacles(
+      Connection connection, ClusterFacts facts, ZookeeperBackup stored) {
+    var limits = new RestoreTarget(connection, facts.resource()).limits();
+    return new RestoreOutlook(facts, stored, schedules(connection), limits).obstacles();
+  }
+
+  private static Optional<List<ZookeeperBackupSchedule>> schedules(Connection connection) {
+    try {
+      return Optional.of(
+          connection
+              .client()
+              .resources(ZookeeperBackupSchedule.class)
+              .inNamespace(connection.namespace())
+              .list()
+              .getItems());
+    } catch (KubernetesClientException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Why the operator will not act on the request for now. */
+  private static Optional<String> hold(ZookeeperCluster cluster) {
+    var consequence = " is true, so the restore starts only after you set it to false.";
+    if (Boolean.TRUE.equals(cluster.getSpec().paused())) {
+      return Optional.of("spec.paused" + consequence);
+    }
+    return Boolean.TRUE.equals(cluster.getSpec().stopped())
+        ? Optional.of("spec.stopped" + consequence)
+        : Optional.empty();
   }
 
   /** When it was taken; refused when the operator would not take it. */
@@ -133,6 +196,7 @@ final class RestoreCommand implements Callable<Integer> {
   private List<String> consequences(String taken) {
     return List.of(
         "%s goes back to backup %s, taken at %s:".formatted(name, backup, taken),
+        "  - A trial pod first checks that the data is complete and that the members can load it.",
         "  - Everything that was written since is gone for clients.",
         "  - All members end, then one begins with the backup, and the others copy it. Sessions end.",
         "  - What members have now is set aside on their volumes, and deleted after a week.");

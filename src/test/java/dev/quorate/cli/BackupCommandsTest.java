@@ -144,7 +144,7 @@ class BackupCommandsTest {
           zk.getMetadata().setAnnotations(Map.of(Labels.RECOVER_FROM, "zk-1"));
           return zk;
         });
-    assertThat(terminal.type("restore", "zk", "--backup", "old", "--yes").out())
+    assertThat(terminal.type("restore", "zk", "--backup", "old", "--yes", "--no-wait").out())
         .contains("Requested.");
     assertThat(annotation(Labels.RESTORE)).startsWith("old ");
     assertThat(annotation(Labels.RECOVER_FROM)).isNull();

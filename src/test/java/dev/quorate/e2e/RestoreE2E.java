@@ -260,7 +260,8 @@ class RestoreE2E {
     var name = all("zkbackup", "metadata.name");
     var shown = terminal.type("restore", "zk", "-n", NAMESPACE, "--backup", name);
     assertThat(shown.out()).contains("Everything that was written since is gone", "--yes");
-    var asked = terminal.type("restore", "zk", "-n", NAMESPACE, "--backup", name, "--yes");
+    var asked =
+        terminal.type("restore", "zk", "-n", NAMESPACE, "--backup", name, "--yes", "--no-wait");
     assertThat(asked.exitCode()).as(asked.err()).isZero();
   }
 

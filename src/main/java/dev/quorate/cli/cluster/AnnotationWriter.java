@@ -1,5 +1,6 @@
 package dev.quorate.cli.cluster;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.quorate.api.ZookeeperCluster;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -9,6 +10,10 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** Writes annotations that are documented for people. */
 public final class AnnotationWriter {
@@ -41,6 +46,20 @@ public final class AnnotationWriter {
    */
   public void onCluster(String name, String key, String value, String former) {
     write(cluster(name), name, "\"%s\":\"%s\",\"%s\":null".formatted(key, value, former));
+  }
+
+  /** Sets annotations of a cluster back to what they were when it was read. */
+  public void reset(ZookeeperCluster earlier, List<String> keys) {
+    var values =
+        Objects.requireNonNullElse(
+            earlier.getMetadata().getAnnotations(), Map.<String, String>of());
+    var name = earlier.getMetadata().getName();
+    write(
+        cluster(name),
+        name,
+        keys.stream()
+            .map(key -> "\"%s\":%s".formatted(key, TextNode.valueOf(values.get(key))))
+            .collect(Collectors.joining(",")));
   }
 
   private Resource<?> cluster(String name) {

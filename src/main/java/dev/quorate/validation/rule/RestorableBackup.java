@@ -1,8 +1,10 @@
 package dev.quorate.validation.rule;
 
 import dev.quorate.api.ZookeeperBackup;
+import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperBackupStatus;
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.model.BackupStorage;
 import dev.quorate.validation.subject.Quoted;
 import dev.quorate.validation.subject.Refusal;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -39,10 +41,7 @@ public record RestorableBackup(String name, Optional<ZookeeperBackup> found) {
                   + " a ZookeeperBackup of its name, which finds it"));
     }
     var restore = cluster.getSpec().restoreFrom();
-    var backup = found.orElseThrow();
-    var place =
-        BackupStorageRules.storage(
-            backup.getSpec().storage(), path(backup, backup.getSpec().clusterRef().name().strip()));
+    var place = place(found.orElseThrow());
     if (!place.equals(
         BackupStorageRules.storage(
             restore.storage(), path(cluster, cluster.getMetadata().getName())))) {
@@ -61,6 +60,31 @@ public record RestorableBackup(String name, Optional<ZookeeperBackup> found) {
                 "%s is not between ZookeeperBackup %s, taken at %s, and now"
                     .formatted(until, name, taken.get()),
                 "remove it, or choose an older backup"));
+  }
+
+  /** Whether a schedule archives the transaction log that continues a backup. */
+  public static boolean archivesLogFor(ZookeeperBackupSchedule schedule, ZookeeperBackup backup) {
+    var spec = schedule.getSpec();
+    var cluster = backup.getSpec().clusterRef().name().strip();
+    return Boolean.TRUE.equals(spec.continuous())
+        && spec.clusterRef() != null
+        && spec.storage() != null
+        && cluster.equals(spec.clusterRef().name().strip())
+        && isSameFolder(
+            place(backup), BackupStorageRules.storage(spec.storage(), path(schedule, cluster)));
+  }
+
+  private static boolean isSameFolder(BackupStorage one, BackupStorage other) {
+    return one.path().equals(other.path())
+        && one.claim().equals(other.claim())
+        && one.bucket()
+            .map(BackupStorage.Bucket::name)
+            .equals(other.bucket().map(BackupStorage.Bucket::name));
+  }
+
+  private static BackupStorage place(ZookeeperBackup backup) {
+    return BackupStorageRules.storage(
+        backup.getSpec().storage(), path(backup, backup.getSpec().clusterRef().name().strip()));
   }
 
   private static String path(HasMetadata resource, String cluster) {

@@ -1,0 +1,76 @@
+package dev.quorate.cli;
+
+import dev.quorate.api.JvmSpec;
+import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.cli.cluster.Connection;
+import dev.quorate.model.Jvm;
+import dev.quorate.model.Keys;
+import dev.quorate.model.Labels;
+import dev.quorate.model.NewHistory;
+import dev.quorate.model.job.MemberLimits;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The ensemble that receives a backup, as its spec and its pods show it. */
+record RestoreTarget(Connection connection, ZookeeperCluster cluster) {
+
+  /** What its members can load. The heap comes from a pod, because the operator may derive it. */
+  MemberLimits limits() {
+    int heap =
+        pods()
+            .flatMap(pod -> pod.getContainers().stream())
+            .flatMap(container -> container.getEnv().stream())
+            .filter(variable -> variable.getName().equals("ZK_SERVER_HEAP"))
+            .map(EnvVar::getValue)
+            .filter(value -> value != null && value.matches("\\d{1,9}"))
+            .mapToInt(Integer::parseInt)
+            .max()
+            .orElse(0);
+    var options = Optional.ofNullable(cluster.getSpec().jvm()).map(JvmSpec::options);
+    return MemberLimits.of(config(), new Jvm(heap, options.orElse(List.of())));
+  }
+
+  boolean keepsTimedNodes() {
+    return MemberLimits.keepsTimedNodes(config());
+  }
+
+  private Map<String, String> config() {
+    return Objects.requireNonNullElse(cluster.getSpec().config(), Map.of());
+  }
+
+  /** Whether a member's pod was created for the restore with that annotation value. */
+  boolean hasPodFor(String request) {
+    return pods()
+        .flatMap(pod -> pod.getInitContainers().stream())
+        .filter(container -> container.getName().equals(Keys.RESTORE_CONTAINER))
+        .flatMap(container -> container.getEnv().stream())
+        .map(EnvVar::getValue)
+        .anyMatch(value -> value != null && value.contains(NewHistory.ofRestore(request)));
+  }
+
+  /** Empty for a user who may not list pods. */
+  private Stream<PodSpec> pods() {
+    try {
+      return connection
+          .client()
+          .pods()
+          .inNamespace(connection.namespace())
+          .withLabels(Labels.cluster(cluster.getMetadata().getName()))
+          .withLabel(Labels.ROLE)
+          .list()
+          .getItems()
+          .stream()
+          .map(Pod::getSpec)
+          .filter(Objects::nonNull);
+    } catch (KubernetesClientException _) {
+      return Stream.empty();
+    }
+  }
+}

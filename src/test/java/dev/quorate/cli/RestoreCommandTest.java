@@ -1,0 +1,218 @@
+package dev.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.model.Labels;
+import dev.quorate.testing.Eventually;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code restore --backup} reports what is known beforehand, and the result of the trial. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RestoreCommandTest {
+  /** The API server stamps schedules with the real time, and the command runs a day later. */
+  private final Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+
+  private ServedClusters served;
+  private KubernetesClient client;
+  private Terminal terminal;
+
+  @BeforeAll
+  void apiServer(@TempDir Path folder) throws IOException {
+    served = new ServedClusters().withDefinitions();
+    client = served.client();
+    terminal =
+        Terminal.at(
+            served.kubeconfig(folder),
+            Clock.offset(Clock.systemUTC(), Duration.ofDays(1)),
+            (_, _, _, _) -> {
+              throw new AssertionError("no member is asked");
+            });
+  }
+
+  @AfterAll
+  void end() {
+    served.close();
+  }
+
+  private Instant hours(int later) {
+    return start.plus(Duration.ofHours(later));
+  }
+
+  private void put(String kind, String name, String spec, String status) {
+    var yaml =
+        """
+        apiVersion: zookeeper.quorate.dev/v1alpha1
+        kind: %s
+        metadata: {name: %s, namespace: default}
+        spec: %s
+        status: %s
+        """
+            .formatted(kind, name, spec, status);
+    HasMetadata present = client.resource(yaml).get();
+    HasMetadata wished = client.resource(yaml).item();
+    wished.setMetadata((present == null ? client.resource(yaml).create() : present).getMetadata());
+    client.resource(wished).updateStatus();
+  }
+
+  /** A cluster, and a backup of the same name that was taken five hours before the start. */
+  private void cluster(String name, String until, String backupSize) {
+    put(
+        "ZookeeperCluster",
+        name,
+        "{storage: {data: {size: 1Gi}}, restoreFrom: {%s storage: {claimName: backups}}}"
+            .formatted(until.isEmpty() ? "" : "until: '%s',".formatted(until)),
+        "{}");
+    put(
+        "ZookeeperBackup",
+        name,
+        "{clusterRef: {name: %s}, storage: {claimName: backups}}".formatted(name),
+        "{taken: '%s', znodes: 10, size: %s}".formatted(hours(-5), backupSize));
+  }
+
+  private void schedule(String cluster, String claim, String reason, Instant since) {
+    put(
+        "ZookeeperBackupSchedule",
+        cluster + "-" + claim,
+        "{clusterRef: {name: %s}, schedule: '0 1 * * *', continuous: true, storage: {claimName: %s}}"
+            .formatted(cluster, claim),
+        "{conditions: [{type: LogStored, status: '%s', reason: %s, message: '', lastTransitionTime: '%s'}]}"
+            .formatted(reason.equals("LogStored") ? "True" : "False", reason, since));
+  }
+
+  private Resource<ZookeeperCluster> resource(String name) {
+    return client.resources(ZookeeperCluster.class).inNamespace("default").withName(name);
+  }
+
+  private Map<String, String> annotations(String name) {
+    return Objects.requireNonNullElse(
+        resource(name).get().getMetadata().getAnnotations(), Map.of());
+  }
+
+  private Terminal.Output restore(String name, String... options) {
+    var words = new ArrayList<>(List.of("restore", name, "--backup", name));
+    words.addAll(List.of(options));
+    return terminal.type(words.toArray(String[]::new));
+  }
+
+  /** Runs the command with --yes, and answers its request as the operator would. */
+  private Terminal.Output answered(String name, String reason, String message) {
+    try (var thread = Executors.newVirtualThreadPerTaskExecutor()) {
+      var command =
+          CompletableFuture.supplyAsync(() -> restore(name, "--yes", "--timeout=1m"), thread);
+      Eventually.holds("the request", () -> annotations(name).containsKey(Labels.RESTORE));
+      report(name, reason, message);
+      return command.join();
+    }
+  }
+
+  private void report(String name, String reason, String message) {
+    put(
+        "ZookeeperCluster",
+        name,
+        client.getKubernetesSerialization().asJson(resource(name).get().getSpec()),
+        "{observedGeneration: %d, blocked: [{reason: %s, message: '%s'}], conditions: [{type: Ready, status: 'False', reason: %2$s, message: '%3$s', lastTransitionTime: '%s'}]}"
+            .formatted(resource(name).get().getMetadata().getGeneration(), reason, message, start));
+  }
+
+  @Test
+  void targetTimeNeedsALogInTheSameStorage() {
+    cluster("unlogged", hours(1).toString(), "1Mi");
+    schedule("unlogged", "elsewhere", "LogStored", start);
+
+    var preview = restore("unlogged");
+
+    assertThat(preview.exitCode()).isEqualTo(ExitCode.PROBLEMS);
+    assertThat(preview.out()).contains("does not cover", "no ZookeeperBackupSchedule");
+    assertThat(annotations("unlogged")).isEmpty();
+
+    schedule("unlogged", "backups", "LogStored", start);
+    assertThat(restore("unlogged").exitCode()).isZero();
+  }
+
+  @Test
+  void targetTimeBeforeOrAfterTheLogIsReported() {
+    cluster("early", hours(-1).toString(), "1Mi");
+    schedule("early", "backups", "LogStored", start);
+    cluster("late", hours(3).toString(), "1Mi");
+    schedule("late", "backups", "LogNotStored", hours(2));
+
+    assertThat(restore("early").out()).contains("cannot start before");
+    assertThat(restore("late").out()).contains("has stored no transactions since " + hours(2));
+    assertThat(restore("late", "--yes", "--no-wait").exitCode()).isEqualTo(ExitCode.PROBLEMS);
+
+    schedule("late", "backups", "LogNotStored", hours(4));
+    assertThat(restore("late").exitCode()).isZero();
+  }
+
+  @Test
+  void backupThatIsNewerThanTheTargetOrTooLargeIsReported() {
+    cluster("newer", hours(-6).toString(), "1Mi");
+    cluster("large", "", "2Gi");
+
+    assertThat(restore("newer", "--yes").exitCode()).isEqualTo(ExitCode.REFUSED);
+    assertThat(annotations("newer")).isEmpty();
+    var large = restore("large");
+    assertThat(large.exitCode()).isEqualTo(ExitCode.PROBLEMS);
+    assertThat(large.out()).contains("2Gi", "raise spec.storage.data.size");
+  }
+
+  @Test
+  void rejectedRequestIsWithdrawnAndChangesNothing() {
+    cluster("rejected", "", "1Mi");
+    resource("rejected")
+        .edit(zk -> {
+          zk.getMetadata().setAnnotations(Map.of(Labels.RECOVER_FROM, "rejected-1"));
+          return zk;
+        });
+
+    var result = answered("rejected", "BackupUnreadable", "backup rejected has a wrong key");
+
+    assertThat(result.exitCode()).isEqualTo(ExitCode.PROBLEMS);
+    assertThat(result.err()).contains("wrong key", "withdrawn");
+    assertThat(annotations("rejected")).isEqualTo(Map.of(Labels.RECOVER_FROM, "rejected-1"));
+  }
+
+  @Test
+  void passedTrialEndsTheWait() {
+    cluster("passed", "", "1Mi");
+
+    var result = answered("passed", "Recovering", "every voter ends");
+
+    assertThat(result.exitCode()).as(result.err()).isZero();
+    assertThat(annotations("passed")).containsKey(Labels.RESTORE);
+  }
+
+  @Test
+  void timeoutKeepsTheRequestAndIgnoresTheRejectionOfAnotherBackup() {
+    cluster("slow", "", "1Mi");
+    report("slow", "BackupUnreadable", "backup slow-2 has a wrong key");
+
+    assertThat(restore("slow", "--yes", "--timeout", "soon").err()).contains("--timeout", "10m");
+    assertThat(annotations("slow")).isEmpty();
+    var result = restore("slow", "--yes", "--timeout", "0s");
+
+    assertThat(result.exitCode()).isEqualTo(ExitCode.PROBLEMS);
+    assertThat(result.err()).contains("still requested", Labels.RESTORE + "-");
+    assertThat(annotations("slow")).containsKey(Labels.RESTORE);
+  }
+}

@@ -1,0 +1,175 @@
+package dev.quorate.scenario;
+
+import static org.apache.zookeeper.CreateMode.PERSISTENT;
+import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.api.BlockedStatus;
+import dev.quorate.cli.Terminal;
+import dev.quorate.model.Labels;
+import dev.quorate.testing.Manifest;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A restore on real servers either gives the requested data, or says why it does not. */
+@Tag("storage")
+class RestoreGuardsIT extends EnsembleStory {
+  private static final String RESTORE_FROM = "restoreFrom: {storage: {claimName: backups}}";
+  private static final String NO_DIGEST = "config: {digest.enabled: \"false\"}";
+  private static final String SMALL_BUFFER =
+      "config: {digest.enabled: \"false\", jute.maxbuffer: \"65536\", jute.maxbuffer.extrasize: \"1024\"}";
+
+  private Terminal terminal;
+  private String file;
+
+  @BeforeAll
+  void anEnsembleWithoutDigestsIsBackedUp(@TempDir Path folder) throws Exception {
+    playsIn(RunningCluster.withOperator("restore-guards"));
+    terminal = Terminal.at(cluster.local().kubeconfig());
+    file = folder.resolve("zk.snapshot.gz").toString();
+    becomes(manifest(NO_DIGEST));
+    create("/large", 300_000);
+    user.apply(Manifest.BACKUP_CLAIM);
+    user.apply(Manifest.backup("default", "today"));
+    cluster.await(
+        () -> assertThat(terminal.type("backups", ZK).out()).containsPattern("today .*Completed"));
+    var backup = terminal.type("backup", ZK, "--file", file);
+    assertThat(backup.exitCode()).as(backup.err()).isZero();
+    create("/later", 0);
+  }
+
+  private static String manifest(String... lines) {
+    return Manifest.ensemble(ZK, 1, String.join("\n  ", lines));
+  }
+
+  private void create(String path, int bytes) throws Exception {
+    var client = members.client();
+    client.create(path, new byte[bytes], OPEN_ACL_UNSAFE, PERSISTENT);
+    client.close();
+  }
+
+  private List<String> znodes() throws Exception {
+    var client = members.client();
+    try {
+      return client.getChildren("/", false);
+    } finally {
+      client.close();
+    }
+  }
+
+  private void deleteClaim() {
+    var claim = kubernetes.persistentVolumeClaims().withName("data-zk-0");
+    var uid = claim.get().getMetadata().getUid();
+    claim.delete();
+    cluster.await(
+        "the PVC is gone",
+        () ->
+            kubernetes.persistentVolumeClaims().list().getItems().stream()
+                .noneMatch(other -> other.getMetadata().getUid().equals(uid)));
+  }
+
+  private void awaitStalled(String... parts) {
+    cluster.await(() -> assertThat(user.message(ZK, "Stalled")).contains(parts));
+  }
+
+  @Test
+  @Order(1)
+  void oldPvcBlocksTheRestoreUntilItIsDeleted() throws Exception {
+    user.delete(ZK);
+    user.apply(manifest(NO_DIGEST, RESTORE_FROM));
+    user.awaitEvents(ZK, "RestoreRefused");
+    cluster.awaitLooks(3);
+    assertThat(user.condition(ZK, "Stalled")).isEqualTo("True RestoreRefused");
+    assertThat(members.pods()).isEmpty();
+
+    deleteClaim();
+
+    user.awaitReady(ZK);
+    assertThat(znodes()).contains("large").doesNotContain("later");
+  }
+
+  @Test
+  @Order(2)
+  void restoredEnsembleIsBroughtBackWithItsDataAndAWarning() throws Exception {
+    create("/after-restore", 0);
+    user.delete(ZK);
+    becomes(manifest(NO_DIGEST, RESTORE_FROM));
+
+    assertThat(znodes()).contains("large", "after-restore");
+    cluster.await(() ->
+        assertThat(user.status(ZK).orElseThrow().blocked())
+            .extracting(BlockedStatus::message)
+            .anyMatch(message -> message.startsWith("spec.restoreFrom was not applied")));
+    user.awaitEvents(ZK, "SpecWarning");
+  }
+
+  @Test
+  @Order(3)
+  void restoredVolumeWithoutRecordsIsNotTakenForThisRestore() {
+    user.delete(ZK);
+    kubernetes
+        .persistentVolumeClaims()
+        .withName("data-zk-0")
+        .edit(claim -> {
+          claim.getMetadata().getAnnotations().keySet().removeIf(k -> k.startsWith(Labels.GROUP));
+          return claim;
+        });
+    user.apply(manifest(NO_DIGEST, RESTORE_FROM));
+
+    awaitStalled("data of an earlier ZookeeperCluster", "without spec.restoreFrom");
+  }
+
+  @Test
+  @Order(4)
+  void newEnsembleNamesTheLimitThatIsTooLow() {
+    user.delete(ZK);
+    deleteClaim();
+    user.apply(manifest(SMALL_BUFFER, RESTORE_FROM));
+
+    awaitStalled("znode /large has 300000 bytes", "jute.maxbuffer: \"1048576\"");
+  }
+
+  @Test
+  @Order(5)
+  void runningEnsembleIsNotStoppedForDataThatItCannotLoad() {
+    user.delete(ZK);
+    becomes(manifest(SMALL_BUFFER));
+    becomes(manifest(SMALL_BUFFER, RESTORE_FROM));
+    var lives = members.lives();
+
+    var stored = terminal.type("restore", ZK, "--backup", "today", "--yes");
+    var local = terminal.type("restore", ZK, file, "--replace");
+
+    assertThat(stored.exitCode()).isEqualTo(1);
+    assertThat(stored.err()).contains("jute.maxbuffer: \"1048576\"", "withdrawn");
+    assertThat(local.exitCode()).isEqualTo(2);
+    assertThat(local.err()).contains("jute.maxbuffer: \"1048576\"");
+    user.awaitReady(ZK);
+    assertThat(members.lives()).isEqualTo(lives);
+  }
+
+  @Test
+  @Order(6)
+  void bothKindsOfBackupAreRestoredWithoutDigests() throws Exception {
+    becomes(manifest(NO_DIGEST, RESTORE_FROM));
+    var before = members.uids();
+
+    var stored = terminal.type("restore", ZK, "--backup", "today", "--yes");
+
+    assertThat(stored.exitCode()).as(stored.out() + stored.err()).isZero();
+    cluster.await(() -> assertThat(members.uids()).hasSize(1).doesNotContainAnyElementsOf(before));
+    user.awaitReady(ZK);
+    assertThat(znodes()).contains("large");
+
+    create("/unwanted", 0);
+    var local = terminal.type("restore", ZK, file, "--replace");
+
+    assertThat(local.exitCode()).as(local.out() + local.err()).isZero();
+    assertThat(znodes()).contains("large").doesNotContain("unwanted");
+  }
+}
