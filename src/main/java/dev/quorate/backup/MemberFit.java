@@ -1,6 +1,5 @@
 package dev.quorate.backup;
 
-import dev.quorate.model.job.HeapEstimate;
 import dev.quorate.model.job.MemberLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +7,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.EphemeralType;
@@ -40,14 +38,11 @@ public final class MemberFit {
   /**
    * Rejects data that the members would fail to load, or would change.
    *
-   * @param limits of the members; empty when they are unknown
    * @throws IOException with every setting that has to change, and its new value
    */
-  public static void check(
-      Database database, Optional<MemberLimits> limits, boolean keepsTimedNodes)
+  public static void check(Database database, MemberLimits limits, boolean keepsTimedNodes)
       throws IOException {
-    List<String> problems = new ArrayList<>();
-    limits.ifPresent(known -> problems.addAll(new MemberFit(database.tree(), known).problems()));
+    var problems = new MemberFit(database.tree(), limits).problems();
     var timed = database.tree().getTtls();
     if (!timed.isEmpty() && !keepsTimedNodes) {
       problems.add(

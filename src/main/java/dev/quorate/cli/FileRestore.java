@@ -109,7 +109,7 @@ record FileRestore(
   int load(Path file) throws IOException {
     var database = Database.ofBackup(file);
     var target = new RestoreTarget(connection, facts.resource());
-    MemberFit.check(database, Optional.of(target.limits()), target.keepsTimedNodes());
+    MemberFit.check(database, target.limits(), target.keepsTimedNodes());
     var from = text(database.contents());
     long taken = database.zxid();
     long epoch = nextEpoch(database);

@@ -6,7 +6,6 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Restore;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The annotation on a member's PVC that records {@code spec.restoreFrom}: a fingerprint of the
@@ -17,28 +16,24 @@ public final class RestoreRecord {
   private RestoreRecord() {}
 
   /**
-   * The annotation that a PVC of this ensemble should have.
+   * The annotation that a PVC of this ensemble should have; empty for none.
    *
    * @param present the one that it has
    */
-  public static Optional<String> of(Ensemble ensemble, Optional<String> present) {
+  public static String of(Ensemble ensemble, String present) {
     return matches(ensemble, present)
         ? present
-        : ensemble.restore().map(restore -> prefix(restore) + ensemble.owner().uid());
+        : ensemble.restore().map(restore -> prefix(restore) + ensemble.owner().uid()).orElse("");
   }
 
   /** Whether the PVC was last used with the same {@code spec.restoreFrom}. */
-  public static boolean matches(Ensemble ensemble, Optional<String> present) {
-    return ensemble
-        .restore()
-        .flatMap(restore -> present.filter(text -> text.startsWith(prefix(restore))))
-        .isPresent();
+  public static boolean matches(Ensemble ensemble, String present) {
+    return ensemble.restore().filter(restore -> present.startsWith(prefix(restore))).isPresent();
   }
 
   /** Whether an earlier resource with the same {@code spec.restoreFrom} has left the PVC. */
-  public static boolean isInherited(Ensemble ensemble, Optional<String> present) {
-    return matches(ensemble, present)
-        && !present.orElseThrow().endsWith(" " + ensemble.owner().uid());
+  public static boolean isInherited(Ensemble ensemble, String present) {
+    return matches(ensemble, present) && !present.endsWith(" " + ensemble.owner().uid());
   }
 
   /** Covers what selects the data, and not the credentials or the image that read it. */

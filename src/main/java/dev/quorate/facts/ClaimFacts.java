@@ -16,7 +16,8 @@ import java.util.SortedSet;
  * @param repair the last repair of its member that was begun
  * @param wished uid of the pod on which a person has wished for new volumes; with the volume goes
  *     the wish
- * @param restoreFrom the record of the {@code spec.restoreFrom} that it was last used with
+ * @param restoreFrom the record of the {@code spec.restoreFrom} that it was last used with; empty
+ *     for none
  */
 public record ClaimFacts(
     String name,
@@ -28,7 +29,7 @@ public record ClaimFacts(
     boolean going,
     Optional<RepairMark> repair,
     Optional<String> wished,
-    Optional<String> restoreFrom) {
+    String restoreFrom) {
 
   /** One of an ensemble without {@code spec.restoreFrom}. */
   @SuppressWarnings("checkstyle:ParameterNumber")
@@ -42,21 +43,11 @@ public record ClaimFacts(
       boolean going,
       Optional<RepairMark> repair,
       Optional<String> wished) {
-    this(
-        name,
-        member,
-        uid,
-        formedVersion,
-        members,
-        leftVersion,
-        going,
-        repair,
-        wished,
-        Optional.empty());
+    this(name, member, uid, formedVersion, members, leftVersion, going, repair, wished, "");
   }
 
   /** The same with a different record of {@code spec.restoreFrom}. */
-  public ClaimFacts withRestoreFrom(Optional<String> record) {
+  public ClaimFacts withRestoreFrom(String record) {
     return new ClaimFacts(
         name, member, uid, formedVersion, members, leftVersion, going, repair, wished, record);
   }

@@ -31,7 +31,7 @@ final class ClaimReader {
         isGoing(claim) || log.map(ClaimReader::isGoing).orElse(false),
         Optional.ofNullable(annotations.get(Labels.REPAIR)).flatMap(RepairMark::parse),
         Optional.ofNullable(annotations.get(Labels.REPLACE)),
-        Optional.ofNullable(annotations.get(Labels.RESTORE_FROM)));
+        annotations.getOrDefault(Labels.RESTORE_FROM, ""));
   }
 
   /** The pod on which somebody has wished for other volumes than this one. */

@@ -36,7 +36,7 @@ class OldVolumesTest {
   }
 
   private static ObservedStates leftBy(Ensemble earlier, ObservedStates states, int... members) {
-    var record = RestoreRecord.of(earlier, Optional.empty());
+    var record = RestoreRecord.of(earlier, "");
     for (int id : members) {
       states.recordedClaim(id).change(id, member -> member.claimUsedWith(record));
     }

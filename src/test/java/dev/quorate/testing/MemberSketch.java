@@ -72,7 +72,7 @@ public final class MemberSketch {
   boolean claimGoing;
   public Optional<RepairMark> repair = Optional.empty();
   public Optional<String> wished = Optional.empty();
-  private Optional<String> restoreFrom = Optional.empty();
+  private String restoreFrom = "";
   public Optional<Instant> runningSince = Optional.empty();
   public Optional<Instant> unreadySince = Optional.empty();
   public Optional<Instant> readySince = Optional.empty();
@@ -191,7 +191,7 @@ public final class MemberSketch {
   }
 
   /** Its volume carries that record of {@code spec.restoreFrom}. */
-  public void claimUsedWith(Optional<String> record) {
+  public void claimUsedWith(String record) {
     restoreFrom = record;
   }
 

@@ -62,8 +62,7 @@ public record BackupReader(WantedData wanted, Optional<BackupKey> key, InstantSo
           wanted.until() == null
               ? read(archive, choice.newest(archive))
               : readUntil(archive, choice);
-      MemberFit.check(
-          contents.database(), Optional.ofNullable(wanted.limits()), wanted.keepsTimedNodes());
+      MemberFit.check(contents.database(), wanted.limits(), wanted.keepsTimedNodes());
       return contents;
     }
   }

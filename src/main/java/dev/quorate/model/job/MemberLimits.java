@@ -12,6 +12,9 @@ import java.util.Map;
  * @param usesG1 whether the garbage collector is G1, which gives large arrays whole heap regions
  */
 public record MemberLimits(int maxBuffer, int extraBuffer, int heapMebibytes, boolean usesG1) {
+  /** Limits that reject nothing. */
+  public static final MemberLimits UNKNOWN = new MemberLimits(Integer.MAX_VALUE, 0, 0, false);
+
   private static final int DEFAULT_BUFFER = 0xfffff;
   private static final int LEAST_EXTRA = 1024;
 

@@ -17,8 +17,12 @@ public record WantedData(
     boolean keepsTimedNodes,
     MemberLimits limits) {
 
+  public WantedData {
+    limits = limits == null ? MemberLimits.UNKNOWN : limits;
+  }
+
   /** For members whose limits are unknown. */
   public WantedData(StoragePlace place, String backup, Instant until, boolean keepsTimedNodes) {
-    this(place, backup, until, keepsTimedNodes, null);
+    this(place, backup, until, keepsTimedNodes, MemberLimits.UNKNOWN);
   }
 }

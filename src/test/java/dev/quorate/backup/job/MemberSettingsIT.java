@@ -171,8 +171,8 @@ class MemberSettingsIT {
   private void trialAgreesWithServer(
       Database fits, Database tooLarge, MemberLimits limits, String failure, String... options)
       throws IOException {
-    MemberFit.check(fits, Optional.of(limits), false);
-    assertThatIOException().isThrownBy(() -> MemberFit.check(tooLarge, Optional.of(limits), false));
+    MemberFit.check(fits, limits, false);
+    assertThatIOException().isThrownBy(() -> MemberFit.check(tooLarge, limits, false));
     try (var ensemble = BareEnsemble.of(ZooKeeperDistribution.usual(), 1, 0)) {
       restore(fits, ensemble);
       ensemble.start(options);

@@ -1,5 +1,6 @@
-package dev.quorate.model.job;
+package dev.quorate.backup;
 
+import dev.quorate.model.job.MemberLimits;
 import java.util.Optional;
 
 /**
