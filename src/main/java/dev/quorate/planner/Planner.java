@@ -93,7 +93,8 @@ public final class Planner {
               new ForeignRule(),
               new VolumeClassRule(),
               RecoverRule::unneeded,
-              BackupTrial::outcome)
+              BackupTrial::outcome,
+              RestoreCheck::skipped)
           .map(PasswordRule::unlessRefused)
           .toList();
   private static final Preview PREVIEW = new Preview(RULES);

@@ -1,5 +1,6 @@
 package dev.quorate.planner.volume;
 
+import dev.quorate.desired.RestoreRecord;
 import dev.quorate.facts.ClaimFacts;
 import dev.quorate.facts.ObservedMember;
 import dev.quorate.facts.RepairMark;
@@ -68,7 +69,11 @@ public final class ClaimRecords {
         !input.state().formedInStatus()
             || !input.ensemble().wanted(member.id().role()).contains(member.id())
             || member.pod().filter(pod -> !pod.asked().replace()).isPresent();
-    return member.claim().map(claim -> isOver ? claim.withoutWish() : wished(claim, member));
+    return member
+        .claim()
+        .map(claim -> isOver ? claim.withoutWish() : wished(claim, member))
+        .map(claim ->
+            claim.withRestoreFrom(RestoreRecord.of(input.ensemble(), claim.restoreFrom())));
   }
 
   private static ClaimFacts wished(ClaimFacts claim, ObservedMember member) {
@@ -141,6 +146,9 @@ public final class ClaimRecords {
     Map<String, String> annotations = new TreeMap<>(record);
     mark.ifPresent(m -> annotations.put(Labels.REPAIR, m.text()));
     claim.wished().ifPresent(pod -> annotations.put(Labels.REPLACE, pod));
+    if (!claim.restoreFrom().isEmpty()) {
+      annotations.put(Labels.RESTORE_FROM, claim.restoreFrom());
+    }
     return new Action.AnnotateClaim(claim.name(), claim.uid(), annotations);
   }
 
