@@ -1,4 +1,4 @@
-# Refuses to delete an ensemble that has data, its volumes and its namespace, until an annotation allows it.
+# Rejects the deletion of an ensemble that has data, of the objects that belong to it, and of the CRDs, until an annotation allows it.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,11 +1,14 @@
-# -- Keeps the definition when the release is uninstalled. Deleting it deletes every ensemble of the Kubernetes cluster.
+# -- Keeps the CRDs when the release is uninstalled or Argo CD prunes. Deleting them deletes every ensemble of the
+# Kubernetes cluster.
 keep: true
+# -- Annotations of the CRDs, for example an Argo CD sync wave.
+annotations: {}
 # -- Lets kubectl apply warn of keys in spec.config that no ZooKeeper knows, and refuse wrong values of the operator's
 # annotations.
 warnings: false
 protection:
-  # -- Refuses to delete an ensemble that has data, its volumes and its namespace, until an annotation allows it. Needs
-  # the right to make a ValidatingAdmissionPolicy.
+  # -- Rejects the deletion of an ensemble that has data, of the objects that belong to it, and of the CRDs, until an
+  # annotation allows it. Requires permission to create a ValidatingAdmissionPolicy.
   enabled: true
   # -- Users who need no annotation: those that prune what has been taken out of Git.
   exempt:
@@ -17,3 +20,5 @@ protection:
 aggregateClusterRoles: true
 # -- Labels on every object.
 commonLabels: {}
+# -- Annotations on every object.
+commonAnnotations: {}

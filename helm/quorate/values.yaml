@@ -4,18 +4,23 @@ nameOverride: ""
 fullnameOverride: ""
 # -- Labels on every object.
 commonLabels: {}
+# -- Annotations on every object, except extraObjects.
+commonAnnotations: {}
 
 crds:
   # -- Installs and upgrades the definitions of ZookeeperCluster and the resources beside it.
   enabled: true
-  # -- Keeps them when the release is uninstalled. Deleting them deletes every ensemble of the Kubernetes cluster.
+  # -- Keeps the CRDs when the release is uninstalled or Argo CD prunes. Deleting them deletes every ensemble of the
+  # Kubernetes cluster.
   keep: true
+  # -- Annotations of the CRDs, for example an Argo CD sync wave.
+  annotations: {}
   # -- Lets kubectl apply warn of keys in spec.config that no ZooKeeper knows, and refuse wrong values of the operator's
   # annotations. Needs the right to make a ValidatingAdmissionPolicy.
   warnings: false
   protection:
-    # -- Refuses to delete an ensemble that has data, its volumes and its namespace, until an annotation allows it. Needs
-    # the right to make a ValidatingAdmissionPolicy.
+    # -- Rejects the deletion of an ensemble that has data, of the objects that belong to it, and of the CRDs, until an
+    # annotation allows it. Requires permission to create a ValidatingAdmissionPolicy.
     enabled: true
     # -- Users who need no annotation: those that prune what has been taken out of Git.
     exempt:
@@ -24,7 +29,7 @@ crds:
       - system:serviceaccount:flux-system:kustomize-controller
 
 image:
-  # -- Registry in front of the repository; empty means that the repository has it.
+  # -- Registry in front of the repository; empty means global.imageRegistry, or else that the repository has it.
   registry: ""
   # -- Where the operator's image is.
   repository: quorate
@@ -34,7 +39,7 @@ image:
   digest: ""
   # -- Always, IfNotPresent or Never.
   pullPolicy: IfNotPresent
-# -- Secrets to pull it with, each {name: …}.
+# -- Secrets to pull it with, each {name: …}; global.imagePullSecrets are added.
 imagePullSecrets: []
 
 # -- One acts, the others stand by. 0 stops the operator; the ensembles go on serving.

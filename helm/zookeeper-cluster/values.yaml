@@ -2,10 +2,15 @@
 nameOverride: ""
 # -- Labels on every object of the release.
 commonLabels: {}
+# -- Annotations on every object of the release, except extraObjects.
+commonAnnotations: {}
 # -- Annotations of the ZookeeperCluster.
 annotations: {}
-# -- Leaves the ensemble running when the release is uninstalled.
+# -- Keeps the ensemble and every other object of the release when it is uninstalled or Argo CD prunes.
 keep: false
+# -- Stops helm uninstall and helm upgrade before they change anything, if they would delete a protected object. Helm needs
+# permission to create and delete ConfigMaps, to get NetworkPolicies, and to list users, znodes and backup schedules.
+deletionChecks: true
 
 # -- What the ensemble shall be: exactly the spec of a ZookeeperCluster, where every field is explained by
 # kubectl explain zkc.spec --recursive.
@@ -34,7 +39,10 @@ networkPolicy:
   # -- Where else members' calls come from, as NetworkPolicy peers: the addresses of nodes, where kube-proxy masquerades
   # every call to a Service.
   members: []
-  # -- The operator, as a NetworkPolicy peer.
+  # -- Namespace in which the operator runs. The release's namespace is admitted too, and so is, after helm upgrade, the
+  # namespace of the operator in the ensemble's status.
+  operatorNamespace: quorate-system
+  # -- The operator, as a NetworkPolicy peer. An empty namespaceSelector means the namespaces described for operatorNamespace.
   operator:
     namespaceSelector: {}
     podSelector:

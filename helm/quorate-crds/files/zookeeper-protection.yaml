@@ -1,4 +1,9 @@
-# The resource of an ensemble that has served, and has volumes.
+# kubectl, Helm and Argo CD continue after a rejected deletion. So these policies protect not only an ensemble, but also
+# the objects that are usually deleted together with it. docs/gitops.md describes them for users.
+#
+# The first match condition of a policy exempts GitOps controllers. The charts replace it with the accounts in their values.
+#
+# A ZookeeperCluster that has formed and has volumes.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -9,24 +14,25 @@ spec:
     resourceRules:
       - {apiGroups: [zookeeper.quorate.dev], apiVersions: ["*"], operations: [DELETE], resources: [zookeeperclusters]}
   matchConditions:
-    # They prune what somebody has taken out of Git. The charts write this list from their values.
     - name: not-exempt
       expression: >-
         !(request.userInfo.username in [
         "system:serviceaccount:argocd:argocd-application-controller",
         "system:serviceaccount:flux-system:helm-controller",
         "system:serviceaccount:flux-system:kustomize-controller"])
-    # The operator and the garbage collector name the uid of what they have looked at; kubectl and Helm do not.
-    - name: by-name-alone
-      expression: "!has(request.options.preconditions) || !has(request.options.preconditions.uid)"
+    # The garbage collector sends a UID precondition. So do kapp and kpt, but it deletes only objects that have an owner.
+    - name: not-garbage-collected
+      expression: >-
+        !has(oldObject.metadata.ownerReferences)
+        || !has(request.options.preconditions) || !has(request.options.preconditions.uid)
   validations:
     - expression: >-
         !oldObject.?status.?formed.hasValue() || oldObject.?spec.?storage.?type.orValue('') == 'Ephemeral'
         || oldObject.?metadata.?annotations[?'zookeeper.quorate.dev/allow-deletion'].orValue('') == 'true'
         || (namespaceObject != null && has(namespaceObject.metadata.deletionTimestamp))
       messageExpression: >-
-        'the ensemble has data; if it is to go, first run: kubectl annotate zkc ' + oldObject.metadata.name
-        + ' -n ' + oldObject.metadata.namespace + ' zookeeper.quorate.dev/allow-deletion=true'
+        'the ensemble has data; to delete it, first run: kubectl annotate zkc ' + oldObject.metadata.name
+        + ' -n ' + oldObject.metadata.namespace + ' --overwrite zookeeper.quorate.dev/allow-deletion=true'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -36,7 +42,19 @@ spec:
   policyName: zookeeper-protect-ensembles
   validationActions: [Deny]
 ---
-# What would take such an ensemble with it. Each ensemble of the namespace is asked, as the parameter.
+# Helm 3 hides the error of a rejected deletion, and helm upgrade even succeeds. But it prints warnings.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: zookeeper-protect-ensembles-helm-warning
+spec:
+  policyName: zookeeper-protect-ensembles
+  validationActions: [Warn]
+  matchResources:
+    objectSelector:
+      matchLabels: {app.kubernetes.io/managed-by: Helm}
+---
+# Its namespace, PVCs and StatefulSets. The policy is evaluated once for each ensemble of the namespace, as params.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -49,15 +67,14 @@ spec:
       - {apiGroups: [""], apiVersions: ["*"], operations: [DELETE], resources: [namespaces, persistentvolumeclaims]}
       - {apiGroups: [apps], apiVersions: ["*"], operations: [DELETE], resources: [statefulsets]}
   matchConditions:
-    # They prune what somebody has taken out of Git. The charts write this list from their values.
     - name: not-exempt
       expression: >-
         !(request.userInfo.username in [
         "system:serviceaccount:argocd:argocd-application-controller",
         "system:serviceaccount:flux-system:helm-controller",
         "system:serviceaccount:flux-system:kustomize-controller"])
-    # The operator and the garbage collector name the uid of what they have looked at; kubectl and Helm do not.
-    # For a namespace, the API server names it itself.
+    # The operator and the garbage collector send a UID precondition; kubectl and Helm do not.
+    # For a namespace, the API server adds one itself.
     - name: by-name-alone
       expression: >-
         request.resource.resource == 'namespaces'
@@ -82,8 +99,9 @@ spec:
         || oldObject.?metadata.?annotations[?'zookeeper.quorate.dev/allow-deletion'].orValue('') == 'true'
         || (namespaceObject != null && has(namespaceObject.metadata.deletionTimestamp))
       messageExpression: >-
-        'the ensemble ' + params.metadata.namespace + '/' + params.metadata.name + ' needs it; if it is to go, first run: kubectl annotate '
-        + request.resource.resource + ' ' + oldObject.metadata.name + ' -n ' + params.metadata.namespace + ' zookeeper.quorate.dev/allow-deletion=true'
+        'the ensemble ' + params.metadata.namespace + '/' + params.metadata.name + ' needs it; to delete it, first run: kubectl annotate '
+        + request.resource.resource + ' ' + oldObject.metadata.name + ' -n ' + params.metadata.namespace
+        + ' --overwrite zookeeper.quorate.dev/allow-deletion=true'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -94,7 +112,335 @@ spec:
   validationActions: [Deny]
   paramRef: {selector: {}, parameterNotFoundAction: Allow}
 ---
-# With the definition, Kubernetes deletes every ensemble and asks nobody.
+# Its users, znodes, backup schedules, backups and NetworkPolicies in the same namespace.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: zookeeper-protect-dependents
+spec:
+  failurePolicy: Ignore
+  paramKind: {apiVersion: zookeeper.quorate.dev/v1alpha1, kind: ZookeeperCluster}
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [zookeeper.quorate.dev]
+        apiVersions: ["*"]
+        operations: [DELETE]
+        resources: [zookeeperusers, zookeeperznodes, zookeeperbackupschedules, zookeeperbackups]
+      - {apiGroups: [networking.k8s.io], apiVersions: ["*"], operations: [DELETE], resources: [networkpolicies]}
+  matchConditions:
+    - name: not-exempt
+      expression: >-
+        !(request.userInfo.username in [
+        "system:serviceaccount:argocd:argocd-application-controller",
+        "system:serviceaccount:flux-system:helm-controller",
+        "system:serviceaccount:flux-system:kustomize-controller"])
+    - name: not-garbage-collected
+      expression: >-
+        !has(oldObject.metadata.ownerReferences)
+        || !has(request.options.preconditions) || !has(request.options.preconditions.uid)
+    # The operator deletes its own NetworkPolicy, and the expired backups of a schedule.
+    - name: not-created-by-the-operator
+      expression: >-
+        !(request.resource.resource == 'networkpolicies'
+        && oldObject.?metadata.?labels[?'app.kubernetes.io/managed-by'].orValue('') == 'quorate')
+        && !(request.resource.resource == 'zookeeperbackups'
+        && oldObject.?metadata.?labels[?'zookeeper.quorate.dev/schedule'].hasValue())
+  variables:
+    - name: protected
+      expression: >-
+        params.?status.?formed.hasValue() && params.?spec.?storage.?type.orValue('') != 'Ephemeral'
+        && !has(params.metadata.deletionTimestamp)
+        && !(params.?metadata.?annotations[?'zookeeper.quorate.dev/allow-deletion'].orValue('') == 'true')
+    - name: podLabels
+      expression: oldObject.?spec.?podSelector.?matchLabels.orValue({})
+    # By the name of the ensemble, or only by labels that the members of every ensemble have.
+    - name: selectsMembers
+      expression: >-
+        variables.podLabels[?'zookeeper.quorate.dev/cluster'].orValue('') == params.metadata.name
+        || oldObject.?spec.?podSelector.?matchExpressions.orValue([]).exists(term,
+        term.key == 'zookeeper.quorate.dev/cluster' && term.operator == 'In' && params.metadata.name in term.values)
+        || size(variables.podLabels) > 0 && variables.podLabels.all(key, key + '=' + variables.podLabels[key] in
+        ['app.kubernetes.io/name=zookeeper', 'app.kubernetes.io/managed-by=quorate', 'app.kubernetes.io/component=server'])
+    - name: concerned
+      expression: >-
+        request.resource.resource == 'networkpolicies' ? variables.selectsMembers
+        : oldObject.spec.clusterRef.name.trim() == params.metadata.name
+        && oldObject.spec.clusterRef.?namespace.orValue(params.metadata.namespace).trim() == params.metadata.namespace
+    # Uninstalling an application's release does not touch the ensemble, so nothing in it is rejected.
+    - name: inAnotherRelease
+      expression: >-
+        oldObject.?metadata.?annotations[?'meta.helm.sh/release-name'].hasValue()
+        && oldObject.metadata.annotations['meta.helm.sh/release-name']
+        != params.?metadata.?annotations[?'meta.helm.sh/release-name'].orValue('')
+  validations:
+    - expression: >-
+        !variables.protected || !variables.concerned || variables.inAnotherRelease
+        || oldObject.?metadata.?annotations[?'zookeeper.quorate.dev/allow-deletion'].orValue('') == 'true'
+        || (namespaceObject != null && has(namespaceObject.metadata.deletionTimestamp))
+      messageExpression: >-
+        request.kind.kind + ' ' + oldObject.metadata.name + ' was not deleted, because it belongs to the protected ensemble '
+        + params.metadata.name + '; to delete it, run: kubectl annotate ' + request.resource.resource + ' ' + oldObject.metadata.name
+        + ' -n ' + params.metadata.namespace + ' --overwrite zookeeper.quorate.dev/allow-deletion=true && kubectl delete '
+        + request.resource.resource + ' ' + oldObject.metadata.name + ' -n ' + params.metadata.namespace
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: zookeeper-protect-dependents
+spec:
+  policyName: zookeeper-protect-dependents
+  validationActions: [Deny]
+  paramRef: {selector: {}, parameterNotFoundAction: Allow}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: zookeeper-protect-dependents-helm-warning
+spec:
+  policyName: zookeeper-protect-dependents
+  validationActions: [Warn]
+  paramRef: {selector: {}, parameterNotFoundAction: Allow}
+  matchResources:
+    objectSelector:
+      matchLabels: {app.kubernetes.io/managed-by: Helm}
+---
+# A znode of an ensemble in another namespace, and the znode's namespace. A policy cannot read that ensemble, so the znode is
+# protected until the operator reports that the ensemble is missing.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: zookeeper-protect-remote-znodes
+spec:
+  failurePolicy: Ignore
+  paramKind: {apiVersion: zookeeper.quorate.dev/v1alpha1, kind: ZookeeperZnode}
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [zookeeper.quorate.dev], apiVersions: ["*"], operations: [DELETE], resources: [zookeeperznodes]}
+      - {apiGroups: [""], apiVersions: ["*"], operations: [DELETE], resources: [namespaces]}
+  matchConditions:
+    - name: not-exempt
+      expression: >-
+        !(request.userInfo.username in [
+        "system:serviceaccount:argocd:argocd-application-controller",
+        "system:serviceaccount:flux-system:helm-controller",
+        "system:serviceaccount:flux-system:kustomize-controller"])
+    - name: concerned
+      expression: >-
+        request.resource.resource == 'namespaces' || oldObject.metadata.name == params.metadata.name
+        && (!has(oldObject.metadata.ownerReferences)
+        || !has(request.options.preconditions) || !has(request.options.preconditions.uid))
+  variables:
+    - name: subject
+      expression: "request.resource.resource == 'namespaces' ? params : oldObject"
+    - name: annotations
+      expression: variables.subject.metadata.?annotations.orValue({})
+    - name: protected
+      expression: >-
+        variables.subject.spec.clusterRef.?namespace.orValue(params.metadata.namespace).trim() != params.metadata.namespace
+        && !variables.subject.?status.?conditions.orValue([]).exists(condition, condition.reason == 'ClusterMissing')
+        && !has(variables.subject.metadata.deletionTimestamp)
+        && !(variables.annotations[?'zookeeper.quorate.dev/allow-deletion'].orValue('') == 'true')
+    # The release of an application, or a release whose pre-delete hook protects it.
+    - name: leftToHelm
+      expression: >-
+        'meta.helm.sh/release-namespace' in variables.annotations
+        && (variables.annotations['meta.helm.sh/release-namespace'] == params.metadata.namespace
+        || request.resource.resource != 'namespaces' && 'zookeeper.quorate.dev/deletion-check' in variables.annotations)
+  validations:
+    - expression: >-
+        !variables.protected || variables.leftToHelm || has(oldObject.metadata.deletionTimestamp)
+        || oldObject.?metadata.?annotations[?'zookeeper.quorate.dev/allow-deletion'].orValue('') == 'true'
+        || (namespaceObject != null && has(namespaceObject.metadata.deletionTimestamp))
+      messageExpression: >-
+        'ZookeeperZnode ' + params.metadata.name + ' belongs to the ensemble ' + params.spec.clusterRef.namespace + '/'
+        + params.spec.clusterRef.name + '; to delete it, first run: kubectl annotate ' + request.resource.resource + ' '
+        + oldObject.metadata.name + ' -n ' + params.metadata.namespace + ' --overwrite zookeeper.quorate.dev/allow-deletion=true'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: zookeeper-protect-remote-znodes
+spec:
+  policyName: zookeeper-protect-remote-znodes
+  validationActions: [Deny]
+  paramRef: {selector: {}, parameterNotFoundAction: Allow}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: zookeeper-protect-remote-znodes-helm-warning
+spec:
+  policyName: zookeeper-protect-remote-znodes
+  validationActions: [Warn]
+  paramRef: {selector: {}, parameterNotFoundAction: Allow}
+  matchResources:
+    objectSelector:
+      matchLabels: {app.kubernetes.io/managed-by: Helm}
+---
+# The same for a user.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: zookeeper-protect-remote-users
+spec:
+  failurePolicy: Ignore
+  paramKind: {apiVersion: zookeeper.quorate.dev/v1alpha1, kind: ZookeeperUser}
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [zookeeper.quorate.dev], apiVersions: ["*"], operations: [DELETE], resources: [zookeeperusers]}
+      - {apiGroups: [""], apiVersions: ["*"], operations: [DELETE], resources: [namespaces]}
+  matchConditions:
+    - name: not-exempt
+      expression: >-
+        !(request.userInfo.username in [
+        "system:serviceaccount:argocd:argocd-application-controller",
+        "system:serviceaccount:flux-system:helm-controller",
+        "system:serviceaccount:flux-system:kustomize-controller"])
+    - name: concerned
+      expression: >-
+        request.resource.resource == 'namespaces' || oldObject.metadata.name == params.metadata.name
+        && (!has(oldObject.metadata.ownerReferences)
+        || !has(request.options.preconditions) || !has(request.options.preconditions.uid))
+  variables:
+    - name: subject
+      expression: "request.resource.resource == 'namespaces' ? params : oldObject"
+    - name: annotations
+      expression: variables.subject.metadata.?annotations.orValue({})
+    - name: protected
+      expression: >-
+        variables.subject.spec.clusterRef.?namespace.orValue(params.metadata.namespace).trim() != params.metadata.namespace
+        && !variables.subject.?status.?conditions.orValue([]).exists(condition, condition.reason == 'ClusterMissing')
+        && !has(variables.subject.metadata.deletionTimestamp)
+        && !(variables.annotations[?'zookeeper.quorate.dev/allow-deletion'].orValue('') == 'true')
+    # The release of an application, or a release whose pre-delete hook protects it.
+    - name: leftToHelm
+      expression: >-
+        'meta.helm.sh/release-namespace' in variables.annotations
+        && (variables.annotations['meta.helm.sh/release-namespace'] == params.metadata.namespace
+        || request.resource.resource != 'namespaces' && 'zookeeper.quorate.dev/deletion-check' in variables.annotations)
+  validations:
+    - expression: >-
+        !variables.protected || variables.leftToHelm || has(oldObject.metadata.deletionTimestamp)
+        || oldObject.?metadata.?annotations[?'zookeeper.quorate.dev/allow-deletion'].orValue('') == 'true'
+        || (namespaceObject != null && has(namespaceObject.metadata.deletionTimestamp))
+      messageExpression: >-
+        'ZookeeperUser ' + params.metadata.name + ' belongs to the ensemble ' + params.spec.clusterRef.namespace + '/'
+        + params.spec.clusterRef.name + '; to delete it, first run: kubectl annotate ' + request.resource.resource + ' '
+        + oldObject.metadata.name + ' -n ' + params.metadata.namespace + ' --overwrite zookeeper.quorate.dev/allow-deletion=true'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: zookeeper-protect-remote-users
+spec:
+  policyName: zookeeper-protect-remote-users
+  validationActions: [Deny]
+  paramRef: {selector: {}, parameterNotFoundAction: Allow}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: zookeeper-protect-remote-users-helm-warning
+spec:
+  policyName: zookeeper-protect-remote-users
+  validationActions: [Warn]
+  paramRef: {selector: {}, parameterNotFoundAction: Allow}
+  matchResources:
+    objectSelector:
+      matchLabels: {app.kubernetes.io/managed-by: Helm}
+---
+# The chart zookeeper-cluster creates a ConfigMap as a hook before Helm deletes anything. Rejecting it stops Helm.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: zookeeper-protect-helm-hooks
+spec:
+  failurePolicy: Ignore
+  paramKind: {apiVersion: zookeeper.quorate.dev/v1alpha1, kind: ZookeeperCluster}
+  matchConstraints:
+    objectSelector:
+      matchExpressions: [{key: zookeeper.quorate.dev/deletion-check, operator: Exists}]
+    resourceRules:
+      - {apiGroups: [""], apiVersions: ["*"], operations: [CREATE], resources: [configmaps]}
+  matchConditions:
+    - name: not-exempt
+      expression: >-
+        !(request.userInfo.username in [
+        "system:serviceaccount:argocd:argocd-application-controller",
+        "system:serviceaccount:flux-system:helm-controller",
+        "system:serviceaccount:flux-system:kustomize-controller"])
+  variables:
+    - name: protected
+      expression: >-
+        params.?status.?formed.hasValue() && params.?spec.?storage.?type.orValue('') != 'Ephemeral'
+        && !has(params.metadata.deletionTimestamp)
+        && !(params.?metadata.?annotations[?'zookeeper.quorate.dev/allow-deletion'].orValue('') == 'true')
+  validations:
+    - expression: >-
+        !variables.protected || object.metadata.labels['zookeeper.quorate.dev/deletion-check'] != params.metadata.name
+      messageExpression: >-
+        'nothing was deleted, because the ensemble ' + params.metadata.name + ' has data and is protected; to delete '
+        + object.data.resources + ', first run: kubectl annotate ' + object.data.resources + ' -n ' + params.metadata.namespace
+        + ' --overwrite zookeeper.quorate.dev/allow-deletion=true'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: zookeeper-protect-helm-hooks
+spec:
+  policyName: zookeeper-protect-helm-hooks
+  validationActions: [Deny]
+  paramRef: {selector: {}, parameterNotFoundAction: Allow}
+---
+# Helm stores the status "uninstalling" before it runs hooks, and cannot upgrade a release with that status. It only logs
+# the failure of this write, so rejecting it keeps the release "deployed".
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: zookeeper-protect-helm-releases
+spec:
+  failurePolicy: Ignore
+  paramKind: {apiVersion: zookeeper.quorate.dev/v1alpha1, kind: ZookeeperCluster}
+  matchConstraints:
+    objectSelector:
+      matchLabels: {owner: helm, status: uninstalling}
+    resourceRules:
+      - {apiGroups: [""], apiVersions: ["*"], operations: [UPDATE], resources: [secrets, configmaps]}
+  matchConditions:
+    - name: not-exempt
+      expression: >-
+        !(request.userInfo.username in [
+        "system:serviceaccount:argocd:argocd-application-controller",
+        "system:serviceaccount:flux-system:helm-controller",
+        "system:serviceaccount:flux-system:kustomize-controller"])
+    # The selector also matches an object that had these labels before the update.
+    - name: starts-uninstalling
+      expression: oldObject.?metadata.?labels.?status.orValue('') != 'uninstalling'
+  variables:
+    - name: protected
+      expression: >-
+        params.?status.?formed.hasValue() && params.?spec.?storage.?type.orValue('') != 'Ephemeral'
+        && !has(params.metadata.deletionTimestamp)
+        && !(params.?metadata.?annotations[?'zookeeper.quorate.dev/allow-deletion'].orValue('') == 'true')
+  validations:
+    - expression: >-
+        !variables.protected
+        || params.?metadata.?annotations[?'meta.helm.sh/release-name'].orValue('') != object.metadata.labels.name
+        || params.?metadata.?annotations[?'helm.sh/resource-policy'].orValue('') == 'keep'
+      messageExpression: >-
+        'the release keeps its status, because it contains the protected ensemble ' + params.metadata.name
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: zookeeper-protect-helm-releases
+spec:
+  policyName: zookeeper-protect-helm-releases
+  validationActions: [Deny]
+  paramRef: {selector: {}, parameterNotFoundAction: Allow}
+---
+# Deleting a CRD deletes all resources of its kind without admission. A policy for a cluster-scoped object cannot read
+# namespaced parameters, so this one also applies when no ensemble exists.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -107,12 +453,17 @@ spec:
         apiVersions: ["*"]
         operations: [DELETE]
         resources: [customresourcedefinitions]
-        resourceNames: [zookeeperclusters.zookeeper.quorate.dev]
+        resourceNames:
+          - zookeeperclusters.zookeeper.quorate.dev
+          - zookeeperusers.zookeeper.quorate.dev
+          - zookeeperznodes.zookeeper.quorate.dev
+          - zookeeperbackups.zookeeper.quorate.dev
+          - zookeeperbackupschedules.zookeeper.quorate.dev
   validations:
     - expression: oldObject.?metadata.?annotations[?'zookeeper.quorate.dev/allow-deletion'].orValue('') == 'true'
-      message: >-
-        every ensemble would go with it; if that is meant, first run:
-        kubectl annotate crd zookeeperclusters.zookeeper.quorate.dev zookeeper.quorate.dev/allow-deletion=true
+      messageExpression: >-
+        'this deletes every ' + oldObject.spec.names.kind + ' in all namespaces; to do that, first run: kubectl annotate crd '
+        + oldObject.metadata.name + ' --overwrite zookeeper.quorate.dev/allow-deletion=true'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -1,8 +1,15 @@
 {{- /* In templates, because Helm never upgrades what is in crds/. */ -}}
 {{- range $file, $_ := .Files.Glob "files/zookeeper*.zookeeper.quorate.dev.yaml" }}
 {{- $definition := $.Files.Get $file | fromYaml }}
+{{- $annotations := merge dict ($.Values.annotations | default dict) ($.Values.commonAnnotations | default dict) }}
 {{- if $.Values.keep }}
-{{- $_ := set $definition.metadata "annotations" (dict "helm.sh/resource-policy" "keep") }}
+{{- /* Argo CD honours Helm's annotation when it deletes an application, but not when it prunes. */}}
+{{- $options := get $annotations "argocd.argoproj.io/sync-options" | nospace | splitList "," }}
+{{- $_ := set $annotations "argocd.argoproj.io/sync-options" (prepend $options "Prune=false" | compact | uniq | join ",") }}
+{{- $_ := set $annotations "helm.sh/resource-policy" "keep" }}
+{{- end }}
+{{- with $annotations }}
+{{- $_ := set $definition.metadata "annotations" . }}
 {{- end }}
 {{- $labels := dict "app.kubernetes.io/name" $.Chart.Name "app.kubernetes.io/instance" $.Release.Name "app.kubernetes.io/managed-by" $.Release.Service }}
 {{- $_ := set $definition.metadata "labels" (mergeOverwrite $labels $.Values.commonLabels) }}

@@ -5,6 +5,9 @@
 {{- $role := fromYaml . }}
 {{- $_ := set $role.metadata "name" (trimPrefix "quorate" $role.metadata.name | printf "%s%s" $.Release.Name) }}
 {{- $_ := set $role.metadata "labels" (merge $role.metadata.labels $labels) }}
+{{- with $.Values.commonAnnotations }}
+{{- $_ := set $role.metadata "annotations" . }}
+{{- end }}
 ---
 {{ toYaml $role }}
 {{- end }}

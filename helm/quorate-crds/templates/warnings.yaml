@@ -7,6 +7,9 @@
 {{- $object := fromYaml . }}
 {{- $_ := set $object.metadata "name" $name }}
 {{- $_ := set $object.metadata "labels" $labels }}
+{{- with $.Values.commonAnnotations }}
+{{- $_ := set $object.metadata "annotations" . }}
+{{- end }}
 {{- if $object.spec.policyName }}
 {{- $_ := set $object.spec "policyName" $name }}
 {{- end }}

@@ -81,12 +81,39 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- toYaml $placement }}
 {{- end }}
 
+{{/* global.imageRegistry replaces a registry that is part of image.repository. */}}
 {{- define "quorate.image" -}}
-{{- with .Values.image.registry }}{{ . }}/{{ end }}
+{{- $repository := .Values.image.repository }}
+{{- if .Values.image.registry }}
+{{- $repository = printf "%s/%s" .Values.image.registry $repository }}
+{{- else if (.Values.global).imageRegistry }}
+{{- $path := regexReplaceAll "^(localhost|[^/]*[.:][^/]*)/" $repository "" }}
+{{- $registry := trimSuffix "/" .Values.global.imageRegistry }}
+{{- if not (hasPrefix (printf "%s/" $registry) $repository) }}
+{{- $repository = printf "%s/%s" $registry $path }}
+{{- end }}
+{{- end }}
 {{- if .Values.image.digest }}
-{{- printf "%s@%s" .Values.image.repository .Values.image.digest }}
+{{- printf "%s@%s" $repository .Values.image.digest }}
 {{- else }}
-{{- printf "%s:%s" .Values.image.repository (default .Chart.AppVersion .Values.image.tag) }}
+{{- printf "%s:%s" $repository (default .Chart.AppVersion .Values.image.tag) }}
+{{- end }}
+{{- end }}
+
+{{/* Parent charts write a global pull Secret either as a name or as {name: …}. */}}
+{{- define "quorate.imagePullSecrets" -}}
+{{- $secrets := .Values.imagePullSecrets | default list }}
+{{- range (.Values.global).imagePullSecrets }}
+{{- $secrets = append $secrets (kindIs "string" . | ternary (dict "name" .) .) }}
+{{- end }}
+{{- uniq $secrets | toYaml }}
+{{- end }}
+
+{{/* The field metadata.annotations, if there are any. Takes a list: the root, and optionally the object's own annotations. */}}
+{{- define "quorate.annotations" -}}
+{{- with merge dict (rest . | first | default dict) ((first .).Values.commonAnnotations | default dict) }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
 {{- end }}
 {{- end }}
 

@@ -10,10 +10,7 @@ metadata:
   labels:
     {{- include "quorate.labels" $ | nindent 4 }}
     {{ $.Values.dashboards.label }}: {{ $.Values.dashboards.labelValue | quote }}
-  {{- with $.Values.dashboards.annotations }}
-  annotations:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
+  {{- include "quorate.annotations" (list $ $.Values.dashboards.annotations) }}
 data:
   quorate-{{ base $path }}: |-
     {{- $.Files.Get $path | nindent 4 }}

@@ -2,8 +2,15 @@
 {{- if .Values.crds.enabled }}
 {{- range $file, $_ := .Files.Glob "files/zookeeper*.zookeeper.quorate.dev.yaml" }}
 {{- $definition := $.Files.Get $file | fromYaml }}
+{{- $annotations := merge dict ($.Values.crds.annotations | default dict) ($.Values.commonAnnotations | default dict) }}
 {{- if $.Values.crds.keep }}
-{{- $_ := set $definition.metadata "annotations" (dict "helm.sh/resource-policy" "keep") }}
+{{- /* Argo CD honours Helm's annotation when it deletes an application, but not when it prunes. */}}
+{{- $options := get $annotations "argocd.argoproj.io/sync-options" | nospace | splitList "," }}
+{{- $_ := set $annotations "argocd.argoproj.io/sync-options" (prepend $options "Prune=false" | compact | uniq | join ",") }}
+{{- $_ := set $annotations "helm.sh/resource-policy" "keep" }}
+{{- end }}
+{{- with $annotations }}
+{{- $_ := set $definition.metadata "annotations" . }}
 {{- end }}
 {{- $_ := set $definition.metadata "labels" (include "quorate.labels" $ | fromYaml) }}
 ---

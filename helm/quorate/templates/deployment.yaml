@@ -8,6 +8,7 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "quorate.labels" . | nindent 4 }}
+  {{- include "quorate.annotations" (list $) }}
 spec:
   replicas: {{ .Values.replicas }}
   {{- /* Without a lease the old pod has to end before the new one begins, or two would act. */}}
@@ -33,7 +34,7 @@ spec:
       automountServiceAccountToken: {{ .Values.serviceAccount.automount }}
       enableServiceLinks: false
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
-      {{- with .Values.imagePullSecrets }}
+      {{- with include "quorate.imagePullSecrets" . | fromYamlArray }}
       imagePullSecrets:
         {{- toYaml . | nindent 8 }}
       {{- end }}

@@ -25,10 +25,7 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "quorate.labels" . | nindent 4 }}
-  {{- with .Values.metrics.service.annotations }}
-  annotations:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
+  {{- include "quorate.annotations" (list $ .Values.metrics.service.annotations) }}
 spec:
   clusterIP: None
   selector:
@@ -51,6 +48,7 @@ metadata:
     {{- with .labels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
+  {{- include "quorate.annotations" (list $) }}
 spec:
   selector:
     matchLabels:
@@ -72,6 +70,7 @@ metadata:
     {{- with .labels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
+  {{- include "quorate.annotations" (list $) }}
 spec:
   selector:
     matchLabels:

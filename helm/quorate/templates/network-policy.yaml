@@ -6,6 +6,7 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "quorate.labels" . | nindent 4 }}
+  {{- include "quorate.annotations" (list $) }}
 spec:
   podSelector:
     matchLabels:

@@ -19,6 +19,7 @@ metadata:
     {{- with .labels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
+  {{- include "quorate.annotations" (list $) }}
 spec:
   groups:
     - name: quorate

@@ -6,8 +6,11 @@
 {{- $name := printf "%s-%s" (include "quorate.fullname" $) (trimPrefix "zookeeper-" $object.metadata.name) }}
 {{- $_ := set $object.metadata "name" $name }}
 {{- $_ := set $object.metadata "labels" (include "quorate.labels" $ | fromYaml) }}
-{{- if $object.spec.policyName }}
-{{- $_ := set $object.spec "policyName" $name }}
+{{- with $.Values.commonAnnotations }}
+{{- $_ := set $object.metadata "annotations" . }}
+{{- end }}
+{{- with $object.spec.policyName }}
+{{- $_ := set $object.spec "policyName" (printf "%s-%s" (include "quorate.fullname" $) (trimPrefix "zookeeper-" .)) }}
 {{- end }}
 {{- with $object.spec.matchConditions }}
 {{- $_ := set (first .) "expression" (printf "!(request.userInfo.username in %s)" (toJson $.Values.crds.protection.exempt)) }}

@@ -20,6 +20,7 @@ metadata:
   namespace: {{ . }}
   labels:
     {{- include "quorate.labels" $ | nindent 4 }}
+  {{- include "quorate.annotations" (list $) }}
 rules:
   {{- include "quorate.permissions.clusters" $ | nindent 2 }}
 ---
@@ -30,6 +31,7 @@ metadata:
   namespace: {{ . }}
   labels:
     {{- include "quorate.labels" $ | nindent 4 }}
+  {{- include "quorate.annotations" (list $) }}
 {{ include "quorate.binding" (dict "kind" "Role" "name" $name "root" $) }}
 {{- end }}
 {{- else }}
@@ -40,6 +42,7 @@ metadata:
   name: {{ $name }}
   labels:
     {{- include "quorate.labels" . | nindent 4 }}
+  {{- include "quorate.annotations" (list $) }}
 rules:
   {{- include "quorate.permissions.clusters" . | nindent 2 }}
 ---
@@ -49,6 +52,7 @@ metadata:
   name: {{ $name }}
   labels:
     {{- include "quorate.labels" . | nindent 4 }}
+  {{- include "quorate.annotations" (list $) }}
 {{ include "quorate.binding" (dict "kind" "ClusterRole" "name" $name "root" .) }}
 {{- end }}
 ---
@@ -59,6 +63,7 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "quorate.labels" . | nindent 4 }}
+  {{- include "quorate.annotations" (list $) }}
 rules:
   {{- include "quorate.permissions.lease" . | nindent 2 }}
 ---
@@ -69,5 +74,6 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "quorate.labels" . | nindent 4 }}
+  {{- include "quorate.annotations" (list $) }}
 {{ include "quorate.binding" (dict "kind" "Role" "name" (printf "%s-lease" $name) "root" .) }}
 {{- end }}

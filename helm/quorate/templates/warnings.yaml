@@ -5,6 +5,9 @@
 {{- $object := fromYaml . }}
 {{- $_ := set $object.metadata "name" $name }}
 {{- $_ := set $object.metadata "labels" (include "quorate.labels" $ | fromYaml) }}
+{{- with $.Values.commonAnnotations }}
+{{- $_ := set $object.metadata "annotations" . }}
+{{- end }}
 {{- if $object.spec.policyName }}
 {{- $_ := set $object.spec "policyName" $name }}
 {{- end }}

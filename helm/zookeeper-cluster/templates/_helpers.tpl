@@ -11,6 +11,41 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end }}
 {{- end }}
 
+{{/* Annotations that keep an object. Takes the object's other annotations, whose sync options it extends. */}}
+{{- define "cluster.keep" -}}
+{{- $options := get . "argocd.argoproj.io/sync-options" | nospace | splitList "," -}}
+helm.sh/resource-policy: keep
+argocd.argoproj.io/sync-options: {{ prepend $options "Prune=false" | compact | uniq | join "," }}
+{{- end }}
+
+{{/* The field metadata.annotations, if there are any. Takes a list: the root, and optionally the object's own annotations. */}}
+{{- define "cluster.annotations" -}}
+{{- $values := (first .).Values }}
+{{- $annotations := merge dict (rest . | first | default dict) ($values.commonAnnotations | default dict) }}
+{{- if $values.keep }}
+{{- $annotations = merge (include "cluster.keep" $annotations | fromYaml) $annotations }}
+{{- end }}
+{{- with $annotations }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+{{- end }}
+{{- end }}
+
+{{/* Whether uninstalling the release deletes the ensemble, and the pre-delete hook checks that first. */}}
+{{- define "cluster.checksUninstall" -}}
+{{- $policy := get (merge dict (.Values.annotations | default dict) (.Values.commonAnnotations | default dict)) "helm.sh/resource-policy" }}
+{{- if and (include "cluster.hasHooks" .) (not .Values.keep) (ne $policy "keep") }}
+{{- true }}
+{{- end }}
+{{- end }}
+
+{{/* helm template knows no kinds, so its output has no hook that kubectl would apply as an ordinary object. */}}
+{{- define "cluster.hasHooks" -}}
+{{- if and (ne (toString .Values.deletionChecks) "false") (.Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy") }}
+{{- true }}
+{{- end }}
+{{- end }}
+
 {{- define "cluster.members" -}}
 app.kubernetes.io/managed-by: quorate
 zookeeper.quorate.dev/cluster: {{ include "cluster.name" . }}

@@ -8,6 +8,7 @@ metadata:
   namespace: {{ $.Release.Namespace }}
   labels:
     {{- include "cluster.labels" $ | nindent 4 }}
+  {{- include "cluster.annotations" (list $) }}
 spec:
   clusterRef:
     name: {{ include "cluster.name" $ }}

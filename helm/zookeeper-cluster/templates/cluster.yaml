@@ -5,14 +5,7 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "cluster.labels" . | nindent 4 }}
-  {{- $annotations := deepCopy .Values.annotations }}
-  {{- if .Values.keep }}
-  {{- $_ := set $annotations "helm.sh/resource-policy" "keep" }}
-  {{- end }}
-  {{- with $annotations }}
-  annotations:
-    {{- toYaml . | nindent 4 }}
-  {{- end }}
+  {{- include "cluster.annotations" (list $ .Values.annotations) }}
 spec:
   {{- $spec := deepCopy .Values.spec }}
   {{- with ($spec.networkPolicy).clients }}

@@ -1,4 +1,19 @@
 {{- if .Values.networkPolicy.enabled }}
+{{- /* An empty selector would match all namespaces, and anybody who creates a pod chooses its labels. */}}
+{{- $operator := deepCopy .Values.networkPolicy.operator }}
+{{- $selector := $operator.namespaceSelector }}
+{{- if and (kindIs "map" $selector) (not ($selector).matchLabels) (not ($selector).matchExpressions) }}
+{{- $namespaces := list (.Values.networkPolicy.operatorNamespace | default "quorate-system") .Release.Namespace }}
+{{- /* An upgrade must not lock out the operator that manages the ensemble. Its name in status is <namespace>/<lease>. */}}
+{{- if .Release.IsUpgrade }}
+{{- $ensemble := lookup "zookeeper.quorate.dev/v1alpha1" "ZookeeperCluster" .Release.Namespace (include "cluster.name" .) }}
+{{- with dig "status" "operator" "name" "" $ensemble | regexFind "^[a-z0-9]([-a-z0-9]*[a-z0-9])?/" }}
+{{- $namespaces = append $namespaces (trimSuffix "/" .) }}
+{{- end }}
+{{- end }}
+{{- $term := dict "key" "kubernetes.io/metadata.name" "operator" "In" "values" (uniq $namespaces) }}
+{{- $_ := set $operator "namespaceSelector" (dict "matchExpressions" (list $term)) }}
+{{- end }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -6,6 +21,7 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "cluster.labels" . | nindent 4 }}
+  {{- include "cluster.annotations" (list $) }}
 spec:
   podSelector:
     matchLabels:
@@ -29,7 +45,7 @@ spec:
         - port: 2888
         - port: 3888
     - from:
-        - {{- toYaml .Values.networkPolicy.operator | nindent 10 }}
+        - {{- toYaml $operator | nindent 10 }}
       ports:
         - port: 2181
         - port: 2281

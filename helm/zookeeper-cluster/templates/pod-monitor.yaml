@@ -10,6 +10,7 @@ metadata:
     {{- with .labels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
+  {{- include "cluster.annotations" (list $) }}
 spec:
   selector:
     matchLabels:

@@ -18,7 +18,7 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
   annotations:
-    {{- with .Values.test.podAnnotations }}
+    {{- with merge dict (.Values.test.podAnnotations | default dict) (.Values.commonAnnotations | default dict) }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
     {{- if include "cluster.isOpenShift" . }}

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /** Where the programs of the control plane are: {@code dev/control-plane} builds and names them. */
-record Binaries(Path folder) {
+public record Binaries(Path folder) {
   private static final Path SCRIPT = Path.of("dev", "control-plane");
 
   /** Builds what is missing, which takes minutes on a machine that never did. */
-  static Binaries provide() {
+  public static Binaries provide() {
     try {
       var complaints = File.createTempFile("control-plane", ".log");
       var script =
@@ -49,7 +49,7 @@ record Binaries(Path folder) {
   }
 
   /** Helm 3, unless QUORATE_HELM names another program, as {@code dev/helm-4} prints one. */
-  Path helm() {
+  public Path helm() {
     return folder.resolve(Objects.requireNonNullElse(System.getenv("QUORATE_HELM"), "helm"));
   }
 }

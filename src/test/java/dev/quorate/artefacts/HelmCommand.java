@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * The helm that users type, for what its library for Java cannot do.
@@ -13,19 +14,24 @@ import java.util.List;
  * @param kubeconfig of an administrator
  * @param home for what helm keeps between calls
  */
-record HelmCommand(Path program, Path kubeconfig, Path home) {
+public record HelmCommand(Path program, Path kubeconfig, Path home) {
 
   /** Runs it; it must succeed, and returns what it printed. */
-  String succeed(String... arguments) {
-    return run(true, arguments);
+  public String succeed(String... arguments) {
+    return run(code -> code == 0, arguments);
   }
 
   /** Runs it; it must fail, and returns what it printed. */
-  String fail(String... arguments) {
-    return run(false, arguments);
+  public String fail(String... arguments) {
+    return run(code -> code != 0, arguments);
   }
 
-  private String run(boolean success, String... arguments) {
+  /** Runs it where the exit code depends on the version of Helm, and returns what it printed. */
+  String output(String... arguments) {
+    return run(_ -> true, arguments);
+  }
+
+  private String run(IntPredicate expectedExitCode, String... arguments) {
     List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(List.of(arguments));
     var builder = new ProcessBuilder(command).redirectErrorStream(true);
@@ -38,7 +44,7 @@ record HelmCommand(Path program, Path kubeconfig, Path home) {
       var process = builder.start();
       process.getOutputStream().close();
       var text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if ((process.waitFor() == 0) != success) {
+      if (!expectedExitCode.test(process.waitFor())) {
         throw new AssertionError("helm %s: %s".formatted(String.join(" ", arguments), text));
       }
       return text;

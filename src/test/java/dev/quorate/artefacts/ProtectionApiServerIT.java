@@ -121,6 +121,25 @@ class ProtectionApiServerIT {
     assertThat(answer.exitCode()).isEqualTo(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"-k crds", "-k deploy", "-f deploy/install.yaml"})
+  void allFiveCrdsAreProtected(String words) {
+    var lines = delete(words + " --ignore-not-found --dry-run=server").text().lines().toList();
+
+    assertThat(lines).filteredOn(line -> line.contains("kubectl annotate crd")).hasSize(5);
+    assertThat(lines).noneMatch(line -> line.matches("customresourcedefinition.* deleted.*"));
+  }
+
+  /** As kapp and kpt send it. */
+  @Test
+  void aUidPreconditionDoesNotBypassTheProtection() {
+    var uid = kubectl.succeed("", "get", "zkc/zk", "-n", "shop", "-o=jsonpath={.metadata.uid}");
+    var options = "{\"dryRun\":[\"All\"],\"preconditions\":{\"uid\":\"%s\"}}".formatted(uid);
+    var path = "/apis/zookeeper.quorate.dev/v1beta1/namespaces/shop/zookeeperclusters/zk";
+
+    assertThat(kubectl.runWith(options, "delete", "--raw", path, "-f", "-").text()).contains(ALLOW);
+  }
+
   @Test
   void soIsAWholeCollection() {
     assertThat(

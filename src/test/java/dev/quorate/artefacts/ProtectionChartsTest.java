@@ -27,11 +27,11 @@ class ProtectionChartsTest {
 
     var shipped = policies(Kustomize.build(Path.of("deploy/protection")));
     assertThat(shipped)
-        .hasSize(3)
+        .hasSize(8)
         .isEqualTo(policies(render(Chart.QUORATE, "{}")))
         .isEqualTo(policies(render(Chart.DEFINITIONS, "{}")));
     assertThat(policies(render(Chart.QUORATE, "crds: {keep: false, protection: {exempt: []}}")))
-        .hasSize(2)
+        .hasSize(7)
         .allMatch(policy -> policy.contains("usernamein[]"));
     assertThat(policies(render(Chart.QUORATE, "crds: {enabled: false}"))).isEmpty();
   }

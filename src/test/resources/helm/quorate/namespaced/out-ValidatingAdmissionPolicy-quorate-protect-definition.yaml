@@ -22,10 +22,15 @@ spec:
       - "DELETE"
       resourceNames:
       - "zookeeperclusters.zookeeper.quorate.dev"
+      - "zookeeperusers.zookeeper.quorate.dev"
+      - "zookeeperznodes.zookeeper.quorate.dev"
+      - "zookeeperbackups.zookeeper.quorate.dev"
+      - "zookeeperbackupschedules.zookeeper.quorate.dev"
       resources:
       - "customresourcedefinitions"
   validations:
   - expression: "oldObject.?metadata.?annotations[?'zookeeper.quorate.dev/allow-deletion'].orValue('')\
       \ == 'true'"
-    message: "every ensemble would go with it; if that is meant, first run: kubectl\
-      \ annotate crd zookeeperclusters.zookeeper.quorate.dev zookeeper.quorate.dev/allow-deletion=true"
+    messageExpression: "'this deletes every ' + oldObject.spec.names.kind + ' in all\
+      \ namespaces; to do that, first run: kubectl annotate crd ' + oldObject.metadata.name\
+      \ + ' --overwrite zookeeper.quorate.dev/allow-deletion=true'"

@@ -17,8 +17,9 @@ spec:
       ,\"system:serviceaccount:flux-system:helm-controller\",\"system:serviceaccount:flux-system:kustomize-controller\"\
       ])"
     name: "not-exempt"
-  - expression: "!has(request.options.preconditions) || !has(request.options.preconditions.uid)"
-    name: "by-name-alone"
+  - expression: "!has(oldObject.metadata.ownerReferences) || !has(request.options.preconditions)\
+      \ || !has(request.options.preconditions.uid)"
+    name: "not-garbage-collected"
   matchConstraints:
     resourceRules:
     - apiGroups:
@@ -33,6 +34,6 @@ spec:
   - expression: "!oldObject.?status.?formed.hasValue() || oldObject.?spec.?storage.?type.orValue('')\
       \ == 'Ephemeral' || oldObject.?metadata.?annotations[?'zookeeper.quorate.dev/allow-deletion'].orValue('')\
       \ == 'true' || (namespaceObject != null && has(namespaceObject.metadata.deletionTimestamp))"
-    messageExpression: "'the ensemble has data; if it is to go, first run: kubectl\
-      \ annotate zkc ' + oldObject.metadata.name + ' -n ' + oldObject.metadata.namespace\
-      \ + ' zookeeper.quorate.dev/allow-deletion=true'"
+    messageExpression: "'the ensemble has data; to delete it, first run: kubectl annotate\
+      \ zkc ' + oldObject.metadata.name + ' -n ' + oldObject.metadata.namespace +\
+      \ ' --overwrite zookeeper.quorate.dev/allow-deletion=true'"

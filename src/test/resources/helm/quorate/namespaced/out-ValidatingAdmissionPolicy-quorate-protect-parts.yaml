@@ -47,8 +47,9 @@ spec:
       \ || oldObject.?metadata.?annotations[?'zookeeper.quorate.dev/allow-deletion'].orValue('')\
       \ == 'true' || (namespaceObject != null && has(namespaceObject.metadata.deletionTimestamp))"
     messageExpression: "'the ensemble ' + params.metadata.namespace + '/' + params.metadata.name\
-      \ + ' needs it; if it is to go, first run: kubectl annotate ' + request.resource.resource\
-      \ + ' ' + oldObject.metadata.name + ' -n ' + params.metadata.namespace + ' zookeeper.quorate.dev/allow-deletion=true'"
+      \ + ' needs it; to delete it, first run: kubectl annotate ' + request.resource.resource\
+      \ + ' ' + oldObject.metadata.name + ' -n ' + params.metadata.namespace + ' --overwrite\
+      \ zookeeper.quorate.dev/allow-deletion=true'"
   variables:
   - expression: "params.?status.?formed.hasValue() && params.?spec.?storage.?type.orValue('')\
       \ != 'Ephemeral' && !has(params.metadata.deletionTimestamp) && !(params.?metadata.?annotations[?'zookeeper.quorate.dev/allow-deletion'].orValue('')\

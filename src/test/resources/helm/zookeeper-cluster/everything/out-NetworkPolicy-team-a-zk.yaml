@@ -2,6 +2,9 @@
 apiVersion: "networking.k8s.io/v1"
 kind: "NetworkPolicy"
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: "Prune=false"
+    helm.sh/resource-policy: "keep"
   labels:
     app.kubernetes.io/part-of: "zk"
     app.kubernetes.io/managed-by: "Helm"
@@ -25,7 +28,13 @@ spec:
     - port: 2888
     - port: 3888
   - from:
-    - namespaceSelector: {}
+    - namespaceSelector:
+        matchExpressions:
+        - key: "kubernetes.io/metadata.name"
+          operator: "In"
+          values:
+          - "quorate-system"
+          - "team-a"
       podSelector:
         matchLabels:
           app.kubernetes.io/component: "operator"

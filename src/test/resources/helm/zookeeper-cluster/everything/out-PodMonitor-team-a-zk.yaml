@@ -2,6 +2,9 @@
 apiVersion: "monitoring.coreos.com/v1"
 kind: "PodMonitor"
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: "Prune=false"
+    helm.sh/resource-policy: "keep"
   labels:
     app.kubernetes.io/part-of: "zk"
     app.kubernetes.io/managed-by: "Helm"

@@ -2,6 +2,9 @@
 apiVersion: "zookeeper.quorate.dev/v1alpha1"
 kind: "ZookeeperBackupSchedule"
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: "Prune=false"
+    helm.sh/resource-policy: "keep"
   labels:
     app.kubernetes.io/part-of: "zk"
     app.kubernetes.io/managed-by: "Helm"

@@ -3,6 +3,7 @@ apiVersion: "zookeeper.quorate.dev/v1alpha1"
 kind: "ZookeeperCluster"
 metadata:
   annotations:
+    argocd.argoproj.io/sync-options: "Prune=false"
     example.com/owner: "storage"
     helm.sh/resource-policy: "keep"
   labels:
