@@ -8,6 +8,9 @@ public final class Labels {
   public static final String GROUP = "zookeeper.quorate.dev";
   public static final String MANAGER = "quorate";
 
+  /** Option of kubectl without which Flux removes an annotation that is not in Git. */
+  public static final String KEPT_BY_FLUX = "--field-manager=flux-client-side-apply";
+
   public static final String NAME = "app.kubernetes.io/name";
   public static final String MANAGED_BY = "app.kubernetes.io/managed-by";
   public static final String SLICE_MANAGED_BY = "endpointslice.kubernetes.io/managed-by";

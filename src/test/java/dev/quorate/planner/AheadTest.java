@@ -185,7 +185,7 @@ class AheadTest {
             "the plan (status.plan, steps: 3) waits for approval: kubectl -n ns"
                 + " annotate zkc/zk zookeeper.quorate.dev/approve="
                 + ahead(plan).orElseThrow().hash()
-                + " --overwrite");
+                + " --overwrite --field-manager=flux-client-side-apply");
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.quorate.cli.text;
 
+import dev.quorate.model.Labels;
+
 /** Commands that a person is told to type next. */
 public record Hint(String namespace, String cluster) {
   /** What the program is called when kubectl starts it. */
@@ -32,7 +34,7 @@ public record Hint(String namespace, String cluster) {
 
   /** One of kubectl's own, for a key of the resource. */
   public String annotate(String key, String value) {
-    return "kubectl annotate zkc %s -n %s --overwrite %s=%s"
-        .formatted(cluster, namespace, key, value);
+    return "kubectl annotate zkc %s -n %s --overwrite %s=%s %s"
+        .formatted(cluster, namespace, key, value, Labels.KEPT_BY_FLUX);
   }
 }

@@ -48,13 +48,14 @@ public record ApprovalQuestion(Preview preview) {
             ? "; the annotation approves %s, which is another plan"
                 .formatted(input.ensemble().approval().given().orElseThrow())
             : "";
-    return "the plan (status.plan, steps: %d) waits for approval: kubectl -n %s annotate zkc/%s %s=%s --overwrite%s"
+    return "the plan (status.plan, steps: %d) waits for approval: kubectl -n %s annotate zkc/%s %s=%s --overwrite %s%s"
         .formatted(
             ahead.steps().size(),
             names.namespace(),
             names.cluster(),
             Labels.APPROVE,
             ahead.hash(),
+            Labels.KEPT_BY_FLUX,
             outdated);
   }
 }

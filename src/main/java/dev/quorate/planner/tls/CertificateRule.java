@@ -111,14 +111,15 @@ public final class CertificateRule implements PlanningRule {
         ? Optional.of(
             Blocker.of(
                 Reason.CHANGING_AUTHORITIES,
-                "clients see the certificate in Secret %s from %s on. Restart applications before then that run since before %s: they do not trust its authority yet. To show it now: kubectl annotate --overwrite zkc %s -n %s %s=$(date -u +%%FT%%TZ)"
+                "clients see the certificate in Secret %s from %s on. Restart applications before then that run since before %s: they do not trust its authority yet. To show it now: kubectl annotate --overwrite zkc %s -n %s %s=$(date -u +%%FT%%TZ) %s"
                     .formatted(
                         secret,
                         due.truncatedTo(ChronoUnit.SECONDS),
                         offered.trust().since().orElse(now).truncatedTo(ChronoUnit.SECONDS),
                         names.cluster(),
                         names.namespace(),
-                        Labels.RENEW_AUTHORITIES)))
+                        Labels.RENEW_AUTHORITIES,
+                        Labels.KEPT_BY_FLUX)))
         : Optional.empty();
   }
 

@@ -60,8 +60,9 @@ public final class PlaintextClients {
 
   private static String remedy(PlanInput input) {
     var names = input.ensemble().names();
-    return "To refuse them: kubectl annotate zkc %s -n %s %s=true"
-        .formatted(names.cluster(), names.namespace(), Labels.REFUSE_PLAINTEXT);
+    return "To refuse them: kubectl annotate zkc %s -n %s %s=true %s"
+        .formatted(
+            names.cluster(), names.namespace(), Labels.REFUSE_PLAINTEXT, Labels.KEPT_BY_FLUX);
   }
 
   private static Optional<Blocker> present(PlanInput input) {
