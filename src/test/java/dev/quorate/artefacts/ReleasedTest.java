@@ -39,7 +39,7 @@ class ReleasedTest {
     assertThat(Released.all())
         .extracting(Released::name)
         .as("dev/release.d/keep adds one")
-        .contains("2eb4b0b", "18306843")
+        .contains("2eb4b0b", "18306843", "be8d4141")
         .containsAll(published);
   }
 
