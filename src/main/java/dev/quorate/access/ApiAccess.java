@@ -72,6 +72,11 @@ public record ApiAccess(Config config, RequestIdentity identity) {
 
   /** What to do where {@link #find} finds nothing, as the rest of a sentence. */
   public static String remedy(Map<String, String> environment) {
+    var existing = usual(environment);
+    if (!existing.isEmpty()) {
+      return "%s is empty (it has no clusters, users or contexts); fill it in, set KUBECONFIG to another file"
+          .formatted(existing.getFirst());
+    }
     return Kubeconfig.text(environment.get("KUBECONFIG"))
         .map("KUBECONFIG is %s, and no such file exists; correct it"::formatted)
         .orElse("set KUBECONFIG, create ~/.kube/config");

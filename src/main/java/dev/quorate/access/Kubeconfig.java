@@ -1,7 +1,11 @@
 package dev.quorate.access;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.api.model.AuthInfo;
 import io.fabric8.kubernetes.api.model.Cluster;
@@ -13,7 +17,12 @@ import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.api.model.NamedExtension;
 import java.io.File;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -23,6 +32,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
  * Kubeconfig files as kubectl sees them: together, where of each name the first entry counts, whole
@@ -83,16 +94,28 @@ record Kubeconfig(
 
   private static Config parse(Path file) {
     try {
-      var content = Files.readString(file);
-      var config = content.isBlank() ? new Config() : YAML.readValue(content, Config.class);
-      return resolved(config, file.toAbsolutePath());
+      return resolved(document(decode(Files.readAllBytes(file))), file.toAbsolutePath());
     } catch (IOException e) {
-      throw new AccessRefused("Cannot read the kubeconfig %s: %s".formatted(file, why(e)), e);
+      throw new AccessRefused(
+          "Cannot read the kubeconfig %s: %s".formatted(file, ReadError.describe(e)), e);
     }
   }
 
-  private static String why(IOException e) {
-    return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+  /** Like kubectl, accepts UTF-16 with a byte order mark, which a redirect in PowerShell writes. */
+  private static String decode(byte[] bytes) throws CharacterCodingException {
+    boolean isUtf16 = bytes.length > 0 && (bytes[0] == (byte) 0xfe || bytes[0] == (byte) 0xff);
+    var charset = isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+    return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+  }
+
+  /** A file with nothing but comments or document markers is an empty kubeconfig. */
+  private static Config document(String content) throws IOException {
+    try (var parser = YAML.createParser(content)) {
+      var first = parser.nextToken();
+      boolean isEmpty =
+          first == null || first == JsonToken.VALUE_NULL || parser.getText().isEmpty();
+      return isEmpty ? new Config() : YAML.readValue(parser, Config.class);
+    }
   }
 
   /** Paths are relative to the file that has them. */
@@ -130,6 +153,9 @@ record Kubeconfig(
    * @param wanted the current context, when empty
    */
   Chosen choose(Optional<String> wanted) {
+    if (isEmpty()) {
+      throw new AccessRefused("The kubeconfig is empty: it has no clusters, users or contexts.");
+    }
     String name =
         wanted
             .or(this::current)
@@ -156,5 +182,78 @@ record Kubeconfig(
 
   private static String names(Map<String, ?> entries) {
     return entries.isEmpty() ? "none" : String.join(", ", entries.keySet());
+  }
+
+  /**
+   * Describes why a kubeconfig cannot be read. The parsers' own messages quote the file, which
+   * holds credentials, so this class reports the position instead.
+   */
+  private static final class ReadError {
+    private ReadError() {}
+
+    static String describe(IOException e) {
+      return syntaxError(e).map(ReadError::ofSyntax).orElseGet(() -> ofOther(e));
+    }
+
+    private static Optional<MarkedYAMLException> syntaxError(Throwable e) {
+      return Stream.iterate(e, Objects::nonNull, Throwable::getCause)
+          .filter(MarkedYAMLException.class::isInstance)
+          .map(MarkedYAMLException.class::cast)
+          .filter(error -> error.getProblemMark() != null)
+          .findFirst();
+    }
+
+    /** An unclosed quote or bracket is noticed far from where it opens. */
+    private static String ofSyntax(MarkedYAMLException e) {
+      var at = e.getProblemMark();
+      var start = e.getContextMark();
+      String context =
+          start == null || start.getLine() == at.getLine()
+              ? ""
+              : " (%s that starts in line %d)".formatted(e.getContext(), start.getLine() + 1);
+      return "line %d, column %d: %s%s"
+          .formatted(at.getLine() + 1, at.getColumn() + 1, e.getProblem(), context);
+    }
+
+    private static String ofOther(IOException e) {
+      return switch (e) {
+        case NoSuchFileException _ -> "the file does not exist";
+        case AccessDeniedException _ -> "permission denied";
+        case CharacterCodingException _ -> "the file is not UTF-8 text; save it as UTF-8";
+        case MismatchedInputException wrong ->
+            "%s%s must be %s".formatted(line(wrong), field(wrong), kind(wrong.getTargetType()));
+        case JsonProcessingException other -> line(other) + firstLine(other.getOriginalMessage());
+        default -> firstLine(e.getMessage());
+      };
+    }
+
+    private static String line(JsonProcessingException e) {
+      return e.getLocation() == null ? "" : "line %d: ".formatted(e.getLocation().getLineNr());
+    }
+
+    private static String field(JsonMappingException e) {
+      String path =
+          e.getPath().stream()
+              .map(step ->
+                  step.getFieldName() == null
+                      ? "[" + step.getIndex() + "]"
+                      : "." + step.getFieldName())
+              .collect(Collectors.joining());
+      return path.isEmpty() ? "the file" : path.substring(1);
+    }
+
+    private static String kind(Class<?> type) {
+      if (type != null && Collection.class.isAssignableFrom(type)) {
+        return "a list";
+      }
+      return type == null
+          ? "of another type"
+          : Map.<Class<?>, String>of(String.class, "a string", Boolean.class, "true or false")
+              .getOrDefault(type, "a YAML object");
+    }
+
+    private static String firstLine(String message) {
+      return String.valueOf(message).lines().findFirst().orElse("");
+    }
   }
 }
