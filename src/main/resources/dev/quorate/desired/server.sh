@@ -24,6 +24,14 @@ stop_server() {
   exit 143
 }
 
+# The termination message has only the end of the log, and ZooKeeper logs this reason earlier. logback.xml names the file.
+repeat_snapshot_problem() {
+  local line
+  if line=$(grep -s -m 1 '^problem reading snap file' "$QUORATE_RUN_DIR/quorate-unreadable-snapshots"); then
+    say "$line"
+  fi
+}
+
 # After SIGTERM a JVM stands still for 300 ms with its connections open, and nobody elects another leader meanwhile.
 # Process 1 cannot be killed from inside, so the server is a child of this script.
 run_server() {
@@ -37,6 +45,8 @@ run_server() {
   while true; do
     code=0 dumped=
     wait "$server" 2>/dev/null || code=$?
-    [[ -n $dumped ]] || exit "$code"
+    [[ -n $dumped ]] || break
   done
+  ((code != 1)) || repeat_snapshot_problem
+  exit "$code"
 }

@@ -23,16 +23,24 @@ public record ConfigFiles(SortedMap<String, String> contents, String hash, Strin
   public static final String JAVA_SECURITY = "java.security";
 
   public static ConfigFiles of(Ensemble ensemble, TlsStage stage, Scripts scripts) {
-    var contents = contents(ensemble, ZooCfg.of(ensemble, stage), scripts.files());
-    var counted = contents(ensemble, ZooCfg.counted(ensemble, stage), scripts.counted());
+    var contents =
+        contents(
+            ZooCfg.of(ensemble, stage),
+            LogbackXml.of(ensemble.logging(), ensemble.config()),
+            scripts.files());
+    var counted =
+        contents(
+            ZooCfg.counted(ensemble, stage),
+            LogbackXml.counted(ensemble.logging()),
+            scripts.counted());
     return new ConfigFiles(contents, Fingerprint.of(contents), Fingerprint.of(counted));
   }
 
   private static SortedMap<String, String> contents(
-      Ensemble ensemble, String zooCfg, SortedMap<String, String> scripts) {
+      String zooCfg, String logbackXml, SortedMap<String, String> scripts) {
     var contents = new TreeMap<String, String>();
     contents.put(ZOO_CFG, zooCfg);
-    contents.put(LOGBACK_XML, LogbackXml.of(ensemble.logging()));
+    contents.put(LOGBACK_XML, logbackXml);
     contents.put(JAVA_SECURITY, javaSecurity());
     contents.putAll(scripts);
     return contents;

@@ -1,5 +1,7 @@
 package dev.quorate.desired.config;
 
+import dev.quorate.model.Ensemble;
+import dev.quorate.model.RecordLimit;
 import java.util.Map;
 
 /**
@@ -7,6 +9,13 @@ import java.util.Map;
  * and said all the same: what stands in zoo.cfg beats the same property on the command line.
  */
 final class DataSafetyConfig implements ZooCfgFragment {
+
+  @Override
+  public Map<String, String> defaults(Ensemble ensemble) {
+    // With ZooKeeper's default, followers cannot read the close of a session with many ephemerals.
+    return Map.of(
+        RecordLimit.EXTRA_KEY, Long.toString(RecordLimit.ofMember(ensemble.config()).extra()));
+  }
 
   @Override
   public Map<String, String> owned() {

@@ -2,6 +2,7 @@ package dev.quorate.desired.config;
 
 import dev.quorate.model.Logging;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -21,6 +22,29 @@ final class LogbackXml {
           "org.apache.zookeeper.server.NIOServerCnxn",
           "org.apache.zookeeper.server.NettyServerCnxn");
 
+  private static final String AUDIT = "org.apache.zookeeper.audit";
+
+  /**
+   * ZooKeeper logs why it cannot read a snapshot too early for the termination message, which has
+   * only the last 2048 bytes of the log. server.sh repeats the reason from this file.
+   */
+  private static final String UNREADABLE_SNAPSHOTS =
+      """
+        <appender name="snapshots" class="ch.qos.logback.core.FileAppender">
+          <file>${QUORATE_RUN_DIR:-/tmp}/quorate-unreadable-snapshots</file>
+          <append>false</append>
+          <filter class="ch.qos.logback.classic.filter.ThresholdFilter">
+            <level>WARN</level>
+          </filter>
+          <encoder>
+            <pattern>%msg: %ex{0}</pattern>
+          </encoder>
+        </appender>
+        <logger name="org.apache.zookeeper.server.persistence.FileSnap">
+          <appender-ref ref="snapshots"/>
+        </logger>
+      """;
+
   private static final String TIME = "%date{\"yyyy-MM-dd'T'HH:mm:ss.SSS'Z'\",UTC}";
 
   private static final String TEXT = TIME + " %-5level [%thread] %logger{0} - %msg%n";
@@ -39,7 +63,21 @@ final class LogbackXml {
 
   private LogbackXml() {}
 
-  static String of(Logging logging) {
+  static String of(Logging logging, Map<String, String> config) {
+    var levels = levels(logging);
+    if (Boolean.parseBoolean(config.get("audit.enable"))) {
+      // Audit records are INFO lines, which a higher level of a parent logger would discard.
+      levels.putIfAbsent(AUDIT, Logging.Level.INFO);
+    }
+    return document(logging, loggers(levels) + UNREADABLE_SNAPSHOTS);
+  }
+
+  /** The part of the file that members are restarted for (decision 28). */
+  static String counted(Logging logging) {
+    return document(logging, loggers(levels(logging)));
+  }
+
+  private static String document(Logging logging, String loggers) {
     return """
     <?xml version="1.0" encoding="UTF-8"?>
     <configuration>
@@ -54,7 +92,7 @@ final class LogbackXml {
       </root>
     </configuration>
     """
-        .formatted(element(pattern(logging.format())), loggers(logging), logging.level());
+        .formatted(element(pattern(logging.format())), loggers, logging.level());
   }
 
   private static String pattern(Logging.Format format) {
@@ -64,8 +102,8 @@ final class LogbackXml {
     };
   }
 
-  private static String loggers(Logging logging) {
-    return levels(logging).entrySet().stream()
+  private static String loggers(SortedMap<String, Logging.Level> levels) {
+    return levels.entrySet().stream()
         .map(e ->
             "  <logger name=\"%s\" level=\"%s\"/>\n".formatted(attribute(e.getKey()), e.getValue()))
         .collect(Collectors.joining());

@@ -3,6 +3,7 @@ package dev.quorate.desired.config;
 import dev.quorate.desired.object.PropertiesText;
 import dev.quorate.model.AdminServerAddress;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.RecordLimit;
 import dev.quorate.model.TlsStage;
 import java.util.List;
 import java.util.Set;
@@ -41,9 +42,6 @@ public final class ZooCfg {
           "leaderConnectDelayDuringRetryMs",
           "leader.maxTimeToWaitForEpoch");
 
-  /** The first release left it out, so it may stand in the resource of an ensemble that runs. */
-  private static final String ONCE_IGNORED = "jute.maxbuffer.extrasize";
-
   private ZooCfg() {}
 
   /** What the user asks for, and the operator's defaults where that is nothing. */
@@ -62,7 +60,8 @@ public final class ZooCfg {
   static String counted(Ensemble ensemble, TlsStage stage) {
     var keys = keys(ensemble, stage);
     keys.keySet().removeIf(key -> LATER.contains(key) && !ensemble.config().containsKey(key));
-    keys.remove(ONCE_IGNORED);
+    // Running members may lack this key even if spec.config has it, so no value of it counts.
+    keys.remove(RecordLimit.EXTRA_KEY);
     TlsConfig.leaveOutLater(ensemble, keys);
     return PropertiesText.of(keys);
   }

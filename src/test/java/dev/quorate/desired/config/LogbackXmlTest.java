@@ -13,14 +13,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.model.Logging;
 import java.io.ByteArrayInputStream;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.zookeeper.audit.Slf4jAuditLogger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LogbackXmlTest {
+  @TempDir private static Path runDirectory;
 
   @ParameterizedTest
   @ValueSource(
@@ -93,6 +97,21 @@ class LogbackXmlTest {
     assertThat(level(Logging.Level.ERROR, Map.of(), logger)).isEqualTo(Level.ERROR);
   }
 
+  @Test
+  void auditRecordsAreWrittenUnlessTheAuditLoggerItselfIsTurnedDown() throws Exception {
+    assertThat(auditLevel(Map.of())).isEqualTo(Level.INFO);
+    assertThat(auditLevel(Map.of("org.apache.zookeeper", Logging.Level.OFF))).isEqualTo(Level.INFO);
+    assertThat(auditLevel(Map.of("org.apache.zookeeper.audit", Logging.Level.ERROR)))
+        .isEqualTo(Level.ERROR);
+  }
+
+  private static Level auditLevel(Map<String, Logging.Level> loggers) throws Exception {
+    var logging = new Logging(Logging.Level.WARN, Logging.Format.TEXT, new TreeMap<>(loggers));
+    return context(LogbackXml.of(logging, Map.of("audit.enable", "true")))
+        .getLogger(Slf4jAuditLogger.class)
+        .getEffectiveLevel();
+  }
+
   private static Level level(Logging.Level root, Map<String, Logging.Level> loggers, String logger)
       throws Exception {
     return context(Logging.Format.TEXT, root, loggers).getLogger(logger).getEffectiveLevel();
@@ -113,8 +132,12 @@ class LogbackXmlTest {
   private static LoggerContext context(
       Logging.Format format, Logging.Level level, Map<String, Logging.Level> loggers)
       throws Exception {
-    var xml = LogbackXml.of(new Logging(level, format, new TreeMap<>(loggers)));
+    return context(LogbackXml.of(new Logging(level, format, new TreeMap<>(loggers)), Map.of()));
+  }
+
+  private static LoggerContext context(String xml) throws Exception {
     var context = new LoggerContext();
+    context.putProperty("QUORATE_RUN_DIR", runDirectory.toString());
     var configurator = new JoranConfigurator();
     configurator.setContext(context);
     configurator.doConfigure(new ByteArrayInputStream(xml.getBytes(UTF_8)));

@@ -131,8 +131,27 @@ class ZooCfgTest {
   void optionsThatZooCfgCannotCarryGoToTheCommandLine() {
     var ensemble = Ensembles.of(3).config("jute.maxbuffer", "4194304").build();
 
-    assertThat(ZooCfg.of(ensemble, TlsStage.PLAIN)).doesNotContain("jute.maxbuffer");
+    assertThat(ZooCfg.of(ensemble, TlsStage.PLAIN)).doesNotContain("jute.maxbuffer=");
     assertThat(JvmFlags.of(ensemble)).contains("-Djute.maxbuffer=4194304");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1048575, 67108864", "8388608, 67108864", "134217728, 134217728"})
+  void membersReadLargerRecordsThanRequestsFromTheirNextRestart(String request, String extra) {
+    var ensemble = Ensembles.of(3).config("jute.maxbuffer", request).build();
+
+    assertThat(ZooCfg.of(ensemble, TlsStage.PLAIN).lines())
+        .contains("jute.maxbuffer.extrasize=" + extra);
+    assertThat(ZooCfg.counted(ensemble, TlsStage.PLAIN)).doesNotContain("extrasize");
+  }
+
+  @Test
+  void validationKnowsEveryAcceptedKeyThatTlsOverrides() {
+    var keys = ShippedTables.read().configKeys();
+    var set = TlsConfig.of(Ensembles.three(), TlsStage.REQUIRED);
+    set.keySet().retainAll(keys.known());
+
+    assertThat(keys.setByTls()).isEqualTo(set);
   }
 
   private static String[] lines(Ensembles ensemble) {
