@@ -1,5 +1,6 @@
 package dev.quorate.health;
 
+import dev.quorate.model.Mount;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -45,9 +46,15 @@ public enum CrashCause {
   HEAP_FULL(
       "the heap is full; raise spec.jvm.heap, and the memory limit in spec.pod.resources with it",
       "java.lang.OutOfMemoryError"),
+  JVM_FILE_NOT_WRITABLE(
+      "an option in spec.jvm names a file that java cannot write; use a path under "
+          + Mount.LOGS.path(),
+      "Error opening log file",
+      "not able to write to file"),
   BAD_JVM_FLAG(
-      "java does not understand one of its options; correct spec.jvm",
-      "Could not create the Java Virtual Machine"),
+      "java cannot start with one of its options; correct spec.jvm",
+      "Could not create the Java Virtual Machine",
+      "Error occurred during initialization of "),
   NO_SPACE(
       "a volume is full; raise the size in spec.storage",
       "No space left on device",
@@ -67,10 +74,8 @@ public enum CrashCause {
       "AccessDeniedException",
       "Operation not permitted"),
   NODE_TOO_LARGE(
-      "its data has a larger node than jute.maxbuffer lets it read; raise that in spec.config to what"
-          + " it was before. If it was never higher, a file is damaged: annotate the pod with"
-          + " zookeeper.quorate.dev/replace=true",
-      "Unreasonable length = "),
+      "its data has a transaction or a znode that is larger than jute.maxbuffer allows",
+      OversizedRecord.MESSAGE),
   BAD_DATA(
       "the server cannot start on its data",
       "Unable to run quorum server",
@@ -121,6 +126,15 @@ public enum CrashCause {
     return meaning;
   }
 
+  /** The meaning, with the value to set if the termination message reveals one. */
+  String meaning(String message) {
+    return OversizedRecord.inExit(message)
+        .filter(_ -> this == NODE_TOO_LARGE)
+        .map(found ->
+            "%s; set jute.maxbuffer to %d in spec.config".formatted(meaning, found.neededLimit()))
+        .orElse(meaning);
+  }
+
   /** Any of them tells of it. */
   List<String> words() {
     return words;
@@ -132,6 +146,9 @@ public enum CrashCause {
   }
 
   public static Optional<CrashCause> of(String words) {
-    return Arrays.stream(values()).filter(cause -> cause.saidIn(words).isPresent()).findFirst();
+    return Arrays.stream(values())
+        .filter(cause -> cause.saidIn(words).isPresent())
+        .filter(cause -> cause != NODE_TOO_LARGE || OversizedRecord.inExit(words).isPresent())
+        .findFirst();
   }
 }

@@ -279,7 +279,7 @@ public final class HealthCheck {
   /** What it said is more than its code: that of a full heap is the one of a missing directory. */
   private static String meaning(Exit exit) {
     return CrashCause.of(exit.message())
-        .map(CrashCause::meaning)
+        .map(cause -> cause.meaning(exit.message()))
         .or(() -> exit.isOutOfMemory() ? Optional.of(LIMIT_REACHED) : Optional.empty())
         .or(() -> ExitCode.meaning(exit.code()))
         .map(meaning -> ", " + meaning)

@@ -71,6 +71,33 @@ class CrashCauseTest {
     assertThat(LastWords.of(words(name))).isEqualTo(line);
   }
 
+  /** Recorded from Java 17; " / " stands for a line break. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "Unrecognized VM option 'PrintGCDateStamps' / Error: Could not create the Java Virtual Machine. / Error: A fatal exception has occurred. Program will exit. | correct spec.jvm | 'PrintGCDateStamps'",
+        "[0.000s][warning][gc] -Xloggc is deprecated. Will use -Xlog:gc:/no/gc.log instead. / [0.003s][error  ][logging] Error opening log file '/no/gc.log': No such file or directory / Error: Could not create the Java Virtual Machine. | a path under /logs | '/no/gc.log': No such file or directory",
+        "Error opening zip file or JAR manifest missing : /no/a.jar / Error occurred during initialization of VM / agent library failed to init: instrument | correct spec.jvm | /no/a.jar",
+        "Error occurred during initialization of VM / Multiple garbage collectors selected | correct spec.jvm | Multiple garbage collectors selected",
+        "Error occurred during initialization of boot layer / java.lang.module.FindException: Module nope not found | correct spec.jvm | Module nope not found",
+      })
+  void aJvmThatDoesNotStartIsQuotedWithTheOptionOrTheFile(String log, String remedy, String end) {
+    String zkServer = "JMX disabled by user request\nUsing config: /data/conf/zoo.cfg\n";
+
+    assertThat(crashed(1, "Error", zkServer + log.replace(" / ", "\n")).message())
+        .contains(remedy)
+        .endsWith(end);
+  }
+
+  @Test
+  void anOversizedRecordComesWithTheValueToSet() throws IOException {
+    assertThat(crashed(1, "Error", words("node-too-large").replace("300088", "2700048")).message())
+        .contains("set jute.maxbuffer to 3145728")
+        .doesNotContain("damaged", "replace");
+  }
+
   /** The JVM ends with 3 then, which is ZooKeeper's code for a directory that it cannot use. */
   @Test
   void whatWasSaidTellsMoreThanTheCode() throws IOException {

@@ -2,12 +2,17 @@ package dev.quorate.diagnosis.rule;
 
 import static dev.quorate.diagnosis.rule.ProblemRule.rule;
 
+import dev.quorate.diagnosis.rule.Evaluation.Found;
+import dev.quorate.diagnosis.rule.Evaluation.Words;
+import dev.quorate.diagnosis.rule.Question.OfMembers;
 import dev.quorate.diagnosis.sample.Figure;
 import dev.quorate.diagnosis.sample.MemberSample;
 import dev.quorate.diagnosis.sample.RecentSamples;
-import dev.quorate.zookeeper.ConfReport;
+import dev.quorate.health.OversizedRecord;
+import dev.quorate.model.RecordLimit;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
@@ -19,10 +24,8 @@ public final class LoadRules {
   /** For a 99th percentile. */
   private static final double ENOUGH_REQUESTS = 100;
 
-  private static final String BUFFER = "jute.maxbuffer";
-
-  /** ZooKeeper's default: 0xfffff. */
-  private static final double USUAL_BUFFER = 1_048_575;
+  private static final String CANNOT_READ =
+      "cannot read a transaction or a znode that is larger than jute.maxbuffer allows";
 
   public static final List<ProblemRule> ALL =
       List.of(
@@ -121,6 +124,25 @@ public final class LoadRules {
                       .criticalAbove(100),
                   "SlowReads",
                   "SlowWrites"),
+          rule("D58", "RecordTooLarge", Area.POD, Level.CRITICAL)
+              .says(
+                  CANNOT_READ,
+                  "The member cannot start or sync. If a majority is affected, the ensemble has no"
+                      + " leader",
+                  "Raise jute.maxbuffer in spec.config to at least the size of the record, and keep"
+                      + " the volumes",
+                  Commands.LOG)
+              .when(
+                  Patience.AT_ONCE.overAtOnce(),
+                  new OfMembers((_, member) -> recordTooLarge(member)),
+                  "ContainerRestarted",
+                  "MemberMissing",
+                  "OneFailureFromOutage",
+                  "NoQuorum",
+                  "LeaderFlapping",
+                  "SlowElection",
+                  "SyncLoops",
+                  "OversizeData"),
           rule("D39", "QuotaNearlyUsed", Area.CLIENTS, Level.WARNING)
               .says(
                   "has quotas that are nearly used up, all those below one top-level node together",
@@ -170,8 +192,30 @@ public final class LoadRules {
     return few ? OptionalDouble.of(0) : member.figure(slowest);
   }
 
+  private static Evaluation recordTooLarge(MemberSample member) {
+    return oversizedRecord(member).map(LoadRules::tooLarge).orElseGet(Evaluation::fine);
+  }
+
+  /** The record that keeps a member from starting or from syncing. */
+  static Optional<OversizedRecord> oversizedRecord(MemberSample member) {
+    return member
+        .crash()
+        .flatMap(exit -> OversizedRecord.inExit(exit.message()))
+        .or(() -> member.log().oversized().filter(_ -> !member.health().isSynced()));
+  }
+
+  private static Evaluation tooLarge(OversizedRecord found) {
+    String evidence = "the record has %d bytes".formatted(found.bytes());
+    var words =
+        new Words(
+            CANNOT_READ,
+            "Keep the volumes, and set jute.maxbuffer to %d in spec.config; the operator then restarts the members"
+                .formatted(found.neededLimit()));
+    return new Found(Level.CRITICAL, evidence, evidence, Optional.of(words));
+  }
+
   private static OptionalDouble shareOfBuffer(RecentSamples samples, MemberSample member) {
-    var buffer = ConfReport.number(samples.now().setup().config(), BUFFER).orElse(USUAL_BUFFER);
+    var buffer = RecordLimit.ofServer(samples.now().setup().config()).request();
     return Stream.of(Figure.LARGEST_RESPONSE, Figure.LARGEST_PROPOSAL)
         .map(figure -> newLargest(samples, member, figure))
         .flatMapToDouble(OptionalDouble::stream)

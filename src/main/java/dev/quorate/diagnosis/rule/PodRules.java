@@ -80,7 +80,7 @@ public final class PodRules {
                   Commands.LAST_LOG)
               .when(
                   Patience.AT_ONCE,
-                  new OfMembers((_, member) -> ended(member, CrashCause.BAD_DATA)),
+                  new OfMembers((_, member) -> corruptData(member)),
                   "ContainerRestarted",
                   "MemberMissing",
                   "OneFailureFromOutage",
@@ -173,6 +173,13 @@ public final class PodRules {
   private static String cause(MemberSample member) {
     var message = member.health().message();
     return message.isEmpty() ? member.health().reason().text() : message;
+  }
+
+  /** The log may show an oversized record that the termination message lacks. */
+  private static Evaluation corruptData(MemberSample member) {
+    return LoadRules.oversizedRecord(member).isPresent()
+        ? Evaluation.fine()
+        : ended(member, CrashCause.BAD_DATA);
   }
 
   private static OptionalDouble restarts(RecentSamples samples, MemberSample member) {

@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.sample;
 
+import dev.quorate.health.OversizedRecord;
 import dev.quorate.model.Excerpt;
 import java.util.Arrays;
 import java.util.Collections;
@@ -12,10 +13,12 @@ import java.util.TreeSet;
 /**
  * What the end of a member's log tells of problems: of each signature how often it stands there,
  * and one line as it was written, without what looks like a secret. Nothing else of a log is kept.
+ *
+ * @param oversized the record that the server has failed to read since it last synced
  */
-public record LogSigns(Map<LogSignature, Sign> signs) {
+public record LogSigns(Map<LogSignature, Sign> signs, Optional<OversizedRecord> oversized) {
   /** Nothing was read, or nothing found. */
-  public static final LogSigns NONE = new LogSigns(Map.of());
+  public static final LogSigns NONE = new LogSigns(Map.of(), Optional.empty());
 
   private static final int MANY = 10;
 
@@ -59,7 +62,7 @@ public record LogSigns(Map<LogSignature, Sign> signs) {
                   found.merge(
                       hit.signature(), new Sign(1, Excerpt.of(line), about(hit)), Sign::and));
         });
-    return new LogSigns(found);
+    return new LogSigns(found, OversizedRecord.inLog(tail));
   }
 
   private static SortedSet<Integer> about(LogSignature.Hit hit) {
@@ -68,7 +71,7 @@ public record LogSigns(Map<LogSignature, Sign> signs) {
 
   /** Whether the log may say soon that some of it is past. */
   public boolean mayPass() {
-    return signs.keySet().stream().anyMatch(LogSignature::passes);
+    return oversized.isPresent() || signs.keySet().stream().anyMatch(LogSignature::passes);
   }
 
   public Optional<Sign> of(LogSignature signature) {
@@ -93,6 +96,6 @@ public record LogSigns(Map<LogSignature, Sign> signs) {
                 .of(signature)
                 .map(old -> new Sign(Math.max(old.lines, sign.lines), old.sample, sign.about))
                 .orElse(sign)));
-    return new LogSigns(kept);
+    return new LogSigns(kept, oversized);
   }
 }

@@ -1,0 +1,80 @@
+package dev.quorate.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.diagnosis.rule.Evaluation;
+import dev.quorate.facts.PodFacts.Exit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RecordTooLargeTest {
+  private static final String RULE = "RecordTooLarge";
+  private static final String NO_SNAPSHOT =
+      """
+      java.lang.RuntimeException: Unable to run quorum server
+      Caused by: java.io.IOException: Not able to find valid snapshots in /data/version-2
+      """;
+
+  private static String rejected(long length, String caller) {
+    return """
+    java.io.IOException: Unreasonable length = %d
+    \tat org.apache.jute.BinaryInputArchive.checkLength(BinaryInputArchive.java:168)
+    \tat org.apache.jute.BinaryInputArchive.readBuffer(BinaryInputArchive.java:129)
+    \tat org.apache.zookeeper.%s.deserialize(Unknown Source)
+    """
+        .formatted(length, caller);
+  }
+
+  private static Scene electing(String log) {
+    return Scene.healthy().but(states -> states.electing(1)).log(1, log);
+  }
+
+  private static Scene crashed(String message) {
+    return Scene.healthy().member(1, m -> m.crashed(new Exit(1, "Error", message), 3));
+  }
+
+  private static String remedy(Scene scene) {
+    return ((Evaluation.Found) Evaluations.of(RULE, scene, 1)).words().orElseThrow().remedy();
+  }
+
+  @Test
+  void aFollowerThatCannotReadAProposalGetsTheValueToSet() {
+    String log = rejected(2_700_048, "server.quorum.QuorumPacket");
+
+    assertThat(remedy(electing(log))).contains("jute.maxbuffer to 3145728");
+    assertThat(remedy(electing(log.replace("\n\t", "\\n ")))).as("as JSON").contains("3145728");
+  }
+
+  @Test
+  void aZnodeInASnapshotIsNotCorruptionEvenIfOnlyTheLogShowsIt() {
+    var scene = crashed(NO_SNAPSHOT).log(1, rejected(5_000_000, "server.DataNode"));
+
+    assertThat(remedy(scene)).contains("jute.maxbuffer to 5242880");
+    assertThat(Evaluations.of("CorruptData", scene, 1)).isEqualTo(Evaluation.fine());
+  }
+
+  @Test
+  void aMalformedClientRequestIsNoEvidence() {
+    assertThat(Evaluations.of(RULE, electing(rejected(2_700_048, "proto.ConnectRequest")), 1))
+        .isEqualTo(Evaluation.fine());
+  }
+
+  @Test
+  void aFailureBeforeTheLastSyncIsNoEvidence() {
+    String log = rejected(2_700_048, "server.quorum.QuorumPacket");
+
+    assertThat(Evaluations.of(RULE, Scene.healthy().log(1, log), 1)).isEqualTo(Evaluation.fine());
+    assertThat(Evaluations.of(RULE, electing(log + "Peer state changed: following - broadcast"), 1))
+        .isEqualTo(Evaluation.fine());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-5, 1_633_837_924})
+  void anImpossibleLengthIsCorruption(long length) {
+    var scene = crashed(NO_SNAPSHOT + rejected(length, "server.DataNode"));
+
+    assertThat(Evaluations.of(RULE, scene, 1)).isEqualTo(Evaluation.fine());
+    assertThat(Evaluations.of("CorruptData", scene, 1)).isInstanceOf(Evaluation.Found.class);
+  }
+}
