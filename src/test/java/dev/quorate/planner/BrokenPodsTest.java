@@ -49,6 +49,17 @@ class BrokenPodsTest {
     assertThat(next(unready(states, 61))).containsExactly("delete zk-2");
   }
 
+  /** A former leader that cannot read its own log keeps running, and the roll waits for it. */
+  @Test
+  void replacesARunningServerThatHasNotRejoinedTheQuorumForAMinute() {
+    var states =
+        ObservedStates.healthy(3).revision(OLD).electing(3).change(3, m -> m.served = true);
+    assertThat(next(unready(states, 59))).allMatch(step -> step.startsWith("wait for "));
+    assertThat(next(unready(states, 61))).containsExactly("delete zk-2");
+    assertThat(next(states.revision(3, WANTED).change(3, m -> m.served = true)))
+        .allMatch(step -> step.startsWith("wait for "));
+  }
+
   private static ObservedStates unready(ObservedStates states, int seconds) {
     var since = Optional.of(ObservedStates.NOW.minusSeconds(seconds));
     return states.change(3, m -> m.unreadySince = since);

@@ -58,9 +58,31 @@ public final class BrokenPods {
    * takes for ever.
    */
   private static boolean isStuck(PlanInput input, MemberId id, PodFacts pod) {
-    return isRunning(pod)
-        ? hasNeverServed(input, id, pod) && !isAnyGoing(input) && mayBeRemade(input, id)
-        : !hasJustEnded(input, pod) || mayBeRemade(input, id);
+    if (!isRunning(pod)) {
+      return !hasJustEnded(input, pod) || mayBeRemade(input, id);
+    }
+    return !isAnyGoing(input)
+        && ((hasNeverServed(input, id, pod) && mayBeRemade(input, id))
+            || cannotRejoin(input, id, pod));
+  }
+
+  /**
+   * A server that has served can keep running without ever syncing again, for example when its own
+   * log has a record above its limit. The quorum does without it, and no roll starts until it is
+   * back.
+   */
+  private static boolean cannotRejoin(PlanInput input, MemberId id, PodFacts pod) {
+    return input.state().quorum().isAvailable()
+        && !pod.ready()
+        && isElecting(input, id)
+        && pod.serverUnreadySince()
+            .filter(since -> since.plus(RESTART).isBefore(input.state().now()))
+            .isPresent()
+        && (mayBeRemade(input, id) || isTemplateProven(input, id));
+  }
+
+  private static boolean isElecting(PlanInput input, MemberId id) {
+    return input.state().member(id).server().equals(Probed.known(new ServerFacts.NotServing()));
   }
 
   private static boolean isAnyGoing(PlanInput input) {
@@ -83,11 +105,9 @@ public final class BrokenPods {
 
   /** By its kubelet's word and by its own: one that the operator alone cannot see is left alone. */
   private static boolean hasNeverServed(PlanInput input, MemberId id, PodFacts pod) {
-    boolean electing =
-        input.state().member(id).server().equals(Probed.known(new ServerFacts.NotServing()));
     return !pod.ready()
         && !pod.served()
-        && (electing || pod.container().equals(new ContainerState.Running(false)));
+        && (isElecting(input, id) || pod.container().equals(new ContainerState.Running(false)));
   }
 
   /**
@@ -101,8 +121,12 @@ public final class BrokenPods {
     }
     return input.state().quorum().isAvailable()
         ? Set.of(id).containsAll(input.state().quorum().unsynced())
-        : input.state().members().values().stream()
-            .anyMatch(m -> !m.id().equals(id) && hasServedAsWanted(input, m));
+        : isTemplateProven(input, id);
+  }
+
+  private static boolean isTemplateProven(PlanInput input, MemberId id) {
+    return input.state().members().values().stream()
+        .anyMatch(m -> !m.id().equals(id) && hasServedAsWanted(input, m));
   }
 
   private static boolean hasServedAsWanted(PlanInput input, ObservedMember member) {

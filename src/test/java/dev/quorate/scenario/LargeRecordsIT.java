@@ -1,0 +1,130 @@
+package dev.quorate.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.api.ProblemStatus;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The transaction that closes a session lists all of its ephemeral znodes, however many. */
+@Tag("diagnosis")
+@SuppressWarnings("try") // ZooKeeper.close() declares InterruptedException
+class LargeRecordsIT extends EnsembleStory {
+  private static final int BATCHES = 12;
+  private static final int PER_BATCH = 1000;
+  private static final String PATH = "/locks/%0213d";
+  private static final String ADVICE = "set jute.maxbuffer to 3145728";
+
+  /** The limit that ZooKeeper has by default. */
+  private static final String LOW_LIMIT = "config: {jute.maxbuffer.extrasize: \"1048575\"}";
+
+  @BeforeAll
+  void anOperator() {
+    playsIn(RunningCluster.withoutOperator("large-records"));
+    cluster.startOperator(RunningCluster.EXAMINING);
+  }
+
+  @Test
+  @Order(1)
+  void withZooKeepersLimitTheOutageIsExplainedAndTheAdviceEndsIt() throws Exception {
+    becomes(threeVoters(LOW_LIMIT));
+    closeSessionWithManyEphemerals();
+
+    cluster.await(() ->
+        assertThat(problem("NoQuorum").map(ProblemStatus::causedBy)).contains("RecordTooLarge"));
+    assertThat(problem("RecordTooLarge").orElseThrow().toString()).contains(ADVICE);
+
+    assertThat(members.restarts()).isZero();
+    followsTheAdvice();
+    assertThat(members.ephemerals()).isZero();
+  }
+
+  /** A new cluster on old volumes does not know which limit their data was written with. */
+  @Test
+  @Order(2)
+  void aZnodeInASnapshotIsExplainedInTheSameWay() throws Exception {
+    try (var client = connect()) {
+      client.create("/large", new byte[3_000_000], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+    String follower = members.followers().getFirst();
+    mishaps.replaceOnEmptyDisk(follower);
+    cluster.await("a member that has only a snapshot", members::areWhole);
+    user.awaitReady(ZK);
+    user.delete(ZK);
+
+    user.apply(threeVoters(LOW_LIMIT));
+
+    cluster.await(() ->
+        assertThat(memberMessages())
+            .hasSize(3)
+            .allMatch(m -> m.contains(ADVICE))
+            .anyMatch(m -> m.contains("problem reading snap file")));
+    cluster.await("the diagnosis", () -> problem("RecordTooLarge").isPresent());
+    followsTheAdvice();
+  }
+
+  private void followsTheAdvice() {
+    assertThat(user.status(ZK).orElseThrow().toString())
+        .doesNotContain("CorruptData", "damaged", "replace=true");
+    user.apply(threeVoters("config: {jute.maxbuffer: \"3145728\"}"));
+    cluster.awaitAtLast("a quorum", () -> user.isReady(ZK) && members.allServe());
+  }
+
+  private List<String> memberMessages() {
+    return user.status(ZK).stream()
+        .flatMap(status -> Stream.ofNullable(status.members()).flatMap(List::stream))
+        .map(member -> String.valueOf(member.message()))
+        .toList();
+  }
+
+  @Test
+  @Order(3)
+  void withTheDefaultsTheEnsembleKeepsItsLeaderAndTheLimitOnRequests() throws Exception {
+    var pods = members.uids();
+    user.apply(threeVoters(""));
+    awaitThreeNewPods(pods);
+    var before = members.lives();
+
+    closeSessionWithManyEphemerals();
+
+    try (var client = connect()) {
+      client.create("/after", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      assertThatThrownBy(() -> client.setData("/after", new byte[1_100_000], -1))
+          .isInstanceOf(KeeperException.ConnectionLossException.class);
+    }
+    cluster.await(() -> assertThat(members.ephemerals()).isZero());
+    assertThat(members.lives()).isEqualTo(before);
+  }
+
+  private void closeSessionWithManyEphemerals() throws Exception {
+    try (var client = connect()) {
+      if (client.exists("/locks", false) == null) {
+        client.create("/locks", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      }
+      for (int batch = 0; batch < BATCHES; batch++) {
+        client.multi(
+            IntStream.range(batch * PER_BATCH, (batch + 1) * PER_BATCH)
+                .mapToObj(i ->
+                    Op.create(
+                        PATH.formatted(i), new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL))
+                .toList());
+      }
+    }
+  }
+
+  private ZooKeeper connect() throws IOException {
+    return new ZooKeeper(members.addresses().get(members.awaitLeader()) + ":2181", 30_000, _ -> {});
+  }
+}
