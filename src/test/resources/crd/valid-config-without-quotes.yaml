@@ -1,6 +1,7 @@
 # numbers and booleans mean their text
 # api server: accepted
 # operator: accepted
+# warning: SpecWarning spec.config.connection_throttle_drop_increase: has no effect unless connection_throttle_tokens is enabled; change that setting, or remove the key
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster
 metadata:

@@ -212,7 +212,8 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
                 seen.state().requestLimit(),
                 users.of(cluster, seen.state()),
                 new RequestedBackup(context.getClient()).objection(cluster, seen.state()),
-                name -> seen.objects().get("Service", name).map(Service.class::cast)));
+                name -> seen.objects().get("Service", name).map(Service.class::cast),
+                AppliedConfigReader.of(names(cluster), seen.objects()).read(seen.state())));
   }
 
   private Pass.Planned act(

@@ -1,6 +1,7 @@
 package dev.quorate.validation;
 
 import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.validation.subject.AppliedConfig;
 import dev.quorate.validation.subject.LoggedIn;
 import dev.quorate.validation.subject.OperatorDefaults;
 import dev.quorate.validation.subject.Refusal;
@@ -20,6 +21,7 @@ import java.util.function.Function;
  * @param users whom a change of encryption could lock out
  * @param backup what speaks against the backup that the ensemble is asked to go back to
  * @param services by their names, with the addresses that Kubernetes has given them
+ * @param applied the settings that the ensemble's data was written with
  */
 public record Circumstances(
     OperatorDefaults defaults,
@@ -29,7 +31,8 @@ public record Circumstances(
     OptionalLong requestLimit,
     LoggedIn users,
     Optional<Refusal> backup,
-    Function<String, Optional<Service>> services) {
+    Function<String, Optional<Service>> services,
+    AppliedConfig applied) {
 
   /** Before Kubernetes has made any Service. */
   public Circumstances(
@@ -40,7 +43,16 @@ public record Circumstances(
       OptionalLong requestLimit,
       LoggedIn users,
       Optional<Refusal> backup) {
-    this(defaults, running, ran, kept, requestLimit, users, backup, _ -> Optional.empty());
+    this(
+        defaults,
+        running,
+        ran,
+        kept,
+        requestLimit,
+        users,
+        backup,
+        _ -> Optional.empty(),
+        AppliedConfig.NONE);
   }
 
   public Circumstances(OperatorDefaults defaults, Optional<ZooKeeperVersion> running) {

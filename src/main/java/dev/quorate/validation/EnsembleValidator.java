@@ -3,6 +3,8 @@ package dev.quorate.validation;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.model.Ensemble;
 import dev.quorate.validation.rule.BackupStorageRules;
+import dev.quorate.validation.rule.ConfigChangeRules;
+import dev.quorate.validation.rule.ConfigEffectRules;
 import dev.quorate.validation.rule.ConfigKeyRules;
 import dev.quorate.validation.rule.ConfigValueRules;
 import dev.quorate.validation.rule.ImageRules;
@@ -81,17 +83,30 @@ public final class EnsembleValidator {
           ConfigValueRules::everyoneGetsAConnection,
           ConfigValueRules::sessionsFitTheThrottle,
           ConfigValueRules::observersFindTheirMastersAgain,
+          ConfigChangeRules::snapshotsStayReadable,
+          ConfigChangeRules::transactionsStayReadable,
+          ConfigChangeRules::recordsStayReadable,
+          ConfigChangeRules::leaderAcceptsWrites,
+          ConfigChangeRules::followersHearTheLeader,
+          ConfigChangeRules::ttlZnodesKeepExpiring,
+          ConfigEffectRules::valuesAreKnown,
+          ConfigEffectRules::areNotOverridden,
+          ConfigEffectRules::haveWhatTheyNeed,
+          ConfigEffectRules::areReadByTheVersion,
+          ConfigEffectRules::recordLimitIsANumber,
           JvmOptionRules::areFewAndShort,
           JvmOptionRules::areOptions,
           JvmOptionRules::leaveTheHeapAlone,
           JvmOptionRules::leaveZooKeeperAlone,
           JvmOptionRules::leaveTheOperatorsAlone,
+          JvmOptionRules::haveAnEffect,
           MemoryRules::heapIsAQuantity,
           MemoryRules::quantitiesAreReadable,
           MemoryRules::limitIsEnoughForAServer,
           MemoryRules::heapFitsIntoTheLimit,
           MemoryRules::requestsFitIntoLimits,
           LoggerRules::areNames,
+          LoggerRules::auditRecordsAreWritten,
           StorageRules::isGiven,
           StorageRules::hasAVolume,
           StorageRules::lossIsAcknowledged,
@@ -146,7 +161,8 @@ public final class EnsembleValidator {
             circumstances.running(),
             circumstances.ran(),
             circumstances.requestLimit(),
-            circumstances.users());
+            circumstances.users(),
+            circumstances.applied());
     var report = new ValidationReport();
     RULES.forEach(rule -> rule.check(subject, report));
     circumstances.backup().ifPresent(report::refuse);

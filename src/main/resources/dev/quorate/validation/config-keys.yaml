@@ -237,6 +237,87 @@ texts:
   - snapshot.compression.method
   - watchManagerName
 
+# The sections from here to "compatibility" cause warnings only, because running ensembles may have these settings.
+
+# Text keys for which ZooKeeper knows only a few values, and what it does with any other value.
+knownValues:
+  forceSync: {values: ["yes", "true"], otherwise: members still sync every write to disk}
+  leaderServes: {values: ["yes", "true"], otherwise: the leader still serves clients}
+  serverCnxnFactory:
+    values: [org.apache.zookeeper.server.NIOServerCnxnFactory, org.apache.zookeeper.server.NettyServerCnxnFactory]
+    otherwise: members do not start unless their image has that class
+  snapshot.compression.method: {values: [gz, snappy], ignoreCase: true, otherwise: snapshots are not compressed}
+  watchManagerName:
+    values: [org.apache.zookeeper.server.watch.WatchManager, org.apache.zookeeper.server.watch.WatchManagerOptimized]
+    otherwise: members do not start unless their image has that class
+
+# Keys that have an effect only while another setting is switched on, or has the given value. A key that ends in * is a prefix.
+needs:
+  - {keys: [audit.impl.class], setting: audit.enable}
+  - {keys: [connection_throttle_*], setting: connection_throttle_tokens}
+  - keys: [connection_throttle_global_session_weight, connection_throttle_local_session_weight, connection_throttle_renew_session_weight]
+    setting: connection_throttle_weight_enabled
+  - {keys: [emulate353TTLNodes], setting: extendedTypesEnabled}
+  - {keys: [jvm.pause.*], setting: jvm.pause.monitor}
+  - {keys: [largeRequestMaxBytes], setting: largeRequestThreshold}
+  - {keys: [localSessionsUpgradingEnabled], setting: localSessionsEnabled}
+  - {keys: [maxWriteQueuePollTime], setting: flushDelay}
+  - {keys: [messageTracker.BufferSize], setting: messageTracker.Enabled}
+  - {keys: [observerMaster.sizeLimit], setting: observerMasterPort}
+  - {keys: [pathStats.*], setting: pathStats.enabled}
+  - {keys: [request_throttle_drop_stale, request_throttle_stall_time], setting: request_throttle_max_requests}
+  - keys: [bitHashCacheSize, maxInProcessingDeadWatchers, watcherClean*]
+    setting: watchManagerName
+    value: org.apache.zookeeper.server.watch.WatchManagerOptimized
+  - {keys: [clientTcpKeepAlive, nio.*], setting: serverCnxnFactory, value: org.apache.zookeeper.server.NIOServerCnxnFactory}
+  - {keys: [netty.advancedFlowControl.enabled], setting: serverCnxnFactory, value: org.apache.zookeeper.server.NettyServerCnxnFactory}
+  - {keys: [fips-mode, netty.server.*], setting: spec.tls}
+  - {keys: [observer.*, syncEnabled], setting: spec.observers}
+
+# The values that spec.tls sets, whatever spec.config has.
+setByTls:
+  fips-mode: "true"
+  leader.closeSocketAsync: "true"
+  learner.closeSocketAsync: "true"
+  serverCnxnFactory: org.apache.zookeeper.server.NettyServerCnxnFactory
+
+# Keys that older releases ignore, with the first release that reads them.
+since:
+  multiRead.maxOps: 3.9.7
+  multiRead.maxResponseBytes: 3.9.7
+  serializeLastProcessedZxid.enabled: 3.9.0
+
+# Every accepted key that affects the files on disk, the protocol between members or backups, according to ZooKeeper's source.
+# Members may differ in any other key, and any other key may change at any time. ConfigChangeRules rejects the unsafe changes.
+compatibility:
+  closeSessionTxn.enabled: >-
+    Changes the format of transactions on disk, between members and in archived transaction logs. A change is rejected once
+    the ensemble has data.
+  digest.enabled: >-
+    Changes the format of snapshots, also in backups. From ZooKeeper 3.9 on, a change is rejected once the ensemble has data,
+    unless `serializeLastProcessedZxid.enabled` is `false` whenever this key is.
+  emulate353TTLNodes: Changes which stored znodes count as TTL znodes. A change causes a warning.
+  extendedTypesEnabled: >-
+    Changes how stored TTL znodes are read, also after a restore. Switching it off causes a warning, because they then never expire.
+  jute.maxbuffer: >-
+    Added to `jute.maxbuffer.extrasize`, limits the records that a member reads from disk, from the leader and from a backup.
+    A decrease is rejected if the sum may be too small for the existing data.
+  jute.maxbuffer.extrasize: >-
+    See `jute.maxbuffer`. Defaults to 64 MiB, or to `jute.maxbuffer` if that is larger. It does not raise the limit on client requests.
+  localSessionsEnabled: >-
+    A leader without it rejects the writes of local sessions. Switching it on is rejected while several members run; set
+    `spec.stopped` for the change.
+  observerMasterPort: Observers connect to this port of the voters, so a restarted observer may wait until the voters have restarted.
+  observer.syncEnabled: See `syncEnabled`, which this key overrides.
+  serializeLastProcessedZxid.enabled: >-
+    Changes the format of snapshots. Any change is safe while digests are on. With `digest.enabled: false`, switching it on is rejected.
+  snapshot.compression.method: Changes the format of new snapshots. Any change is safe, because the file name shows the method.
+  syncEnabled: With `false`, observers write no transaction log. Any change is safe, because they sync from the leader.
+  syncLimit: See `tickTime`.
+  tickTime: >-
+    The leader pings followers every half tick, and they wait `syncLimit` ticks for it. While several members run, a change
+    is rejected if a restarted follower would give up before the old leader's next ping.
+
 # Names that the ZooKeeper documentation uses but no code reads from zoo.cfg, with the name that works.
 misnamed:
   advancedFlowControlEnabled: netty.advancedFlowControl.enabled

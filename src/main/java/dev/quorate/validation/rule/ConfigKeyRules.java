@@ -9,7 +9,9 @@ import dev.quorate.validation.subject.ValidationReport;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Whether the keys of {@code spec.config} are ones that a user may set. */
@@ -24,6 +26,13 @@ public final class ConfigKeyRules {
 
   static String field(String key) {
     return "spec.config." + Quoted.step(key);
+  }
+
+  /** The keys that have a value; {@link #areWellFormed} rejects the others. */
+  static Map<String, String> entries(Subject subject) {
+    var entries = new TreeMap<>(subject.spec().config());
+    entries.values().removeIf(Objects::isNull);
+    return entries;
   }
 
   public static void areNotTooMany(Subject subject, ValidationReport report) {

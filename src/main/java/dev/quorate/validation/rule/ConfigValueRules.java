@@ -1,5 +1,6 @@
 package dev.quorate.validation.rule;
 
+import dev.quorate.model.RecordLimit;
 import dev.quorate.validation.subject.Absent;
 import dev.quorate.validation.subject.ConfigKeys;
 import dev.quorate.validation.subject.ConfigKeys.RefusedValue;
@@ -19,9 +20,6 @@ public final class ConfigValueRules {
   private static final Pattern BOOLEAN = Pattern.compile("true|false");
   private static final long SHORTEST_SAFE_SESSION = 4000;
   private static final long LONGEST_TIME = Integer.MAX_VALUE;
-
-  /** ZooKeeper's own jute.maxbuffer. */
-  private static final long REQUEST_LIMIT = 0xfffff;
 
   /** What the operator and the probes may have open at a time, with room for others. */
   private static final long CONNECTIONS_OF_ONE = 10;
@@ -199,12 +197,12 @@ public final class ConfigValueRules {
 
   public static void bigRequestsAreDeliberate(Subject subject, ValidationReport report) {
     String field = "spec.config.jute.maxbuffer";
-    long limit = given(subject, "jute.maxbuffer", REQUEST_LIMIT);
+    long limit = given(subject, "jute.maxbuffer", RecordLimit.DEFAULT_REQUEST);
     long before = subject.requestLimit().orElse(limit);
     if (limit < before) {
       report.warn(
           field,
-          "members run with %d, and %d is less: one whose data has a larger node does not start with it; write %d again unless you know that there is none"
+          "members run with %d, and %d is less: clients can no longer write larger znodes; write %d again unless you know that they do not need to"
               .formatted(before, limit, before));
     } else if (subject.spec().config().containsKey("jute.maxbuffer")) {
       report.warn(

@@ -4,6 +4,8 @@ import dev.quorate.validation.subject.Quoted;
 import dev.quorate.validation.subject.Subject;
 import dev.quorate.validation.subject.ValidationReport;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -28,6 +30,13 @@ public final class JvmOptionRules {
               "-Djava\\.security\\.properties=.*|-Dlogback\\.configurationFile=.*|-Dfile\\.encoding=.*"
                   + "|-XX:-ExitOnOutOfMemoryError|-XX:OnOutOfMemoryError=.*|-XX:Flags=.*|-XX:VMOptionsFile=.*")
           .asMatchPredicate();
+  private static final Predicate<String> DNS_CACHE =
+      Pattern.compile("(networkaddress\\.cache|sun\\.net\\.inetaddr)(\\.negative)?\\.ttl")
+          .asMatchPredicate();
+
+  /** The keys of spec.config that also work as JVM options and are not rejected there. */
+  private static final Set<String> READ_WITHOUT_PREFIX =
+      Set.of("follower.nodelay", "leader.nodelay");
 
   private JvmOptionRules() {}
 
@@ -65,6 +74,33 @@ public final class JvmOptionRules {
 
   public static void leaveTheOperatorsAlone(Subject subject, ValidationReport report) {
     refuseAny(subject, report, OPERATOR, "is set by the operator, or undoes it", "remove it");
+  }
+
+  /** Warns about system properties that nothing in a member reads, or that hide a key. */
+  public static void haveAnEffect(Subject subject, ValidationReport report) {
+    for (String option : subject.spec().jvm().options()) {
+      if (option.startsWith("-D")) {
+        whyIneffective(subject, option.substring(2).split("=", 2)[0])
+            .ifPresent(why -> report.warn("spec.jvm.options", Quoted.of(option) + " " + why));
+      }
+    }
+  }
+
+  private static Optional<String> whyIneffective(Subject subject, String property) {
+    if (READ_WITHOUT_PREFIX.contains(property)) {
+      return Optional.of("overrides spec.config.%s; remove one of them".formatted(property))
+          .filter(_ -> subject.spec().config().containsKey(property));
+    }
+    if (subject.tables().configKeys().knows(property)) {
+      return Optional.of(
+          "has no effect as a JVM option; set %s in spec.config".formatted(property));
+    }
+    if (property.startsWith("log4j")) {
+      return Optional.of("has no effect, because ZooKeeper logs with logback; use spec.logging");
+    }
+    return Optional.of(
+            "has no effect, because the operator sets how long members cache DNS answers; remove it")
+        .filter(_ -> DNS_CACHE.test(property));
   }
 
   private static void refuseAny(

@@ -1,17 +1,37 @@
 package dev.quorate.validation.rule;
 
+import dev.quorate.api.LogLevel;
 import dev.quorate.validation.subject.Quoted;
 import dev.quorate.validation.subject.Subject;
 import dev.quorate.validation.subject.ValidationReport;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Whether the names of loggers can stand in a logback configuration. */
+/** Checks that logger names are valid in logback.xml, and that levels do not hide the audit log. */
 public final class LoggerRules {
   private static final int MOST = 50;
   private static final Pattern LOGGER = Pattern.compile("[A-Za-z0-9_.$]{1,200}");
 
+  /** The loggers that decide on audit records, the most specific one first. */
+  private static final List<String> AUDIT =
+      List.of("org.apache.zookeeper.audit.Slf4jAuditLogger", "org.apache.zookeeper.audit");
+
   private LoggerRules() {}
+
+  public static void auditRecordsAreWritten(Subject subject, ValidationReport report) {
+    var loggers = subject.spec().logging().loggers();
+    AUDIT.stream()
+        .filter(logger -> loggers.get(logger) != null)
+        .findFirst()
+        .filter(logger -> loggers.get(logger).compareTo(LogLevel.INFO) > 0)
+        .filter(_ -> "true".equals(subject.spec().config().get("audit.enable")))
+        .ifPresent(logger ->
+            report.warn(
+                "spec.logging.loggers",
+                "%s: %s discards the INFO records that spec.config.audit.enable asks for; remove that logger, or set it to INFO"
+                    .formatted(logger, loggers.get(logger))));
+  }
 
   public static void areNames(Subject subject, ValidationReport report) {
     var loggers = subject.spec().logging().loggers();

@@ -2,6 +2,7 @@ package dev.quorate.validation.subject;
 
 import dev.quorate.model.ZooKeeperVersion;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -17,6 +18,11 @@ import java.util.TreeSet;
  * @param fractions keys with a number that need not be whole
  * @param wordLists keys with a list of words, and the words that may be in it
  * @param choices keys with one of a few values
+ * @param knownValues text keys for which ZooKeeper knows only a few values
+ * @param needs keys that have no effect without another setting
+ * @param setByTls keys that {@code spec.tls} overrides, and its values
+ * @param since keys that older releases ignore, and the first release that reads them
+ * @param compatibility what a key means for stored data, for a rolling restart and for backups
  * @param misnamed names that the ZooKeeper documentation uses without effect, and the working ones
  */
 public record ConfigKeys(
@@ -30,7 +36,46 @@ public record ConfigKeys(
     SortedMap<String, List<String>> wordLists,
     SortedMap<String, List<String>> choices,
     SortedSet<String> texts,
+    SortedMap<String, KnownValues> knownValues,
+    List<Need> needs,
+    SortedMap<String, String> setByTls,
+    SortedMap<String, ZooKeeperVersion> since,
+    SortedMap<String, String> compatibility,
     SortedMap<String, String> misnamed) {
+
+  /**
+   * The values of a key that ZooKeeper understands.
+   *
+   * @param otherwise the consequence of any other value
+   */
+  public record KnownValues(List<String> values, Boolean ignoreCase, String otherwise) {
+    public boolean contain(String value) {
+      return values.contains(
+          Boolean.TRUE.equals(ignoreCase) ? value.toLowerCase(Locale.ROOT) : value);
+    }
+  }
+
+  /**
+   * A setting without which some keys have no effect.
+   *
+   * @param keys names, or prefixes that end in {@code *}
+   * @param value that the setting must have; null if it only has to be switched on
+   */
+  public record Need(List<String> keys, String setting, String value) {
+    public boolean covers(String key) {
+      return !key.equals(setting)
+          && keys.stream()
+              .anyMatch(k -> k.endsWith("*") ? key.startsWith(k.replace("*", "")) : key.equals(k));
+    }
+
+    public boolean isMetBy(String actual) {
+      return value == null ? switchesOn(actual) : value.equals(actual);
+    }
+  }
+
+  private static boolean switchesOn(String value) {
+    return value != null && !Set.of("0", "false").contains(value) && !value.startsWith("-");
+  }
 
   /**
    * Keys that a user may not set, with one reason for all of them.
@@ -74,10 +119,8 @@ public record ConfigKeys(
    * @param with the key that switches it on
    */
   public record UsedWith(String key, String with, long min) {
-    private static final Set<String> OFF = Set.of("0", "false");
-
     public boolean isOn(String switched) {
-      return switched != null && !OFF.contains(switched) && !switched.startsWith("-");
+      return switchesOn(switched);
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.function.BiConsumer;
  * @param ran the same when one of them answered last, perhaps now
  * @param requestLimit the largest jute.maxbuffer that they run with
  * @param users whom a change of encryption could lock out
+ * @param applied the settings that the ensemble's data was written with
  */
 public record Subject(
     ObjectMeta metadata,
@@ -25,7 +26,8 @@ public record Subject(
     Optional<ZooKeeperVersion> running,
     Optional<ZooKeeperVersion> ran,
     OptionalLong requestLimit,
-    LoggedIn users) {
+    LoggedIn users,
+    AppliedConfig applied) {
 
   /** Asks about the pods of all members, and about those that observers have instead. */
   public void eachPod(BiConsumer<String, PodSettingsSpec> question) {

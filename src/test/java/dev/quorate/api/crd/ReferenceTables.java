@@ -135,7 +135,14 @@ final class ReferenceTables {
                         ", not %s: %s |".formatted(codes(refused.values()), refused.reason()))
                     : row));
     rows.sort(String.CASE_INSENSITIVE_ORDER);
-    return table(List.of("key", "allowed"), rows);
+    rows.replaceAll(this::withCompatibility);
+    return table(
+        List.of("key", "allowed", "effect on stored data, other members and backups"), rows);
+  }
+
+  private String withCompatibility(String row) {
+    String key = row.split("`", 3)[1];
+    return row + line(keys.compatibility().getOrDefault(key, "none")).substring(1);
   }
 
   private static String range(Bounds bounds) {

@@ -1,0 +1,185 @@
+package dev.quorate.validation.rule;
+
+import dev.quorate.api.StorageType;
+import dev.quorate.model.RecordLimit;
+import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.validation.subject.AppliedConfig.Settings;
+import dev.quorate.validation.subject.Subject;
+import dev.quorate.validation.subject.ValidationReport;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Rejects changes of {@code spec.config} after which a member cannot read its own files or work
+ * with the members that have not restarted yet. A value that a pod or a pod template already has is
+ * never rejected, so an ensemble can keep its settings and can undo an unfinished change.
+ */
+public final class ConfigChangeRules {
+  private static final String DIGEST = "digest.enabled";
+  private static final String LAST_ZXID = "serializeLastProcessedZxid.enabled";
+  private static final String CLOSE_SESSION = "closeSessionTxn.enabled";
+  private static final String LOCAL_SESSIONS = "localSessionsEnabled";
+  private static final String TTL = "extendedTypesEnabled";
+  private static final String OLD_TTL = "emulate353TTLNodes";
+  private static final String TICK = "tickTime";
+  private static final long DEFAULT_TICK = 2000;
+  private static final long DEFAULT_SYNC_LIMIT = 5;
+
+  private ConfigChangeRules() {}
+
+  /**
+   * The first section after the tree in a snapshot. Sections have no tags, so a server that expects
+   * one kind fails on the other. It tolerates a missing section, and ignores one at the end.
+   */
+  private enum Trailer {
+    DIGEST,
+    LAST_ZXID,
+    NONE
+  }
+
+  private static Trailer trailer(Settings settings) {
+    if (settings.isOn(DIGEST, true)) {
+      return Trailer.DIGEST;
+    }
+    boolean isKnown = settings.version().compareTo(new ZooKeeperVersion(3, 9, 0)) >= 0;
+    return isKnown && settings.isOn(LAST_ZXID, true) ? Trailer.LAST_ZXID : Trailer.NONE;
+  }
+
+  /** A member that writes no trailer may still have a snapshot from before, with either kind. */
+  public static void snapshotsStayReadable(Subject subject, ValidationReport report) {
+    var wanted = wanted(subject).map(ConfigChangeRules::trailer).orElse(Trailer.NONE);
+    var applied = replaced(subject, ConfigChangeRules::trailer);
+    if (applied.isEmpty() || !keepsFiles(subject)) {
+      return;
+    }
+    String field = ConfigKeyRules.field(DIGEST);
+    if (wanted == Trailer.LAST_ZXID) {
+      report.refuse(
+          field,
+          "with false, ZooKeeper 3.9 and later cannot read snapshots that were written with digests unless %s is false too"
+              .formatted(LAST_ZXID),
+          "add %s: false, or undo the change".formatted(LAST_ZXID));
+    } else if (wanted == Trailer.DIGEST && applied.contains(Trailer.LAST_ZXID)) {
+      report.refuse(
+          field,
+          "the members wrote their snapshots with false, and cannot read them with true, which is the default",
+          "keep %s: false, or restore a backup into a new ensemble".formatted(DIGEST));
+    } else if (wanted == Trailer.DIGEST) {
+      report.warn(
+          field,
+          "a member does not start with true if its newest snapshot was written with false while %s was true; in that case, undo the change"
+              .formatted(LAST_ZXID));
+    }
+  }
+
+  /** A server with the other value mistakes the transaction's digest for its list of paths. */
+  public static void transactionsStayReadable(Subject subject, ValidationReport report) {
+    replaced(subject, settings -> settings.isOn(CLOSE_SESSION, true)).stream()
+        .findFirst()
+        .ifPresent(applied ->
+            report.refuse(
+                ConfigKeyRules.field(CLOSE_SESSION),
+                "the ensemble has written its transactions with %s, and members with %s misread them"
+                    .formatted(applied, !applied),
+                applied
+                    ? "remove the key; members read large close-session transactions up to jute.maxbuffer.extrasize, 64 MiB by default"
+                    : "keep %s: false, or restore a backup into a new ensemble"
+                        .formatted(CLOSE_SESSION)));
+  }
+
+  /** The data may hold the largest request, or a transaction that needed the extra size. */
+  public static void recordsStayReadable(Subject subject, ValidationReport report) {
+    var wanted = RecordLimit.ofMember(ConfigKeyRules.entries(subject));
+    var applied =
+        applied(subject).map(settings -> RecordLimit.ofServer(settings.config())).toList();
+    long needed =
+        applied.stream()
+            .mapToLong(limit -> Math.max(limit.request() + RecordLimit.MIN_EXTRA, limit.extra()))
+            .max()
+            .orElse(0);
+    boolean isKept =
+        applied.stream()
+            .anyMatch(
+                limit -> limit.request() == wanted.request() && limit.extra() <= wanted.extra());
+    if (wanted.bytes() < needed && !isKept) {
+      boolean hasExtra = subject.spec().config().containsKey(RecordLimit.EXTRA_KEY);
+      report.refuse(
+          ConfigKeyRules.field(hasExtra ? RecordLimit.EXTRA_KEY : RecordLimit.REQUEST_KEY),
+          "the data may have records of %d bytes, and members would not start with one above %d (jute.maxbuffer plus jute.maxbuffer.extrasize)"
+              .formatted(needed, wanted.bytes()),
+          "set %s to %d, which does not raise the limit on client requests, or undo the change"
+              .formatted(RecordLimit.EXTRA_KEY, Math.min(needed, Integer.MAX_VALUE)));
+    }
+  }
+
+  /** The leader restarts last. */
+  public static void leaderAcceptsWrites(Subject subject, ValidationReport report) {
+    if (restartsOneByOne(subject)
+        && replaced(subject, settings -> settings.isOn(LOCAL_SESSIONS, false)).contains(false)) {
+      report.refuse(
+          ConfigKeyRules.field(LOCAL_SESSIONS),
+          "during the rolling restart, the leader would reject the writes of clients of restarted members as expired sessions",
+          "remove the key, or set it together with spec.stopped: true and start the ensemble again once it has stopped");
+    }
+  }
+
+  public static void followersHearTheLeader(Subject subject, ValidationReport report) {
+    long timeout =
+        wanted(subject)
+            .map(s -> s.number(TICK, DEFAULT_TICK) * s.number("syncLimit", DEFAULT_SYNC_LIMIT))
+            .orElse(Long.MAX_VALUE);
+    replaced(subject, settings -> settings.number(TICK, DEFAULT_TICK)).stream()
+        .map(tick -> tick / 2)
+        .filter(ping -> timeout <= ping && restartsOneByOne(subject))
+        .max(Long::compare)
+        .ifPresent(ping ->
+            report.refuse(
+                ConfigKeyRules.field(TICK),
+                "a restarted follower would wait %d ms for the leader (tickTime times syncLimit), but the running leader pings only every %d ms"
+                    .formatted(timeout, ping),
+                "raise syncLimit until the rolling restart has finished, or lower tickTime in smaller steps"));
+  }
+
+  public static void ttlZnodesKeepExpiring(Subject subject, ValidationReport report) {
+    if (replaced(subject, settings -> settings.isOn(TTL, false)).contains(true)) {
+      report.warn(
+          ConfigKeyRules.field(TTL),
+          "without it, existing TTL znodes never expire and accept no children; set it to true again if applications use them");
+    }
+    if (!replaced(subject, settings -> settings.isOn(OLD_TTL, false)).isEmpty()) {
+      report.warn(
+          ConfigKeyRules.field(OLD_TTL),
+          "changes which existing znodes expire; it should be true only if the data has TTL znodes from ZooKeeper 3.5.3");
+    }
+  }
+
+  /** The applied values of a property; empty if the wanted value is among them. */
+  private static <T> List<T> replaced(Subject subject, Function<Settings, T> property) {
+    List<T> values = applied(subject).map(property).toList();
+    return wanted(subject).map(property).filter(wanted -> !values.contains(wanted)).isPresent()
+        ? values
+        : List.of();
+  }
+
+  private static Stream<Settings> applied(Subject subject) {
+    return subject.applied().settings().stream();
+  }
+
+  private static Optional<Settings> wanted(Subject subject) {
+    return VersionRules.asked(subject)
+        .map(version -> new Settings(ConfigKeyRules.entries(subject), version));
+  }
+
+  private static boolean restartsOneByOne(Subject subject) {
+    return subject.applied().pods() > 1 && !subject.spec().stopped();
+  }
+
+  private static boolean keepsFiles(Subject subject) {
+    return Stream.of(subject.spec().storage(), subject.spec().observers().storage())
+        .filter(Objects::nonNull)
+        .anyMatch(storage -> storage.type() == StorageType.PERSISTENT);
+  }
+}
