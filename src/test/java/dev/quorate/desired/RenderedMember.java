@@ -38,6 +38,7 @@ final class RenderedMember {
     write(Map.of(Keys.DIGEST, digest), pods.superuser());
     Files.createDirectories(member.log());
     server().getEnv().stream().filter(v -> v.getValue() != null).forEach(this::set);
+    member.bootstrapping();
   }
 
   ScriptedMember member() {

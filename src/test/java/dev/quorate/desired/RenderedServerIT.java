@@ -123,7 +123,7 @@ class RenderedServerIT {
     assertThat(output)
         .contains("Initial security property: networkaddress.cache.ttl=5")
         .contains("Initial security property: networkaddress.cache.negative.ttl=0")
-        .containsPattern("autopurge.purgeInterval set to (1|3600000)\\b")
+        .containsPattern("autopurge.purgeInterval set to (1|1h|3600000)\\b")
         .contains("maxNeverUsedIntervalMs=300000");
     for (String line : output.lines().filter(l -> l.startsWith("{")).toList()) {
       var event = new ObjectMapper().readTree(line);
