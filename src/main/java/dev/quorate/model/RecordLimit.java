@@ -45,7 +45,7 @@ public record RecordLimit(long request, long extra) {
   /** Parses a system property as ZooKeeper does, which ignores a value that is not an integer. */
   public static Optional<Long> number(Map<String, String> settings, String key) {
     try {
-      return Optional.ofNullable(settings.get(key)).map(text -> Integer.decode(text).longValue());
+      return Optional.ofNullable(settings.get(key)).map(text -> Integer.decode(text.strip()).longValue());
     } catch (NumberFormatException _) {
       return Optional.empty();
     }

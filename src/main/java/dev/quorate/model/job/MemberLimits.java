@@ -1,6 +1,7 @@
 package dev.quorate.model.job;
 
 import dev.quorate.model.Jvm;
+import dev.quorate.model.RecordLimit;
 import java.util.Map;
 
 /**
@@ -15,19 +16,16 @@ public record MemberLimits(int maxBuffer, int extraBuffer, int heapMebibytes, bo
   /** Limits that reject nothing. */
   public static final MemberLimits UNKNOWN = new MemberLimits(Integer.MAX_VALUE, 0, 0, false);
 
-  private static final int DEFAULT_BUFFER = 0xfffff;
-  private static final int LEAST_EXTRA = 1024;
-
   /**
-   * Derives the limits as ZooKeeper does.
+   * The limits of a member that starts with these settings.
    *
    * @param config the members' settings; JVM options cannot contain any of ZooKeeper's
    */
   public static MemberLimits of(Map<String, String> config, Jvm jvm) {
-    int maxBuffer = number(config.get("jute.maxbuffer"), DEFAULT_BUFFER);
+    var records = RecordLimit.ofMember(config);
     return new MemberLimits(
-        maxBuffer,
-        Math.max(LEAST_EXTRA, number(config.get("jute.maxbuffer.extrasize"), maxBuffer)),
+        (int) records.request(),
+        (int) records.extra(),
         jvm.heapMebibytes(),
         jvm.options().stream().noneMatch(option -> option.matches("-XX:\\+Use(?!G1)\\w+GC")));
   }
@@ -35,15 +33,6 @@ public record MemberLimits(int maxBuffer, int extraBuffer, int heapMebibytes, bo
   /** Whether members with that {@code spec.config} keep TTL znodes. */
   public static boolean keepsTimedNodes(Map<String, String> config) {
     return Boolean.parseBoolean(config.getOrDefault("extendedTypesEnabled", "").strip());
-  }
-
-  /** Like {@link Integer#getInteger}, which ignores a value that is not a number. */
-  private static int number(String text, int otherwise) {
-    try {
-      return text == null ? otherwise : Integer.decode(text.strip());
-    } catch (NumberFormatException _) {
-      return otherwise;
-    }
   }
 
   /** The longest data, path or ACL entry in a snapshot that the member loads, in bytes. */
