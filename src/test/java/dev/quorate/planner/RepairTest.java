@@ -142,6 +142,14 @@ class RepairTest {
         .containsEntry(Labels.REPAIR, POD + " " + NOW);
   }
 
+  /** Without it, the command would delete the volumes of a namesake in the current namespace. */
+  @Test
+  void theCommandThatReplacesAMemberNamesItsNamespace() {
+    var again = marked(corrupt(), "uid-of-an-earlier-pod", NOW.minus(Duration.ofMinutes(59)));
+    assertThat(steps.plan(Ensembles.three(), again).blockers().getFirst().message())
+        .endsWith("kubectl annotate pod zk-2 -n ns zookeeper.quorate.dev/replace=true");
+  }
+
   @Test
   void repairsNobodyWhileAnotherVoterIsAway() {
     var five = Ensembles.of(5).build();

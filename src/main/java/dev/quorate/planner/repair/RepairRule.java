@@ -85,8 +85,14 @@ public final class RepairRule implements PlanningRule {
       PlanInput input, ObservedMember member, RepairMark last, String damage) {
     String name = input.name(member.id());
     String why =
-        "%s: %s, although it was repaired at %s; check its disk, or give it new volumes: kubectl annotate pod %s %s=true"
-            .formatted(name, damage, last.at(), name, Labels.REPLACE);
+        "%s: %s, although it was repaired at %s; check its disk, or give it new volumes: kubectl annotate pod %s -n %s %s=true"
+            .formatted(
+                name,
+                damage,
+                last.at(),
+                name,
+                input.ensemble().names().namespace(),
+                Labels.REPLACE);
     return Rejoin.wait(input, Reason.REPAIR_FAILED, name, why);
   }
 
