@@ -1,6 +1,7 @@
 package dev.quorate.plan;
 
 import dev.quorate.desired.DesiredResources;
+import dev.quorate.facts.ComparedData;
 import dev.quorate.facts.ObservedState;
 import dev.quorate.health.Drift;
 import dev.quorate.health.Formation;
@@ -20,7 +21,20 @@ public record PlanInput(
     Topology topology,
     DesiredResources desired,
     SortedMap<MemberId, MemberHealth> health,
-    ChangeSlot slot) {
+    ChangeSlot slot,
+    ComparedData compared) {
+
+  /** When the members' data has not been compared. */
+  public PlanInput(
+      Ensemble ensemble,
+      ObservedState state,
+      Formation formation,
+      Topology topology,
+      DesiredResources desired,
+      SortedMap<MemberId, MemberHealth> health,
+      ChangeSlot slot) {
+    this(ensemble, state, formation, topology, desired, health, slot, ComparedData.NOTHING);
+  }
 
   /** The configuration of the majority that serves; asked only when there is one. */
   public QuorumConfig committed() {

@@ -36,15 +36,19 @@ record ProbeTargets(Names names, Duration interval, SortedMap<String, Optional<S
 
   private static Optional<ProbeTargets> of(Pass.Planned pass) {
     var ensemble = pass.validated().ensemble();
-    boolean allowed =
-        !ensemble.paused()
-            && pass.state().formedInStatus()
-            && pass.state().superuser().isComplete()
-            && pass.plan().stage().reason() != Reason.NAME_CONFLICT;
     return ensemble
         .probeInterval()
-        .filter(_ -> allowed)
+        .filter(_ -> mayWrite(pass))
         .map(interval -> new ProbeTargets(ensemble.names(), interval, members(ensemble, pass)));
+  }
+
+  /** Whether the operator may write to the ensemble in order to examine it. */
+  static boolean mayWrite(Pass pass) {
+    return pass instanceof Pass.Planned planned
+        && !planned.validated().ensemble().paused()
+        && planned.state().formedInStatus()
+        && planned.state().superuser().isComplete()
+        && planned.plan().stage().reason() != Reason.NAME_CONFLICT;
   }
 
   private static SortedMap<String, Optional<String>> members(Ensemble ensemble, Pass pass) {

@@ -3,6 +3,8 @@ package dev.quorate.reconcile;
 import dev.quorate.facts.ObservedState;
 import dev.quorate.facts.PodFacts;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.NewHistory;
+import dev.quorate.model.Reason;
 import dev.quorate.plan.Action;
 import dev.quorate.status.Pass;
 import java.time.Duration;
@@ -14,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * Members that the operator restarts itself, until they are synced again or have had the time that
- * this takes: a minute to stop, and two to begin.
+ * this takes: a minute to stop, and two to begin. A restore restarts all members.
  */
 record Restarts(Map<MemberId, Restart> begun) {
   static final Restarts NONE = new Restarts(Map.of());
@@ -27,7 +29,7 @@ record Restarts(Map<MemberId, Restart> begun) {
   /**
    * One of them.
    *
-   * @param pod uid of the pod that was evicted
+   * @param pod uid of the pod that was evicted; empty in a restore
    */
   record Restart(String pod, Instant at) {}
 
@@ -41,8 +43,18 @@ record Restarts(Map<MemberId, Restart> begun) {
           now.put(evicted.member(), new Restart(evicted.uid(), pass.state().now()));
         }
       }
+      restoring(planned, now);
     }
     return new Restarts(now);
+  }
+
+  private static void restoring(Pass.Planned pass, Map<MemberId, Restart> restarts) {
+    if (pass.plan().stage().reason() != Reason.RECOVERING
+        || pass.validated().ensemble().newHistory().flatMap(NewHistory::backup).isEmpty()) {
+      return;
+    }
+    var restart = new Restart("", pass.state().now());
+    pass.state().members().keySet().forEach(id -> restarts.putIfAbsent(id, restart));
   }
 
   private static boolean isOver(MemberId id, Restart restart, ObservedState seen) {

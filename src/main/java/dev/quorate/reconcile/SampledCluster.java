@@ -2,9 +2,11 @@ package dev.quorate.reconcile;
 
 import dev.quorate.diagnosis.Diagnosis;
 import dev.quorate.diagnosis.sample.EnsembleSample;
+import dev.quorate.diagnosis.sample.Figure;
 import dev.quorate.diagnosis.sample.ServerReport;
 import dev.quorate.diagnosis.sample.Setup;
 import dev.quorate.diagnosis.sample.VolumeForecast;
+import dev.quorate.facts.ComparedData;
 import dev.quorate.facts.ObservedState;
 import dev.quorate.facts.PodFacts;
 import dev.quorate.facts.Probed;
@@ -35,7 +37,7 @@ final class SampledCluster {
   private Diagnosis diagnosis = Diagnosis.nothing();
   private VolumeForecast volumes = VolumeForecast.NOTHING;
   private LogWatch logs = LogWatch.NOTHING;
-  private DigestWatch digests = DigestWatch.NOTHING;
+  private volatile DigestWatch digests = DigestWatch.NOTHING;
 
   /**
    * What the last pass knew.
@@ -43,13 +45,15 @@ final class SampledCluster {
    * @param planned epochs that began because the operator took the leader away
    * @param problems that the status tells, by their rules
    * @param restarts of members, by the operator
+   * @param mayWrite whether a transaction may be committed in order to compare the members
    */
   record LastPass(
       Setup setup,
       ObservedState seen,
       Set<Long> planned,
       Set<String> problems,
-      Restarts restarts) {}
+      Restarts restarts,
+      boolean mayWrite) {}
 
   SampledCluster(Sampler.Questions questions, InstantSource time, LastPass last) {
     this.questions = questions;
@@ -83,6 +87,10 @@ final class SampledCluster {
     return findings;
   }
 
+  ComparedData compared() {
+    return digests.comparison().result();
+  }
+
   /**
    * Asks the members.
    *
@@ -102,6 +110,7 @@ final class SampledCluster {
     var now = pass.seen().answered(pass.setup().names(), time.instant(), said, others);
     boolean isNews = isNews(before, pass.seen(), now);
     var found = findings;
+    var compared = compared();
     Map<MemberId, ServerReport> told = new TreeMap<>();
     heard.forEach((id, one) -> one.reports().ifPresent(r -> told.put(id, ServerReport.of(r))));
     volumes = volumes.next(now, told);
@@ -110,7 +119,14 @@ final class SampledCluster {
       logs = logs.next(diagnosis, pass.setup().names(), questions.logs(), time.instant());
     }
     findings = (examine ? Findings.of(diagnosis, pass.problems()) : found).with(volumes);
-    return isNews || !findings.equals(found);
+    return isNews || !findings.equals(found) || hasVerdict(compared, told);
+  }
+
+  /** Whether a member with digest mismatches has just been cleared, for which a canary waits. */
+  private boolean hasVerdict(ComparedData before, Map<MemberId, ServerReport> told) {
+    return compared().cleared().stream()
+        .filter(id -> !before.cleared().contains(id) && told.containsKey(id))
+        .anyMatch(id -> told.get(id).figures().get(Figure.DIGEST_MISMATCHES).orElse(0) > 0);
   }
 
   /**
@@ -137,8 +153,18 @@ final class SampledCluster {
             .restarted(pass.restarts().at(now.now()))
             .logged(logs.signs())
             .probed(questions.probe().apply(pass.setup().names()));
-    digests = digests.next(sample, () -> questions.probes().digests(pods));
+    digests =
+        digests.next(sample, () -> questions.probes().digests(pods), () -> commit(pass, sample));
     return digests.comparison().in(sample).without(clients.next(sample));
+  }
+
+  private void commit(LastPass pass, EnsembleSample sample) {
+    sample
+        .leader()
+        .filter(_ -> pass.mayWrite())
+        .flatMap(leader -> leader.seen().pod())
+        .flatMap(PodFacts::clientAddress)
+        .ifPresent(server -> questions.barrier().accept(pass.setup().names(), server));
   }
 
   private static SortedMap<MemberId, PodFacts> pods(ObservedState seen) {

@@ -4,14 +4,15 @@ import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.diagnosis.sample.ProbeSummary;
 import dev.quorate.diagnosis.sample.Setup;
 import dev.quorate.facts.ClientPod;
+import dev.quorate.facts.ComparedData;
 import dev.quorate.facts.ObservedState;
 import dev.quorate.facts.PodFacts;
 import dev.quorate.facts.Probed;
 import dev.quorate.model.Names;
 import dev.quorate.observe.MemberLogs;
 import dev.quorate.observe.ServerProbes;
+import dev.quorate.plan.Action;
 import dev.quorate.status.Findings;
-import dev.quorate.status.LeaderHistory;
 import dev.quorate.status.Pass;
 import dev.quorate.status.PlannedOutage;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -19,11 +20,13 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -74,13 +77,26 @@ public final class Sampler implements AutoCloseable {
    * @param probe the performance probe: how its latest rounds went, by the names of the pods
    * @param clients the sessions of a pod in a namespace, by the addresses of their clients
    * @param pods who has such an address
+   * @param barrier commits a transaction that changes no data, through the server at an address
    */
   public record Questions(
       ServerProbes probes,
       MemberLogs logs,
       Function<Names, Map<String, ProbeSummary>> probe,
       BiFunction<String, PodFacts, Optional<Map<String, Integer>>> clients,
-      Function<String, Probed<Optional<ClientPod>>> pods) {}
+      Function<String, Probed<Optional<ClientPod>>> pods,
+      BiConsumer<Names, String> barrier) {
+
+    /** For a sampler that only reads. */
+    public Questions(
+        ServerProbes probes,
+        MemberLogs logs,
+        Function<Names, Map<String, ProbeSummary>> probe,
+        BiFunction<String, PodFacts, Optional<Map<String, Integer>>> clients,
+        Function<String, Probed<Optional<ClientPod>>> pods) {
+      this(probes, logs, probe, clients, pods, (_, _) -> {});
+    }
+  }
 
   /** When the members of a cluster are asked next. */
   private static final class Schedule {
@@ -132,19 +148,33 @@ public final class Sampler implements AutoCloseable {
     }
     var schedule = schedules.get(id);
     var restarts = schedule == null ? Restarts.NONE : schedule.cluster.last().restarts();
+    var planned = schedule == null ? Set.<Long>of() : schedule.cluster.last().planned();
     var last =
         new SampledCluster.LastPass(
             setups.apply(pass),
             pass.state(),
-            LeaderHistory.plannedEpochs(told),
+            PlannedEpochs.after(planned, told),
             Findings.rulesTold(told),
-            restarts.after(pass));
-    if (schedule == null) {
+            restarts.after(pass),
+            ProbeTargets.mayWrite(pass));
+    if (schedule == null || beginsHistory(pass)) {
       var cluster = new SampledCluster(questions, rhythm.time(), last);
       schedules.put(id, new Schedule(cluster, rhythm.nanos().getAsLong()));
     } else {
       schedule.cluster.passed(last);
     }
+  }
+
+  /** A restore or recovery skips epochs and replaces the data, so earlier samples do not apply. */
+  private static boolean beginsHistory(Pass pass) {
+    return pass instanceof Pass.Planned planned
+        && planned.plan().actions().stream().anyMatch(Action.BeginHistory.class::isInstance);
+  }
+
+  /** What comparisons have shown about the data of a cluster's members. */
+  ComparedData compared(ResourceID id) {
+    var schedule = schedules.get(id);
+    return schedule == null ? ComparedData.NOTHING : schedule.cluster.compared();
   }
 
   /** What is wrong with a cluster, as far as is known. */

@@ -387,8 +387,8 @@ record MemberPanels(String selector) {
     return Panel.lines(
             "Data integrity",
             Unit.COUNT,
-            "Transactions whose result here differs from the leader's, and errors after which the server cannot go on, since it started.",
-            "at once when it is not 0 (docs/runbooks/DataDivergence.md, docs/runbooks/UnrecoverableError.md).")
+            "Digest mismatches and lost critical threads since the server started. A full snapshot during writes causes harmless mismatches, and a restart of the leader may cause one error.",
+            "when a line keeps rising (docs/runbooks/DataDivergence.md, docs/runbooks/UnrecoverableError.md).")
         .show(
             "other results " + NAME, either(MetricNames.ofCounter("digest_mismatches_count"), NOW))
         .show(

@@ -170,7 +170,7 @@ class DiagnosisTest {
                     Scene.healthy(9)
                         .tells(Figure.OUTSTANDING_REQUESTS, 50)
                         .tells(Figure.WATCHES, 500_000)
-                        .tells(Figure.DIGEST_MISMATCHES, 1));
+                        .diverged(1, 1, 2, 3, 4, 5, 6, 7, 8, 9));
     assertThat(watch.problems()).hasSize(Diagnosis.MOST).doesNotHaveDuplicates();
     assertThat(watch.problems().subList(0, 9)).allMatch(p -> p.startsWith("DataDivergence of "));
   }

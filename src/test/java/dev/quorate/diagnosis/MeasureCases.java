@@ -46,7 +46,7 @@ final class MeasureCases {
     cases.put("TooManyNodes", x -> now(s -> s.tells(Figure.ZNODES, x)));
     cases.put("TooManyWatches", x -> now(s -> s.tells(Figure.WATCHES, x)));
     cases.put("DataTooLarge", x -> now(s -> s.tells(Figure.DATA_BYTES, x * MEBIBYTE)));
-    cases.put("DataDivergence", x -> now(s -> s.tells(Figure.DIGEST_MISMATCHES, x)));
+    cases.put("DataDivergence", x -> now(s -> s.diverged(x, WHO)));
     cases.put(
         "HeapPressure",
         x -> now(s -> s.tells(Figure.OLD_HEAP_USED, x).tells(Figure.OLD_HEAP_LARGEST, 100)));

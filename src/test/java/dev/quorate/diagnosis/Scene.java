@@ -129,8 +129,13 @@ final class Scene {
     return this;
   }
 
-  Scene compared(DataComparison newComparison) {
-    comparison = newComparison;
+  /** Comparisons have found the data of these members different after so many transactions. */
+  Scene diverged(double transactions, int... ids) {
+    Map<MemberId, DataComparison.Difference> others = new HashMap<>();
+    for (int id : ids) {
+      others.put(new MemberId(id), new DataComparison.Difference(transactions, 0, "", ""));
+    }
+    comparison = new DataComparison(others, Map.of());
     return this;
   }
 

@@ -228,8 +228,8 @@ class CanaryTest {
   }
 
   @Test
-  void aDigestMismatchHoldsTheRoll() {
-    assertThat(next(fares(soaked(), 1, totals(1, 1, 1)))).containsExactly(REGRESSED);
+  void aDigestMismatchHoldsTheRollUntilTheDataHasBeenCompared() {
+    assertThat(next(fares(soaked(), 1, totals(1, 1, 1)))).containsExactly(SOAKS);
     assertThat(next(fares(soaked(), 2, totals(1, 1, 1)))).containsExactly(FOLLOWS);
   }
 

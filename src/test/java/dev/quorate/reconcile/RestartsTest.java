@@ -10,6 +10,7 @@ import dev.quorate.status.Pass;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Plans;
+import dev.quorate.testing.RestoreTrials;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,18 @@ class RestartsTest {
         .containsExactly(THIRD);
 
     assertThat(evicted("former").after(saw(ObservedStates.healthy(3))).begun()).isEmpty();
+  }
+
+  @Test
+  void aRestoreRestartsAllMembersButARecoveryFollowsARealOutage() {
+    var stopped = ObservedStates.healthy(3).podMissing(1).podMissing(2).podMissing(3);
+    var restore = Plans.pass(RestoreTrials.of("nightly"), stopped, Reason.RECOVERING);
+    assertThat(Restarts.NONE.after(restore).at(ObservedStates.NOW)).hasSize(3);
+    assertThat(Restarts.NONE.after(restore).after(saw(ObservedStates.healthy(3))).begun())
+        .isEmpty();
+
+    var recovery = Plans.pass(Ensembles.of(3).recoverFrom(1).build(), stopped, Reason.RECOVERING);
+    assertThat(Restarts.NONE.after(recovery).begun()).isEmpty();
   }
 
   @Test

@@ -15,11 +15,15 @@ import dev.quorate.facts.ServerFacts.Load;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Names;
 import dev.quorate.model.ProbeRound;
+import dev.quorate.model.Reason;
 import dev.quorate.observe.ServerProbes;
+import dev.quorate.plan.Action;
+import dev.quorate.plan.Outcomes;
 import dev.quorate.status.Findings;
 import dev.quorate.status.Pass;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.Plans;
 import dev.quorate.validation.Validated;
 import dev.quorate.validation.subject.Refusal;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -158,6 +162,18 @@ class SamplerTest implements ServerProbes {
     sampler.passed(ZK, passed(answers), null);
     seconds(10);
     assertThat(told).containsExactly(ZK);
+  }
+
+  @Test
+  void theEpochsThatARestoreSkipsAreNoElections() {
+    pass();
+    seconds(60);
+    var begin = new Action.BeginHistory(new MemberId(1), null, null, "it begins alone");
+    var plan = Plans.of(Reason.RECOVERING, Duration.ZERO, List.of(begin));
+    answers = ObservedStates.healthy(3).epoch(ObservedStates.EPOCH + 100);
+    sampler.passed(ZK, Plans.pass(Ensembles.three(), answers, plan, Outcomes.none()), null);
+    seconds(60);
+    assertThat(sampler.findings(ZK).problems()).isEmpty();
   }
 
   @Test

@@ -86,4 +86,32 @@ class DataDivergenceIT extends EnsembleStory {
             .extracting(ProblemStatus::rule)
             .isSubsetOf("FewVoters"));
   }
+
+  @Test
+  @Order(4)
+  void anAdditionalZnodeIsFoundWithoutAnyWrite() throws Exception {
+    var follower = members.followers().getFirst();
+    mishaps.replaceOnOtherData(follower);
+    cluster.await("it is named", () -> named().equals(List.of(follower)));
+    user.annotatePod(follower, Labels.REPLACE, "true");
+    cluster.await("nobody is named", () -> named().isEmpty());
+    user.awaitReady(ZK);
+  }
+
+  /** The only transactions are from before the operator's start, and too few for a digest. */
+  @Test
+  @Order(5)
+  void aDifferentValueIsFoundOnAnIdleEnsemble() throws Exception {
+    var follower = members.followers().getFirst();
+    var before = members.uids();
+    cluster.operator().close();
+    mishaps.replaceOnOtherValue(follower);
+    cluster.await(() -> assertThat(members.uids()).hasSize(3).isNotEqualTo(before));
+    cluster.await("it follows", () -> members.followers().contains(follower));
+    var client = members.client();
+    client.setData("/n-0000000000", new byte[1], -1);
+    client.close();
+    cluster.startOperator(RunningCluster.EXAMINING);
+    cluster.await("it is named", () -> named().equals(List.of(follower)));
+  }
 }

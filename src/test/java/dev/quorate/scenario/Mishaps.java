@@ -73,6 +73,11 @@ final class Mishaps {
     replace(pod, OtherData::on);
   }
 
+  /** The same, but only the value of a znode is different. */
+  void replaceOnOtherValue(String pod) {
+    replace(pod, OtherData::valueOn);
+  }
+
   /** The pod is deleted, and the next one finds its volume as it was when that was set aside. */
   void replaceOnVolume(String pod, Path kept) {
     replace(

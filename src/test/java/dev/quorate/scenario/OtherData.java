@@ -3,11 +3,13 @@ package dev.quorate.scenario;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.txn.CreateTxn;
+import org.apache.zookeeper.txn.SetDataTxn;
 import org.apache.zookeeper.txn.TxnHeader;
 
 /** A database that has another result of its last transaction than it had. */
@@ -18,14 +20,24 @@ final class OtherData {
 
   /** ZooKeeper reads it as it reads every other: nothing in it contradicts itself. */
   static void on(Path disk) throws IOException {
+    apply(
+        disk,
+        OpCode.create,
+        new CreateTxn(NEVER_WRITTEN, new byte[0], Ids.OPEN_ACL_UNSAFE, false, 1));
+  }
+
+  /** The same with as many znodes as before, one of which has a different value. */
+  static void valueOn(Path disk) throws IOException {
+    apply(disk, OpCode.setData, new SetDataTxn("/", new byte[] {1}, 1));
+  }
+
+  private static void apply(Path disk, int type, Record change) throws IOException {
     var tree = new DataTree();
     var sessions = new ConcurrentHashMap<Long, Integer>();
     var files = new FileTxnSnapLog(disk.toFile(), disk.toFile());
     try {
       long last = files.restore(tree, sessions, (_, _, _) -> {});
-      tree.processTxn(
-          new TxnHeader(0, 0, last, 0, OpCode.create),
-          new CreateTxn(NEVER_WRITTEN, new byte[0], Ids.OPEN_ACL_UNSAFE, false, 1));
+      tree.processTxn(new TxnHeader(0, 0, last, 0, type), change);
       files.save(tree, sessions, true);
     } finally {
       files.close();

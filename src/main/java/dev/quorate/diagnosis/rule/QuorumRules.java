@@ -4,11 +4,11 @@ import static dev.quorate.diagnosis.rule.ProblemRule.rule;
 
 import dev.quorate.diagnosis.rule.Question.OfEnsemble;
 import dev.quorate.diagnosis.rule.Question.OfMembers;
-import dev.quorate.diagnosis.sample.EarlierSample;
 import dev.quorate.diagnosis.sample.EnsembleSample;
 import dev.quorate.diagnosis.sample.Figure;
 import dev.quorate.diagnosis.sample.MemberSample;
 import dev.quorate.diagnosis.sample.RecentSamples;
+import dev.quorate.facts.PodFacts;
 import dev.quorate.facts.Probed;
 import dev.quorate.facts.ServerFacts;
 import dev.quorate.facts.ServerFacts.Mode;
@@ -155,7 +155,10 @@ public final class QuorumRules {
 
   private QuorumRules() {}
 
-  /** Not while it forms, and not when the operator just cannot ask. */
+  /**
+   * Not while it forms, not when the operator just cannot ask, and not while the operator itself
+   * restarts a single voter or restores a backup.
+   */
   private static Evaluation noQuorum(RecentSamples samples) {
     var now = samples.now();
     if (!now.formed() || now.quorum().commits()) {
@@ -171,6 +174,9 @@ public final class QuorumRules {
     long away = voters.stream().filter(QuorumRules::isAway).count();
     if (away <= voters.size() - (voters.size() / 2 + 1)) {
       return Evaluation.unknown();
+    }
+    if (voters.stream().map(MemberSample::id).allMatch(now.restarted()::contains)) {
+      return Evaluation.fine();
     }
     return Evaluation.found(
         Level.CRITICAL,
@@ -225,7 +231,8 @@ public final class QuorumRules {
             Evaluation.foundIf(
                 config.voters().size() >= SMALLEST_SAFE
                     && quorum.mayLose() == 0
-                    && !isForRestarts(samples.now(), config),
+                    && !isForRestarts(samples.now(), config)
+                    && !isOnlyUnreachable(samples.now(), config),
                 Level.WARNING,
                 "%d of %d voters are synced, %d are needed; not synced: %s"
                     .formatted(
@@ -241,6 +248,23 @@ public final class QuorumRules {
   /** The operator did it, and the member is expected back. */
   private static boolean isForRestarts(EnsembleSample now, QuorumConfig config) {
     return notSynced(now, config).allMatch(now.restarted()::contains);
+  }
+
+  /** The leader counts every voter, and Kubernetes finds those ready that do not answer us. */
+  private static boolean isOnlyUnreachable(EnsembleSample now, QuorumConfig config) {
+    long followers =
+        now.leader()
+            .flatMap(MemberSample::serving)
+            .flatMap(serving -> serving.sync().ifKnown())
+            .map(s -> s.syncedFollowers().orElse(0) - s.syncedNonVotingFollowers().orElse(0))
+            .orElse(0L);
+    return followers + 1 == config.voters().size()
+        && notSynced(now, config)
+            .map(now.members()::get)
+            .allMatch(m ->
+                m != null
+                    && m.seen().server().ifKnown().isEmpty()
+                    && m.seen().pod().filter(PodFacts::ready).isPresent());
   }
 
   private static Stream<MemberId> notSynced(EnsembleSample now, QuorumConfig config) {
@@ -269,17 +293,9 @@ public final class QuorumRules {
    * Each begins an epoch; a leader that is elected again counts, one that was restarted does not.
    */
   private static OptionalDouble elections(RecentSamples samples) {
-    var epoch = EarlierSample.epoch(samples.now());
-    var before = samples.past().stream().flatMapToLong(past -> past.epoch().stream()).findFirst();
-    if (epoch.isEmpty() || before.isEmpty()) {
-      return OptionalDouble.empty();
-    }
-    long planned =
-        samples.now().planned().stream()
-            .filter(e -> before.getAsLong() < e && e <= epoch.getAsLong())
-            .count();
-    return OptionalDouble.of(
-        (double) Math.max(0, epoch.getAsLong() - before.getAsLong() - planned));
+    return samples.elections().stream()
+        .mapToDouble(all -> (double) (all - samples.plannedElections()))
+        .findFirst();
   }
 
   /**
@@ -299,7 +315,11 @@ public final class QuorumRules {
         : OptionalDouble.of(0);
   }
 
+  /** With read-only mode enabled, every starting member is read-only until it finds a leader. */
   private static Evaluation readOnly(RecentSamples samples, MemberSample member) {
+    if (!samples.now().formed() || samples.now().restarted().contains(member.id())) {
+      return Evaluation.fine();
+    }
     return switch (member.seen().server()) {
       case Probed.Unknown<ServerFacts> _ -> Evaluation.unknown();
       case Probed.Known<ServerFacts>(Serving serving) when serving.mode() == Mode.READ_ONLY ->

@@ -1,203 +1,236 @@
 package dev.quorate.diagnosis.sample;
 
+import dev.quorate.diagnosis.sample.MemberProgress.Reading;
+import dev.quorate.diagnosis.sample.MemberProgress.Step;
+import dev.quorate.facts.ComparedData;
+import dev.quorate.facts.ServerFacts.Serving;
 import dev.quorate.model.MemberId;
 import dev.quorate.zookeeper.HashReport;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Which members have other data than most? A member counts by itself how often it differs from its
- * leader, and never forgets that; where the leader is the one that is wrong, those that are right
- * count. So what they count matters only as long as no comparison has shown who is right.
+ * Which members have different data than the majority of the voters? ZooKeeper's mismatch counter
+ * alone does not say: it also counts after a harmless snapshot transfer, and if the leader is
+ * wrong, the members that are right count. A member is therefore named only by a comparison: of the
+ * digests of one transaction, of who matches the leader in new transactions, or of the number of
+ * znodes while nothing is written.
  *
- * @param others of how many transactions a member has another result than most members; those with
- *     none are not named
- * @param volumes which data the others have: whoever gets new ones begins anew
- * @param counted what each member has counted itself
- * @param wronglyLed whether the leader was one of the others when there was one last
+ * @param others the members that differ from the majority
+ * @param progress of the members that are synced
  */
 public record DataComparison(
-    Map<MemberId, Integer> others,
-    Map<MemberId, String> volumes,
-    Map<MemberId, Counted> counted,
-    boolean wronglyLed) {
-  public static final DataComparison NOTHING =
-      new DataComparison(Map.of(), Map.of(), Map.of(), false);
+    Map<MemberId, Difference> others, Map<MemberId, MemberProgress> progress) {
+  public static final DataComparison NOTHING = new DataComparison(Map.of(), Map.of());
 
   public DataComparison {
     others = Map.copyOf(others);
-    volumes = Map.copyOf(volumes);
-    counted = Map.copyOf(counted);
+    progress = Map.copyOf(progress);
   }
 
   /**
-   * Differences that a member has counted.
+   * A confirmed difference.
    *
-   * @param zxid the last transaction that may be among them; 0 for those from before the first look
-   * @param explained how many of them are known not to be its fault
+   * @param transactions how many were seen after which the member differed
+   * @param zxid the newest of them
+   * @param volume on which the data is; the difference ends with it
+   * @param process that had the data
    */
-  record Counted(double all, long zxid, double explained) {
-    private Counted explain() {
-      return new Counted(all, zxid, all);
-    }
+  public record Difference(double transactions, long zxid, String volume, String process) {}
+
+  /** Whether a member differs, or has counted mismatches that no comparison has explained. */
+  public boolean isUnclear() {
+    return !others.isEmpty() || progress.values().stream().anyMatch(p -> !p.explained());
   }
 
-  /** Whether somebody differs, or counts something that is not explained. */
-  public boolean isUnclear(EnsembleSample sample) {
-    return !others.isEmpty()
-        || sample.members().values().stream().anyMatch(m -> unexplained(m).orElse(0) > 0);
+  /** Whether only a transaction is missing to decide about a member, and clients send none. */
+  public boolean needsTransaction() {
+    return progress.values().stream().allMatch(p -> p.step() == Step.IDLE && p.isReady())
+        && progress.entrySet().stream()
+            .anyMatch(p -> !p.getValue().explained() || hasRestarted(p.getKey()));
   }
 
-  /** Another look at what they count. */
+  /** A member that differed may have been repaired on the same volume. */
+  private boolean hasRestarted(MemberId id) {
+    return others.containsKey(id)
+        && !others.get(id).process().equals(progress.get(id).reading().process());
+  }
+
+  /** The result, for the planner. */
+  public ComparedData result() {
+    return new ComparedData(
+        progress.keySet().stream()
+            .filter(id -> progress.get(id).explained() && !others.containsKey(id))
+            .collect(Collectors.toSet()),
+        others.keySet());
+  }
+
+  /** With one more sample. A member that cannot be compared stays what it was. */
   public DataComparison next(EnsembleSample sample) {
-    Map<MemberId, Integer> same = new HashMap<>(others);
-    same.keySet().removeIf(id -> !hasSameVolume(sample, id));
-    return with(sample, same, count(sample));
+    Map<MemberId, Difference> kept = new HashMap<>(others);
+    kept.entrySet().removeIf(other -> !hasVolume(sample, other.getKey(), other.getValue()));
+    return new DataComparison(kept, progress(sample)).byTransactions(sample, this).byZnodes(sample);
   }
 
-  /**
-   * The same with another look at their data. Who cannot be compared is what it was before.
-   *
-   * @param digests of all that told theirs
-   */
-  public DataComparison next(EnsembleSample sample, Map<MemberId, HashReport> digests) {
-    var before = next(sample);
-    Map<MemberId, Integer> differ = new HashMap<>(before.others);
-    Map<MemberId, Counted> known = new HashMap<>(before.counted);
-    compare(digests, sample.voters().size())
-        .forEach((id, result) -> {
-          differ.remove(id);
-          if (result.different() > 0) {
-            differ.put(id, result.different());
-          }
-          known.computeIfPresent(
-              id, (_, c) -> Long.compareUnsigned(result.newest(), c.zxid()) >= 0 ? c.explain() : c);
-        });
-    return before.with(sample, differ, known);
+  private static boolean hasVolume(EnsembleSample sample, MemberId id, Difference difference) {
+    var member = sample.members().get(id);
+    return member != null && member.volumeUid().equals(difference.volume());
   }
 
-  private DataComparison with(
-      EnsembleSample sample, Map<MemberId, Integer> differ, Map<MemberId, Counted> count) {
-    boolean now = sample.leader().map(leader -> differ.containsKey(leader.id())).orElse(wronglyLed);
-    Map<MemberId, Counted> known = new HashMap<>(count);
-    if (now || wronglyLed) {
-      known.replaceAll((_, c) -> c.explain());
-    }
-    Map<MemberId, String> data = new HashMap<>();
-    differ.keySet().forEach(id -> data.put(id, volume(sample, id).orElse("")));
-    return new DataComparison(differ, data, known, now);
-  }
-
-  private boolean hasSameVolume(EnsembleSample sample, MemberId id) {
-    return volume(sample, id).filter(volumes.get(id)::equals).isPresent();
-  }
-
-  private static Optional<String> volume(EnsembleSample sample, MemberId id) {
-    return Optional.ofNullable(sample.members().get(id)).map(MemberSample::volumeUid);
-  }
-
-  private Map<MemberId, Counted> count(EnsembleSample sample) {
-    Map<MemberId, Counted> next = new HashMap<>(counted);
+  private Map<MemberId, MemberProgress> progress(EnsembleSample sample) {
+    Map<MemberId, Reading> readings = new HashMap<>();
     sample
-        .members()
-        .forEach((id, member) ->
-            member
-                .figure(Figure.DIGEST_MISMATCHES)
-                .ifPresent(all ->
-                    member.serving().ifPresent(s -> next.put(id, count(id, all, s.zxid())))));
+        .leader()
+        .flatMap(MemberSample::serving)
+        .map(Serving::epoch)
+        .ifPresent(epoch ->
+            sample.members().values().stream()
+                .filter(member -> member.health().isSynced() && member.serving().isPresent())
+                .forEach(member -> readings.put(member.id(), Reading.of(member, epoch))));
+    long newest = readings.values().stream().mapToLong(Reading::zxid).max().orElse(0);
+    Map<MemberId, MemberProgress> next = new HashMap<>();
+    readings.forEach((id, reading) ->
+        next.put(
+            id,
+            progress.containsKey(id)
+                ? progress.get(id).next(reading, newest)
+                : MemberProgress.first(reading, newest)));
     return next;
   }
 
-  /** A process that has begun anew has counted all of it since. */
-  private Counted count(MemberId id, double all, long zxid) {
-    var before = counted.get(id);
-    if (before == null) {
-      return new Counted(all, 0, 0);
+  /** If most voters differ from the leader, it is the leader that is named. */
+  private DataComparison byTransactions(EnsembleSample sample, DataComparison before) {
+    Map<MemberId, Step> steps = new HashMap<>();
+    progress.forEach((id, member) -> steps.put(id, member.step()));
+    steps.values().retainAll(Set.of(Step.MATCHES, Step.DIFFERS));
+    var usual = ofMost(steps, sample);
+    if (usual.isEmpty() || sample.quorum().leading().map(steps::get).orElse(null) != Step.MATCHES) {
+      return this;
     }
-    return all == before.all()
-        ? before
-        : new Counted(all, zxid, all < before.all() ? 0 : before.explained());
+    Map<MemberId, Difference> differ = new HashMap<>(others);
+    Map<MemberId, MemberProgress> known = new HashMap<>(progress);
+    steps.forEach((id, step) -> {
+      known.put(id, progress.get(id).explain());
+      long zxid = progress.get(id).reading().zxid();
+      if (step != usual.get()) {
+        long applied = Math.max(1, zxid - before.progress.get(id).reading().zxid());
+        differ.put(id, difference(sample, id, transactions(id) + applied, zxid));
+      } else if (step == Step.MATCHES && hasRestarted(id)) {
+        // Only then: a failed request is a transaction without a digest, and looks like a match.
+        differ.remove(id);
+      }
+    });
+    return new DataComparison(differ, known);
   }
 
-  /** The same moment with what is known of each member's data. */
-  public EnsembleSample in(EnsembleSample sample) {
-    return sample.compared(this::otherResults);
-  }
-
-  /** Of how many transactions a member has another result, as far as is known. */
-  OptionalDouble otherResults(MemberSample member) {
-    return others.containsKey(member.id())
-        ? OptionalDouble.of(others.get(member.id()))
-        : unexplained(member);
-  }
-
-  private OptionalDouble unexplained(MemberSample member) {
-    var all = member.figure(Figure.DIGEST_MISMATCHES);
-    var known = counted.get(member.id());
-    return all.isEmpty() || known == null || all.getAsDouble() < known.explained()
-        ? all
-        : OptionalDouble.of(all.getAsDouble() - known.explained());
+  /** Members that rest at the same zxid must have the same number of znodes. */
+  private DataComparison byZnodes(EnsembleSample sample) {
+    Map<Long, Map<MemberId, Double>> byZxid = new HashMap<>();
+    progress.forEach((id, member) -> {
+      var reading = member.reading();
+      if (member.step() == Step.IDLE && reading.znodes().isPresent()) {
+        byZxid
+            .computeIfAbsent(reading.zxid(), _ -> new HashMap<>())
+            .put(id, reading.znodes().getAsDouble());
+      }
+    });
+    Map<MemberId, Difference> differ = new HashMap<>(others);
+    byZxid.forEach((zxid, znodes) ->
+        agreement(znodes, sample)
+            .forEach((id, agrees) -> {
+              if (!agrees) {
+                differ.put(id, difference(sample, id, 1, zxid));
+              }
+            }));
+    return new DataComparison(differ, progress);
   }
 
   /**
-   * How a member compares with most.
+   * With the digests that the members have recorded. The newest one that a member has in common
+   * with the majority decides, because those from its synchronization stay in its list.
    *
-   * @param different transactions of which it has another result
-   * @param newest the last transaction that was compared
+   * @param sample the one that was last given to {@link #next}
    */
-  private record Result(int different, long newest) {
-    private static Result of(long zxid, boolean differs) {
-      return new Result(differs ? 1 : 0, zxid);
-    }
-
-    private Result then(Result later) {
-      return new Result(different + later.different, later.newest);
-    }
-  }
-
-  /** Whoever has no transaction in common with most is not in it. */
-  private static Map<MemberId, Result> compare(Map<MemberId, HashReport> digests, int voters) {
-    Map<MemberId, Result> compared = new HashMap<>();
+  public DataComparison with(EnsembleSample sample, Map<MemberId, HashReport> digests) {
+    Map<MemberId, Difference> differ = new HashMap<>(others);
+    Map<MemberId, Integer> different = new HashMap<>();
     byTransaction(digests)
         .forEach((zxid, results) ->
-            ofMost(results.values(), voters)
-                .ifPresent(right ->
-                    results.forEach((id, result) ->
-                        compared.merge(id, Result.of(zxid, !result.equals(right)), Result::then))));
-    return compared;
+            agreement(results, sample)
+                .forEach((id, agrees) -> {
+                  if (others.containsKey(id) && zxid < others.get(id).zxid()) {
+                    return;
+                  }
+                  if (agrees) {
+                    differ.remove(id);
+                    different.remove(id);
+                  } else if (progress.containsKey(id) && zxid > progress.get(id).syncedAt()) {
+                    differ.put(
+                        id, difference(sample, id, different.merge(id, 1, Integer::sum), zxid));
+                  }
+                }));
+    return new DataComparison(differ, progress);
   }
 
+  /** A server on which digests are disabled records 0. */
   private static SortedMap<Long, Map<MemberId, Long>> byTransaction(
       Map<MemberId, HashReport> digests) {
-    SortedMap<Long, Map<MemberId, Long>> results = new TreeMap<>(Long::compareUnsigned);
+    SortedMap<Long, Map<MemberId, Long>> results = new TreeMap<>();
     digests.forEach((id, report) ->
-        report
-            .digests()
-            .forEach((zxid, digest) ->
-                results.computeIfAbsent(zxid, _ -> new TreeMap<>()).put(id, digest)));
+        report.digests().entrySet().stream()
+            .filter(digest -> digest.getValue() != 0)
+            .forEach(digest ->
+                results
+                    .computeIfAbsent(digest.getKey(), _ -> new HashMap<>())
+                    .put(id, digest.getValue())));
     return results;
   }
 
-  /**
-   * Of two that differ nobody knows who is right, one alone differs from nobody, and the few that
-   * answer are not most.
-   */
-  private static Optional<Long> ofMost(Collection<Long> results, int voters) {
-    return results.size() < 2
-        ? Optional.empty()
-        : results.stream()
-            .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()))
-            .entrySet()
-            .stream()
-            .filter(result -> 2 * result.getValue() > Math.max(results.size(), voters))
-            .map(Map.Entry::getKey)
-            .findFirst();
+  private Difference difference(EnsembleSample sample, MemberId id, double atLeast, long zxid) {
+    return new Difference(
+        Math.max(atLeast, transactions(id)),
+        zxid,
+        sample.members().get(id).volumeUid(),
+        progress.get(id).reading().process());
+  }
+
+  private double transactions(MemberId id) {
+    return others.containsKey(id) ? others.get(id).transactions() : 0;
+  }
+
+  /** Whether each member has the majority's value; empty when there is no majority. */
+  private static <T> Map<MemberId, Boolean> agreement(
+      Map<MemberId, T> values, EnsembleSample sample) {
+    Map<MemberId, Boolean> agrees = new HashMap<>();
+    ofMost(values, sample)
+        .ifPresent(usual -> values.forEach((id, value) -> agrees.put(id, value.equals(usual))));
+    return agrees;
+  }
+
+  /** The value of more than half of all voters. Observers only copy, so they do not count. */
+  private static <T> Optional<T> ofMost(Map<MemberId, T> values, EnsembleSample sample) {
+    return sample.voters().stream()
+        .filter(values::containsKey)
+        .map(values::get)
+        .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()))
+        .entrySet()
+        .stream()
+        .filter(value -> 2 * value.getValue() > sample.voters().size())
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+
+  /** The same sample with what is known of each member's data. */
+  public EnsembleSample in(EnsembleSample sample) {
+    return equals(NOTHING)
+        ? sample
+        : sample.compared(member -> OptionalDouble.of(transactions(member.id())));
   }
 }

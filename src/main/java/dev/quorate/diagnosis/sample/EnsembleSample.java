@@ -88,7 +88,7 @@ public record EnsembleSample(
                   VolumeUse.of(state, id, words, volumeUse),
                   LogSigns.NONE,
                   ProbeSummary.NONE,
-                  words.figures().get(Figure.DIGEST_MISMATCHES)));
+                  OptionalDouble.empty()));
         });
     return new EnsembleSample(
         state.now(),

@@ -22,8 +22,8 @@ import java.util.OptionalDouble;
  *     can tell
  * @param log what its log tells, when somebody has read it
  * @param probe what the performance probe met, where it is asked for
- * @param otherResults of how many transactions it has another result than most members; unknown
- *     when it does not tell and nobody has compared it
+ * @param otherResults after how many transactions a comparison found its data different from the
+ *     majority's; unknown without a comparison
  */
 public record MemberSample(
     String pod,

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -168,6 +169,22 @@ public record RecentSamples(EnsembleSample now, List<EarlierSample> past) {
   /** In another process, or it was not serving yet in this one. */
   private static boolean hasBegunSince(MemberSample member, EarlierSample then) {
     return sameProcess(member, then).filter(m -> !m.figures().equals(Figures.NONE)).isEmpty();
+  }
+
+  /** The elections since the oldest sample that had a leader; empty without a leader. */
+  public OptionalLong elections() {
+    var epoch = EarlierSample.epoch(now);
+    var before = past.stream().flatMapToLong(then -> then.epoch().stream()).findFirst();
+    return epoch.isEmpty() || before.isEmpty()
+        ? OptionalLong.empty()
+        : OptionalLong.of(Math.max(0, epoch.getAsLong() - before.getAsLong()));
+  }
+
+  /** How many of those elections the operator has caused. */
+  public long plannedElections() {
+    long epoch = EarlierSample.epoch(now).orElse(0);
+    long before = epoch - elections().orElse(0);
+    return now.planned().stream().filter(e -> before < e && e <= epoch).count();
   }
 
   /** What the same process told first in that time. */

@@ -25,8 +25,7 @@ import java.util.stream.Stream;
  */
 record Canary(PlanInput input, ObservedMember member, List<ObservedMember> others) {
   /** What happens at any time counts at once; what is measured counts when enough of it was. */
-  private static final List<CanarySign> EVENTS =
-      List.of(CanarySign.RESTARTS, CanarySign.ELECTIONS, CanarySign.DIGEST_MISMATCHES);
+  private static final List<CanarySign> EVENTS = List.of(CanarySign.RESTARTS, CanarySign.ELECTIONS);
 
   private static final List<CanarySign> MEASURES =
       List.of(CanarySign.LATENCY, CanarySign.FSYNC, CanarySign.REQUESTS);
@@ -58,6 +57,7 @@ record Canary(PlanInput input, ObservedMember member, List<ObservedMember> other
       return Optional.empty();
     }
     return worse(EVENTS)
+        .or(this::diverged)
         .map(this::regressed)
         .or(this::tooEarly)
         .or(() -> worse(MEASURES).map(this::regressed));
@@ -65,6 +65,18 @@ record Canary(PlanInput input, ObservedMember member, List<ObservedMember> other
 
   private Optional<String> worse(List<CanarySign> signs) {
     return signs.stream().flatMap(sign -> sign.worse(input, member, others).stream()).findFirst();
+  }
+
+  private Optional<String> diverged() {
+    return Optional.of("the data of %s differs from that of the majority".formatted(name()))
+        .filter(_ -> input.compared().diverged().contains(member.id()));
+  }
+
+  /** A member also counts mismatches when it has received a snapshot while clients wrote. */
+  private Optional<String> notCompared() {
+    return Optional.of("it has counted digest mismatches, and its data has not been compared yet")
+        .filter(_ -> CanarySign.hasDigestMismatches(member))
+        .filter(_ -> !input.compared().cleared().contains(member.id()));
   }
 
   private Optional<Blocker> tooEarly() {
@@ -80,7 +92,7 @@ record Canary(PlanInput input, ObservedMember member, List<ObservedMember> other
   private Optional<String> unknown() {
     return pod().readySince().isEmpty()
         ? Optional.of("its pod does not say since when it has been ready")
-        : CanarySign.unknown(member);
+        : CanarySign.unknown(member).or(this::notCompared);
   }
 
   private Blocker soaks(String what) {

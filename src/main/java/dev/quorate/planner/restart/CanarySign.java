@@ -37,13 +37,6 @@ record CanarySign(
   static final CanarySign ELECTIONS =
       new CanarySign("searches for a leader", m -> of(totals(m), Totals::elections), 1, ANY);
 
-  static final CanarySign DIGEST_MISMATCHES =
-      new CanarySign(
-          "transactions with another result than the leader's",
-          m -> of(totals(m), Totals::digestMismatches),
-          0,
-          ANY);
-
   /** Published alarms begin at 10 to 100 ms. */
   static final CanarySign LATENCY =
       new CanarySign(
@@ -110,6 +103,11 @@ record CanarySign(
 
   private static OptionalDouble figure(Optional<Double> figure) {
     return figure.map(OptionalDouble::of).orElse(OptionalDouble.empty());
+  }
+
+  /** Whether ZooKeeper has counted a digest mismatch in this member's process. */
+  static boolean hasDigestMismatches(ObservedMember member) {
+    return of(totals(member), Totals::digestMismatches).orElse(0) > 0;
   }
 
   /** Why the figures of a member cannot be compared; empty when it has told them. */

@@ -1,0 +1,104 @@
+package dev.quorate.diagnosis.sample;
+
+import java.util.OptionalDouble;
+
+/**
+ * How far a synced member has come since it last synchronized with a leader, and what its digest
+ * mismatch counter did meanwhile.
+ *
+ * <p>A snapshot that is taken while clients write already contains the results of some later
+ * transactions. While a member applies those transactions again, its digests are wrong although
+ * nothing is. That ends at the latest with the transaction that the ensemble had reached when the
+ * member was first seen synced, so only mismatches after that transaction count.
+ *
+ * @param syncedAt the newest zxid of the ensemble when this synchronization was first seen
+ * @param step what happened between the previous sample and this one
+ * @param explained whether a comparison has shown what the counted mismatches mean
+ */
+record MemberProgress(Reading reading, long syncedAt, Step step, boolean explained) {
+
+  /**
+   * What a member reports in one sample.
+   *
+   * @param process changes with every start of the server
+   * @param sync changes whenever the process synchronizes with a leader
+   */
+  record Reading(String process, String sync, long zxid, OptionalDouble znodes, double mismatches) {
+    /** After an election, a follower reports the new epoch only once it has applied a write. */
+    static Reading of(MemberSample member, long epoch) {
+      var serving = member.serving().orElseThrow();
+      long elections = serving.totals().ifKnown().map(t -> t.elections().orElse(0)).orElse(0L);
+      return new Reading(
+          member.podUid() + "/" + member.restarts(),
+          epoch + "/" + elections,
+          Math.max(serving.zxid(), epoch << Integer.SIZE),
+          member.figure(Figure.ZNODES),
+          member.figure(Figure.DIGEST_MISMATCHES).orElse(0));
+    }
+
+    private boolean continues(Reading before) {
+      return process.equals(before.process)
+          && sync.equals(before.sync)
+          && zxid >= before.zxid
+          && mismatches >= before.mismatches;
+    }
+  }
+
+  /** Every transaction carries the leader's digest, which the member compares with its own. */
+  enum Step {
+    /** Nothing can be concluded. */
+    UNCLEAR,
+    /** No transaction and no change. */
+    IDLE,
+    /** No mismatch, but the member may just have been catching up. */
+    QUIET,
+    /** The member applied transactions, and its digest was the leader's. */
+    MATCHES,
+    /** The member's digest was not the leader's in most transactions. */
+    DIFFERS
+  }
+
+  /**
+   * The first sample of a synchronization.
+   *
+   * @param newest the highest zxid of any member in this sample
+   */
+  static MemberProgress first(Reading reading, long newest) {
+    boolean none = reading.mismatches() == 0;
+    return new MemberProgress(reading, newest, none ? Step.QUIET : Step.UNCLEAR, none);
+  }
+
+  MemberProgress next(Reading now, long newest) {
+    boolean stillExplained =
+        explained
+            && now.process().equals(reading.process())
+            && now.mismatches() == reading.mismatches();
+    if (now.continues(reading)) {
+      return new MemberProgress(now, syncedAt, stepTo(now), stillExplained);
+    }
+    var first = first(now, newest);
+    return stillExplained ? first.explain() : first;
+  }
+
+  private Step stepTo(Reading now) {
+    double counted = now.mismatches() - reading.mismatches();
+    long applied = now.zxid() - reading.zxid();
+    if (counted > 0) {
+      return reading.zxid() >= syncedAt && 2 * counted >= applied ? Step.DIFFERS : Step.UNCLEAR;
+    }
+    if (applied == 0) {
+      return now.equals(reading) ? Step.IDLE : Step.QUIET;
+    }
+    // The counter is read after the zxid: the previous sample may have counted these transactions.
+    return isReady() ? Step.MATCHES : Step.QUIET;
+  }
+
+  /** Whether the next transaction will show if the member matches the leader. */
+  boolean isReady() {
+    return reading.zxid() >= syncedAt && step != Step.UNCLEAR && step != Step.DIFFERS;
+  }
+
+  MemberProgress explain() {
+    return new MemberProgress(reading, syncedAt, step, true);
+  }
+}

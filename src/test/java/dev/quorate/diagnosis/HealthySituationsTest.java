@@ -1,0 +1,65 @@
+package dev.quorate.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.diagnosis.rule.Level;
+import dev.quorate.diagnosis.sample.Figure;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Healthy situations that resemble a critical problem, each next to the real problem. */
+class HealthySituationsTest {
+
+  private static List<String> critical(Watch watch) {
+    return watch.diagnosis().problems().stream()
+        .filter(problem -> problem.level() == Level.CRITICAL)
+        .map(Problem::reason)
+        .toList();
+  }
+
+  private static List<String> criticalAfter(int minutes, Scene scene) {
+    return critical(new Watch().seesForMinutes(minutes, () -> scene));
+  }
+
+  @Test
+  void theMismatchCounterAloneIsNoDivergence() {
+    assertThat(criticalAfter(2, Scene.healthy().tells(3, Figure.DIGEST_MISMATCHES, 40))).isEmpty();
+  }
+
+  @Test
+  void theOperatorRestartsTheOnlyVoter() {
+    var down = Scene.healthy(1).but(states -> states.podMissing(1));
+    assertThat(criticalAfter(2, down)).containsExactly("NoQuorum");
+    assertThat(criticalAfter(2, down.restarted(1))).isEmpty();
+  }
+
+  @Test
+  void aRestartExcusesNoOutageOfOtherVoters() {
+    var down = Scene.healthy().but(states -> states.electing().podMissing(2)).restarted(2);
+    assertThat(criticalAfter(2, down)).containsExactly("NoQuorum");
+    assertThat(criticalAfter(2, down.restarted(1).restarted(3))).as("a restore").isEmpty();
+  }
+
+  @Test
+  void onlyTheOperatorCannotReachAFollower() {
+    var silent = Scene.healthy().but(states -> states.unseen(3));
+    assertThat(criticalAfter(11, silent)).containsExactly("OneFailureFromOutage");
+    var countedByTheLeader = silent.but(states -> states.foreignSynced(1));
+    assertThat(criticalAfter(11, countedByTheLeader)).isEmpty();
+    assertThat(new Watch().seesForMinutes(3, () -> countedByTheLeader).problems())
+        .contains("MemberMissing of zk-2");
+  }
+
+  @Test
+  void aStartingMemberIsReadOnlyUntilItFindsALeader() {
+    assertThat(criticalAfter(1, readOnly())).contains("ReadOnlyMember");
+    assertThat(criticalAfter(1, readOnly().restarted(3))).isEmpty();
+    assertThat(
+            criticalAfter(1, readOnly().but(states -> states.electing(1).electing(2).unrecorded())))
+        .isEmpty();
+  }
+
+  private static Scene readOnly() {
+    return Scene.healthy().lastly(state -> ReadOnly.member(state, 3));
+  }
+}
