@@ -1,0 +1,200 @@
+package dev.quorate.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.api.ProblemStatus;
+import dev.quorate.diagnosis.Rules;
+import dev.quorate.diagnosis.rule.Level;
+import dev.quorate.diagnosis.sample.Figure;
+import dev.quorate.model.Labels;
+import dev.quorate.model.Reason;
+import dev.quorate.scenario.load.BulkWrites;
+import dev.quorate.scenario.load.ClientLoad;
+import dev.quorate.testing.MemberFigures;
+import dev.quorate.testing.StatusHistory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+
+/**
+ * A healthy ensemble under load goes through rolling restarts and replacements, and no critical
+ * problem is reported. {@code -Dquorate.restarts=20} and {@code -Dquorate.replacements=5} say how
+ * many.
+ */
+@Tag("node")
+class NoFalseAlertsE2E extends NodeStory {
+  private static final String NAMESPACE = "e2e-alerts";
+  private static final String STABLE_ADDRESSES = "deploy/lasting-pod-names";
+  private static final int RESTARTS = Integer.getInteger("quorate.restarts", 20);
+  private static final int REPLACEMENTS = Integer.getInteger("quorate.replacements", 5);
+  private static final int ZNODES = 40_000;
+  private static final int PAUSE_MILLIS = 20;
+
+  /** Longer than the four samples that most rules need, and that a comparison takes. */
+  private static final Duration AFTERWARDS = Duration.ofSeconds(90);
+
+  private final SortedSet<String> criticalEvents = new TreeSet<>();
+  private StatusHistory history;
+  private BulkWrites bulk;
+  private int restarts;
+  private int replacements;
+  private long mostMismatches;
+
+  @BeforeAll
+  void install() throws Exception {
+    playsIn(NAMESPACE);
+    cluster.kubectl("apply", "-f", STABLE_ADDRESSES);
+    story.operator().set("QUORATE_LASTING_POD_NAMES", "true");
+    zk.apply(Story.threeMembers().replace("256Mi", "512Mi").replace("96Mi", "256Mi"));
+    history = new StatusHistory(zk.resource());
+    zk.awaitReady();
+    awaitStableAddresses();
+    bulk =
+        BulkWrites.on(
+            "zk-client.%s.svc.cluster.local:2181".formatted(NAMESPACE), ZNODES, PAUSE_MILLIS);
+    load = ClientLoad.on(zk::addresses);
+  }
+
+  /** An idle ensemble is reconciled only every few minutes, unless one of its objects changes. */
+  private void awaitStableAddresses() {
+    await(() -> {
+      kubectl("annotate", "--overwrite", "service/zk-client", "example.com/look=" + Instant.now());
+      assertThat(kubectl("get", "service/zk-members", "-o", "jsonpath={.spec.selector}"))
+          .contains("observer");
+    });
+  }
+
+  @AfterAll
+  void stopWatching() {
+    Optional.ofNullable(bulk).ifPresent(BulkWrites::close);
+    Optional.ofNullable(history).ifPresent(StatusHistory::close);
+    cluster.kubectl("delete", "--ignore-not-found", "-f", STABLE_ADDRESSES);
+  }
+
+  @Test
+  @Order(1)
+  void rollingRestartsCauseNoCriticalProblem(TestReporter reporter) {
+    while (restarts < RESTARTS) {
+      var before = zk.uids();
+      var begin = Instant.now();
+      kubectl("rollout", "restart", "statefulset/zk");
+      await(() -> assertThat(zk.uids()).hasSize(3).doesNotContainAnyElementsOf(before));
+      zk.awaitReady();
+      reporter.publishEntry("rolling restart " + ++restarts, load.events(begin));
+      takeNotes();
+    }
+    assertThat(criticalProblems()).isEmpty();
+  }
+
+  /** Each member in turn, the leader included. */
+  @Test
+  @Order(2)
+  void norDoReplacementsThatNeedAFullSnapshot(TestReporter reporter) {
+    while (replacements < REPLACEMENTS) {
+      var member = "zk-" + replacements % 3;
+      var volume = volume(member);
+      var pods = zk.uids();
+      long snapshots = snapshotsSentByOthers(member);
+      long writes = bulk.acknowledged();
+      var begin = Instant.now();
+      kubectl("annotate", "pod", member, Labels.REPLACE + "=true");
+      await(() -> {
+        assertThat(volume(member)).isNotEmpty().isNotEqualTo(volume);
+        assertThat(zk.uids()).hasSize(3).isNotEqualTo(pods);
+      });
+      zk.awaitReady();
+      reporter.publishEntry("replacement " + ++replacements, load.events(begin));
+      takeNotes();
+      assertThat(snapshotsSentByOthers(member)).as("full snapshots").isGreaterThan(snapshots);
+      assertThat(bulk.acknowledged()).as("writes meanwhile").isGreaterThan(writes);
+    }
+    assertThat(criticalProblems()).isEmpty();
+  }
+
+  @Test
+  @Order(3)
+  void noCriticalProblemFollowsAndNoWriteIsLost(TestReporter reporter) throws Exception {
+    var end = Instant.now().plus(AFTERWARDS);
+    await("the diagnosis has examined the last member", () -> Instant.now().isAfter(end));
+    takeNotes();
+    bulk.stop();
+    var account = load.settle();
+    reporter.publishEntry(
+        "summary",
+        ("%d rolling restarts, %d replacements, %d writes (%d read back, %d lost), highest digest"
+                + " mismatch count %d, critical problems %s, all reported rules %s")
+            .formatted(
+                restarts,
+                replacements,
+                bulk.acknowledged() + account.acknowledged(),
+                account.acknowledged(),
+                account.lost().size(),
+                mostMismatches,
+                criticalProblems(),
+                problems().map(ProblemStatus::rule).distinct().sorted().toList()));
+    assertThat(zk.condition("DiagnosisClear"))
+        .as("the diagnosis runs")
+        .doesNotStartWith("Unknown")
+        .isNotEmpty();
+    assertThat(criticalProblems()).isEmpty();
+    account.assertKept();
+  }
+
+  /** A restart resets a member's counters, and events expire. */
+  private void takeNotes() {
+    for (var address : zk.addresses().values()) {
+      mostMismatches =
+          Math.max(mostMismatches, MemberFigures.at(address, Figure.DIGEST_MISMATCHES));
+    }
+    cluster.client().v1().events().inNamespace(NAMESPACE).list().getItems().stream()
+        .filter(event -> Reason.PROBLEM_DETECTED.text().equals(event.getReason()))
+        .filter(event -> namesCriticalRule(event.getMessage()))
+        .forEach(event -> criticalEvents.add(event.getMessage()));
+  }
+
+  /** An event has no level, so a warning that has become critical shows only in the status. */
+  private static boolean namesCriticalRule(String message) {
+    return Rules.all().stream()
+        .anyMatch(rule -> rule.level() == Level.CRITICAL && message.contains(rule.name() + ": "));
+  }
+
+  private Stream<ProblemStatus> problems() {
+    return history.all().stream()
+        .flatMap(status -> Stream.ofNullable(status.problems()))
+        .flatMap(List::stream);
+  }
+
+  private List<String> criticalProblems() {
+    return Stream.concat(
+            problems()
+                .filter(problem -> Level.CRITICAL.text().equals(problem.level()))
+                .map(problem -> problem.rule() + ": " + problem.message()),
+            criticalEvents.stream())
+        .distinct()
+        .toList();
+  }
+
+  /** The uid of the member's PVC; empty while it has none. */
+  private String volume(String member) {
+    var claims = cluster.client().persistentVolumeClaims().inNamespace(NAMESPACE);
+    return Optional.ofNullable(claims.withName("data-" + member).get())
+        .map(claim -> claim.getMetadata().getUid())
+        .orElse("");
+  }
+
+  private long snapshotsSentByOthers(String member) {
+    var others = zk.addresses();
+    others.remove(member);
+    return others.values().stream().mapToLong(at -> MemberFigures.at(at, Figure.SNAP_SYNCS)).sum();
+  }
+}
