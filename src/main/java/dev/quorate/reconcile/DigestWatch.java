@@ -1,6 +1,6 @@
 package dev.quorate.reconcile;
 
-import dev.quorate.diagnosis.sample.DataComparison;
+import dev.quorate.diagnosis.comparison.DataComparison;
 import dev.quorate.diagnosis.sample.EnsembleSample;
 import dev.quorate.model.MemberId;
 import dev.quorate.zookeeper.HashReport;

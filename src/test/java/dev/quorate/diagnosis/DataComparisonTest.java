@@ -2,7 +2,7 @@ package dev.quorate.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.diagnosis.sample.DataComparison;
+import dev.quorate.diagnosis.comparison.DataComparison;
 import dev.quorate.diagnosis.sample.EnsembleSample;
 import dev.quorate.diagnosis.sample.Figure;
 import dev.quorate.facts.Probed;

@@ -1,6 +1,6 @@
 package dev.quorate.diagnosis;
 
-import dev.quorate.diagnosis.sample.DataComparison;
+import dev.quorate.diagnosis.comparison.DataComparison;
 import dev.quorate.diagnosis.sample.EnsembleSample;
 import dev.quorate.diagnosis.sample.Figure;
 import dev.quorate.diagnosis.sample.Figures;

@@ -134,7 +134,7 @@ public record EnsembleSample(
   }
 
   /** The same when each member's data have been compared with the others'. */
-  EnsembleSample compared(Function<MemberSample, OptionalDouble> otherResults) {
+  public EnsembleSample compared(Function<MemberSample, OptionalDouble> otherResults) {
     return with(member -> member.with(otherResults.apply(member)));
   }
 

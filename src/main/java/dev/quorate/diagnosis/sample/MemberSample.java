@@ -87,12 +87,12 @@ public record MemberSample(
   }
 
   /** Empty without a pod. */
-  String podUid() {
+  public String podUid() {
     return seen.pod().map(PodFacts::uid).orElse("");
   }
 
   /** Which data it has; without a volume, those of its pod. */
-  String volumeUid() {
+  public String volumeUid() {
     return seen.claim().map(ClaimFacts::uid).orElseGet(this::podUid);
   }
 

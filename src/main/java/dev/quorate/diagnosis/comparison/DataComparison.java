@@ -1,7 +1,9 @@
-package dev.quorate.diagnosis.sample;
+package dev.quorate.diagnosis.comparison;
 
-import dev.quorate.diagnosis.sample.MemberProgress.Reading;
-import dev.quorate.diagnosis.sample.MemberProgress.Step;
+import dev.quorate.diagnosis.comparison.MemberProgress.Reading;
+import dev.quorate.diagnosis.comparison.MemberProgress.Step;
+import dev.quorate.diagnosis.sample.EnsembleSample;
+import dev.quorate.diagnosis.sample.MemberSample;
 import dev.quorate.facts.ComparedData;
 import dev.quorate.facts.ServerFacts.Serving;
 import dev.quorate.model.MemberId;

@@ -1,5 +1,7 @@
-package dev.quorate.diagnosis.sample;
+package dev.quorate.diagnosis.comparison;
 
+import dev.quorate.diagnosis.sample.Figure;
+import dev.quorate.diagnosis.sample.MemberSample;
 import java.util.OptionalDouble;
 
 /**
