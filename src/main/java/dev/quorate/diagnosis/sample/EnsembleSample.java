@@ -88,7 +88,7 @@ public record EnsembleSample(
                   VolumeUse.of(state, id, words, volumeUse),
                   LogSigns.NONE,
                   ProbeSummary.NONE,
-                  words.figures().get(Figure.DIGEST_MISMATCHES)));
+                  OptionalDouble.empty()));
         });
     return new EnsembleSample(
         state.now(),
@@ -134,7 +134,7 @@ public record EnsembleSample(
   }
 
   /** The same when each member's data have been compared with the others'. */
-  EnsembleSample compared(Function<MemberSample, OptionalDouble> otherResults) {
+  public EnsembleSample compared(Function<MemberSample, OptionalDouble> otherResults) {
     return with(member -> member.with(otherResults.apply(member)));
   }
 
