@@ -300,7 +300,20 @@ final class LoopWiring {
         logs,
         performance::summaries,
         new ConnectedClients(logs, given.config().probeTimeout())::of,
-        new ClientPods(given.client(), given.config().namespaces())::at);
+        new ClientPods(given.client(), given.config().namespaces())::at,
+        (names, server) -> barrier(given, names, server));
+  }
+
+  /** The next sample shows whether the transaction was committed. */
+  private static void barrier(OperatorProcess.LoopDependencies given, Names names, String server) {
+    superuser(given.client(), names)
+        .filter(_ -> given.leadership().isHeld())
+        .ifPresent(login -> {
+          try (var session =
+              new CuratorZooKeeperAdmin(ADMIN_TIMEOUTS).open(List.of(server), login)) {
+            var _ = session.barrier();
+          }
+        });
   }
 
   private static Sampler sampler(

@@ -181,7 +181,15 @@ public final class Planner {
       return builder.blocked(sought);
     }
     var input =
-        new PlanInput(ensemble, state, formation, topology.get(), desired, builder.health(), slot);
+        new PlanInput(
+            ensemble,
+            state,
+            formation,
+            topology.get(),
+            desired,
+            builder.health(),
+            slot,
+            recent.compared());
     var otherVolumes = otherVolumes(input);
     if (!otherVolumes.isEmpty()) {
       return builder.blocked(otherVolumes);
@@ -221,7 +229,8 @@ public final class Planner {
         topology,
         render.apply(input.ensemble(), topology),
         input.health(),
-        input.slot());
+        input.slot(),
+        input.compared());
   }
 
   /** When nothing can be decided: the members are told of, and nothing is done. */

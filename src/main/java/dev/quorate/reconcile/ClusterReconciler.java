@@ -167,7 +167,8 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
     var before = statuses.newest(cluster);
     var seen =
         parts.observer().observe(names, ResourceReader.says(cluster, names, before), context);
-    var recent = new Recent(findings.filling(), LeaderHistory.unplannedElection(before));
+    var compared = parts.sampler().compared(ResourceID.fromResource(cluster));
+    var recent = new Recent(findings.filling(), LeaderHistory.unplannedElection(before), compared);
     var validated =
         new MigrationSource(context.getPrimaryCache()::list)
             .rejection(cluster, seen.state())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.diagnosis.rule.Level;
 import dev.quorate.diagnosis.sample.Figure;
+import dev.quorate.testing.ObservedStates;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +58,18 @@ class HealthySituationsTest {
     assertThat(
             criticalAfter(1, readOnly().but(states -> states.electing(1).electing(2).unrecorded())))
         .isEmpty();
+  }
+
+  @Test
+  void aFollowerCountsAnErrorWhenTheOperatorRestartsItsLeader() {
+    long epoch = ObservedStates.EPOCH;
+    var before = Scene.healthy().tells(Figure.UNRECOVERABLE_ERRORS, 0);
+    var after =
+        Scene.healthy().but(s -> s.epoch(epoch + 3)).tells(1, Figure.UNRECOVERABLE_ERRORS, 3);
+    assertThat(critical(new Watch().sees(1, () -> before).sees(1, () -> after)))
+        .containsExactly("UnrecoverableError");
+    after.planned(epoch + 1, epoch + 2, epoch + 3);
+    assertThat(critical(new Watch().sees(1, () -> before).sees(1, () -> after))).isEmpty();
   }
 
   private static Scene readOnly() {

@@ -2,21 +2,29 @@ package dev.quorate.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.facts.ComparedData;
 import dev.quorate.facts.PodFacts;
 import dev.quorate.facts.Probed;
 import dev.quorate.facts.ServerFacts.Load;
 import dev.quorate.facts.ServerFacts.Totals;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import dev.quorate.plan.Action;
+import dev.quorate.plan.Blocker;
+import dev.quorate.plan.Plan;
+import dev.quorate.plan.Recent;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.MemberSketch;
 import dev.quorate.testing.ObservedStates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -231,6 +239,21 @@ class CanaryTest {
   void aDigestMismatchHoldsTheRollUntilTheDataHasBeenCompared() {
     assertThat(next(fares(soaked(), 1, totals(1, 1, 1)))).containsExactly(SOAKS);
     assertThat(next(fares(soaked(), 2, totals(1, 1, 1)))).containsExactly(FOLLOWS);
+  }
+
+  @Test
+  void theComparisonDecidesWhatDigestMismatchesMean() {
+    var canary = Set.of(new MemberId(1));
+    assertThat(compared(new ComparedData(canary, Set.of())).actions())
+        .hasAtLeastOneElementOfType(Action.EvictPod.class);
+    assertThat(compared(new ComparedData(Set.of(), canary)).blockers())
+        .extracting(Blocker::reason)
+        .containsExactly(Reason.CANARY_REGRESSED);
+  }
+
+  private Plan compared(ComparedData data) {
+    var state = fares(soaked(), 1, totals(1, 1, 9)).build();
+    return steps.plan(THREE, state, new Recent(Map.of(), Optional.empty(), data));
   }
 
   @Test

@@ -144,14 +144,14 @@ class VolumeClassTest {
         .isEqualTo(
             "spec.storage.data.storageClassName is fast, and zk-0, zk-1, zk-2 have volumes of class"
                 + " standard; no volume can change its class, so replace these members one by one,"
-                + " the leader last; next: kubectl annotate pod zk-0"
+                + " the leader last; next: kubectl annotate pod zk-0 -n ns"
                 + " zookeeper.quorate.dev/replace=true");
     assertThat(message(FAST, replaced("data-zk-0").build()))
         .contains("zk-1, zk-2 have volumes")
-        .endsWith("kubectl annotate pod zk-2 zookeeper.quorate.dev/replace=true");
+        .endsWith("kubectl annotate pod zk-2 -n ns zookeeper.quorate.dev/replace=true");
     assertThat(message(FAST, replaced("data-zk-0", "data-zk-2").build()))
         .contains("fast, and zk-1 has a volume of class standard")
-        .endsWith("kubectl annotate pod zk-1 zookeeper.quorate.dev/replace=true");
+        .endsWith("kubectl annotate pod zk-1 -n ns zookeeper.quorate.dev/replace=true");
   }
 
   @Test

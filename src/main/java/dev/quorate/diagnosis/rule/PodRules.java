@@ -103,9 +103,9 @@ public final class PodRules {
               .says(
                   "has different data than the other members",
                   "Its clients may read data that was never written, or miss data that was",
-                  "If all followers are named, replace none of them: the leader's data may be"
-                      + " wrong. Otherwise save the log of the one member that differs from the"
-                      + " majority, then replace it: kubectl annotate pod {pod} -n {namespace}"
+                  "A comparison with the majority of the voters has confirmed this. Save the"
+                      + " member's log and any data that only it has, then replace it, which"
+                      + " deletes its volumes: kubectl annotate pod {pod} -n {namespace}"
                       + " zookeeper.quorate.dev/replace=true",
                   Commands.LOG)
               .when(
@@ -125,13 +125,8 @@ public final class PodRules {
                   Commands.LOG)
               .when(
                   Patience.AT_ONCE.lookingBack(WINDOW),
-                  // A follower that loses its leader while it forwards a request counts one as
-                  // well.
                   Measure.of(
-                          "unrecoverable errors in 10 minutes",
-                          "",
-                          (samples, member) ->
-                              samples.growth(member, Figure.UNRECOVERABLE_ERRORS, WINDOW))
+                          "unrecoverable errors in 10 minutes", "", PodRules::unrecoverableErrors)
                       .above(2),
                   "MemberMissing",
                   "RequestQueue",
@@ -188,6 +183,13 @@ public final class PodRules {
         .filter(_ -> member.seen().pod().isPresent())
         .map(then -> OptionalDouble.of(member.restarts() - then.restarts()))
         .orElse(OptionalDouble.empty());
+  }
+
+  /** A follower that loses its leader while it forwards a request counts one as well. */
+  private static OptionalDouble unrecoverableErrors(RecentSamples samples, MemberSample member) {
+    return samples.growth(member, Figure.UNRECOVERABLE_ERRORS, WINDOW).stream()
+        .map(errors -> Math.max(0, errors - samples.plannedElections()))
+        .findFirst();
   }
 
   private static Optional<String> lastExit(MemberSample member) {

@@ -77,7 +77,7 @@ public final class VolumeClassRule implements PlanningRule {
     return isOnlyVoter
         ? "no volume can change its class, and %s is the only voter: set spec.replicas to 3 first, then replace it"
             .formatted(input.name(next))
-        : "no volume can change its class, so replace these members one by one, the leader last; next: kubectl annotate pod %s %s=true"
-            .formatted(input.name(next), Labels.REPLACE);
+        : "no volume can change its class, so replace these members one by one, the leader last; next: kubectl annotate pod %s -n %s %s=true"
+            .formatted(input.name(next), input.ensemble().names().namespace(), Labels.REPLACE);
   }
 }
