@@ -19,7 +19,7 @@ metadata:
 spec:
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: "Delete"
-    whenScaled: "Delete"
+    whenScaled: "Retain"
   podManagementPolicy: "Parallel"
   replicas: 3
   revisionHistoryLimit: 3

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
-/**
- * What happens to volumes that are no longer used; the words mean what they mean in StatefulSets.
- */
+/** What happens to PVCs that are no longer used. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RetentionSpec(
@@ -16,7 +14,7 @@ public record RetentionSpec(
         @Change(Cost.LIVE)
         RetentionPolicy whenDeleted,
     @JsonPropertyDescription(
-            "When a member has left the ensemble: Retain keeps its volume, Delete removes it."
-                + " Default Retain.")
-        @Change(Cost.LIVE)
+            "For members that have left the ensemble: Retain keeps their PVCs, Delete makes the"
+                + " operator delete them. Scaling the StatefulSet by hand deletes none. Default Retain.")
+        @Change(Cost.NOTHING)
         RetentionPolicy whenScaled) {}

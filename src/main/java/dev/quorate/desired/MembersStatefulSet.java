@@ -6,7 +6,6 @@ import dev.quorate.desired.pod.MemberVolumes;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Role;
-import dev.quorate.model.ServerLine;
 import dev.quorate.model.Storage;
 import dev.quorate.model.Topology;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -31,8 +30,7 @@ final class MembersStatefulSet {
         .withType("OnDelete")
         .endUpdateStrategy()
         .withRevisionHistoryLimit(3)
-        .withPersistentVolumeClaimRetentionPolicy(
-            retention(ensemble.storage(), areStopped(ensemble, role, topology)))
+        .withPersistentVolumeClaimRetentionPolicy(retention(ensemble.storage()))
         .withNewSelector()
         .withMatchLabels(Labels.members(ensemble.names().cluster(), role))
         .endSelector()
@@ -42,19 +40,15 @@ final class MembersStatefulSet {
         .build();
   }
 
-  /** Members without a pod have not left, and Kubernetes cannot tell the two apart (I10). */
-  private static boolean areStopped(Ensemble ensemble, Role role, Topology topology) {
-    var listed = topology.servers().stream().filter(ensemble.names()::isOurs).map(ServerLine::id);
-    return topology.replicas(role) < ensemble.names().numbering().podsFor(role, listed.toList());
-  }
-
-  private static StatefulSetPersistentVolumeClaimRetentionPolicy retention(
-      Storage storage, boolean stopped) {
+  /**
+   * Scaling never deletes a PVC: a member without a pod has not necessarily left, and Kubernetes
+   * cannot tell the two apart. The operator itself deletes the PVCs of members that left (I10).
+   */
+  private static StatefulSetPersistentVolumeClaimRetentionPolicy retention(Storage storage) {
     return switch (storage) {
       case Storage.Persistent(_, _, var retention) ->
           new StatefulSetPersistentVolumeClaimRetentionPolicy(
-              retention.whenDeleted().keyword(),
-              (stopped ? Storage.Policy.RETAIN : retention.whenScaled()).keyword());
+              retention.whenDeleted().keyword(), Storage.Policy.RETAIN.keyword());
       case Storage.Ephemeral _ -> null;
     };
   }

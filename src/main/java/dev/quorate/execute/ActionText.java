@@ -23,7 +23,7 @@ final class ActionText {
       case Action.RetryStart r ->
           "have the kubelet look again at pod %s, whose server has not answered for %s"
               .formatted(r.pod(), r.awaited());
-      case Action.Prune p -> "prune %s %s".formatted(p.kind(), p.name());
+      case Action.Prune p -> "prune %s %s".formatted(p.kind().text(), p.name());
       case Action.Reconfigure r -> "reconfigure (%s)".formatted(r.message());
       case Action.AddPod a -> "add a pod (%s)".formatted(a.message());
       case Action.RemovePods r -> "remove pods (%s)".formatted(r.message());
@@ -34,6 +34,8 @@ final class ActionText {
       case Action.GrowUnasked(var growth) -> of(growth);
       case Action.OrphanPods o -> "orphan the pods of StatefulSet " + o.set();
       case Action.ReplaceVolumes r -> "replace volumes (%s)".formatted(r.message());
+      case Action.DeleteVolumes d ->
+          "delete the PVCs of members that left (%s)".formatted(d.names());
       case Action.EvictPod e -> "evict pod %s (%s)".formatted(e.pod(), e.message());
       case Action.DeletePod d -> "delete pod %s (%s)".formatted(d.pod(), d.message());
     };

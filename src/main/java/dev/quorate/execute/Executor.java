@@ -5,7 +5,6 @@ import dev.quorate.plan.Action;
 import dev.quorate.plan.Outcomes;
 import dev.quorate.plan.Plan;
 import dev.quorate.plan.WriteResult;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -14,39 +13,57 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Performs a plan: in order, one action at a time, and nothing after the first failure. What stands
- * after a disruptive action does not depend on it, and is done even if that failed; so is what
- * stands after something that members can do without.
+ * Performs a plan in order, one action at a time. After a write that the API server has rejected,
+ * it skips the actions that depend on that write. After any other failure it stops, unless the
+ * failed action is disruptive or optional, because no later action depends on those.
  */
 public final class Executor {
   private static final Logger LOG = LoggerFactory.getLogger(Executor.class);
 
   public Outcomes execute(Plan plan, ClusterWriter writer) {
-    List<Action> done = new ArrayList<>();
-    Optional<Outcomes.Failure> failure = Optional.empty();
+    var progress = new Progress(plan.onRejection().prerequisites());
     for (Action action : plan.actions()) {
-      switch (attempt(action, writer)) {
-        case WriteResult.Unchanged _ -> {}
-        case WriteResult.Changed _ -> {
-          LOG.atInfo().addKeyValue("action", ActionText.of(action)).log("done");
-          done.add(action);
+      if (progress.admits(action)) {
+        var result = logged(action, attempt(action, writer));
+        progress.record(action, result);
+        if (isRejectedGrowth(result)) {
+          growInstead(plan.onRejection().otherGrowth(), writer, progress);
         }
-        case WriteResult.Failed(Reason reason, String message) -> {
+      }
+    }
+    return progress.outcomes();
+  }
+
+  /** A quota may have room for a smaller step, and a policy may reject only one PVC. */
+  private static void growInstead(
+      List<Action.GrowClaim> alternatives, ClusterWriter writer, Progress progress) {
+    for (var growth : alternatives) {
+      var action = new Action.GrowUnasked(growth);
+      var result = attempt(action, writer);
+      if (!isRejectedGrowth(result)) {
+        progress.record(action, logged(action, result));
+        return;
+      }
+    }
+  }
+
+  private static boolean isRejectedGrowth(WriteResult result) {
+    return result instanceof WriteResult.Failed failed
+        && failed.reason() == Reason.VOLUME_CANNOT_GROW;
+  }
+
+  private static WriteResult logged(Action action, WriteResult result) {
+    switch (result) {
+      case WriteResult.Unchanged _ -> {}
+      case WriteResult.Changed _ ->
+          LOG.atInfo().addKeyValue("action", ActionText.of(action)).log("done");
+      case WriteResult.Failed(Reason reason, String message) ->
           LOG.atLevel(reason == Reason.SITUATION_CHANGED ? Level.INFO : Level.WARN)
               .addKeyValue("action", ActionText.of(action))
               .addKeyValue("reason", reason.text())
               .log(message);
-          if (action instanceof Action.Apply apply && apply.isOptional()) {
-            continue;
-          }
-          failure = failure.or(() -> Optional.of(new Outcomes.Failure(action, reason, message)));
-          if (!action.isDisruptive()) {
-            return new Outcomes(done, failure);
-          }
-        }
-      }
     }
-    return new Outcomes(done, failure);
+    return result;
   }
 
   /** Whatever goes wrong, the status is written, and says so. */
@@ -87,11 +104,23 @@ public final class Executor {
               () ->
                   failure(writer.apply(new Action.Apply(begin.membership())))
                       .orElseGet(() -> writer.resize(begin, begin.set())));
+      case Action.DeleteVolumes delete ->
+          failure(writer.barrier(delete, delete.through()))
+              .orElseGet(() -> ifStillSo(delete, writer, () -> deleteVolumes(delete, writer)));
       case Action.RemovePods remove -> removePods(remove, writer);
       case Action.ReplaceVolumes replace ->
           failure(writer.barrier(replace, replace.through()))
               .orElseGet(() -> ifStillSo(replace, writer, () -> writer.replaceVolumes(replace)));
     };
+  }
+
+  private static WriteResult deleteVolumes(Action.DeleteVolumes delete, ClusterWriter writer) {
+    for (var claim : delete.claims()) {
+      if (writer.prune(claim) instanceof WriteResult.Failed failed) {
+        return failed;
+      }
+    }
+    return WriteResult.changed();
   }
 
   /** The look at the world is the last thing before the pods go. */

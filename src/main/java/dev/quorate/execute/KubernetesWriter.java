@@ -7,6 +7,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.plan.Action;
+import dev.quorate.plan.Remedies;
 import dev.quorate.plan.WriteResult;
 import dev.quorate.zookeeper.Login;
 import io.fabric8.kubernetes.api.Pluralize;
@@ -89,10 +90,12 @@ final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public WriteResult apply(Action.Apply action) {
-    if (saysWhoIsMember(action.desired())) {
-      applied.add(action.desired());
+    var object = action.desired();
+    var result = attempt(action, () -> applier.apply(object, live(object), client, holds));
+    if (saysWhoIsMember(object) && !(result instanceof WriteResult.Failed)) {
+      applied.add(object);
     }
-    return apply(action, action.desired());
+    return result;
   }
 
   private boolean saysWhoIsMember(HasMetadata object) {
@@ -168,12 +171,13 @@ final class KubernetesWriter implements ClusterWriter {
 
   private String path(Action.Prune action) {
     return switch (action.kind()) {
-      case "NetworkPolicy" ->
+      case NETWORK_POLICY ->
           "/apis/networking.k8s.io/v1/namespaces/%s/networkpolicies/%s"
               .formatted(namespace(), action.name());
-      case "Service" -> path("services", action.name());
-      case "Pod" -> path("pods", action.name());
-      default -> path("configmaps", action.name());
+      case SERVICE -> path("services", action.name());
+      case POD -> path("pods", action.name());
+      case CONFIG_MAP -> path("configmaps", action.name());
+      case CLAIM -> path("persistentvolumeclaims", action.name());
     };
   }
 
@@ -234,11 +238,6 @@ final class KubernetesWriter implements ClusterWriter {
 
   private Optional<HasMetadata> live(HasMetadata object) {
     return live.apply(object.getKind(), object.getMetadata().getName());
-  }
-
-  private WriteResult apply(Action action, HasMetadata object) {
-    var current = live(object);
-    return attempt(action, () -> applier.apply(object, current, client, holds));
   }
 
   private Optional<Login.Superuser> login() {
@@ -378,11 +377,12 @@ final class KubernetesWriter implements ClusterWriter {
             || ApiAnswer.isNamespaceGoing(e);
     return new WriteResult.Failed(
         outdated ? Reason.SITUATION_CHANGED : Reason.API_REFUSED,
-        "%s: %s%s"
+        "%s: %s%s%s"
             .formatted(
                 ActionText.of(action),
                 outdated ? "it has changed meanwhile and is looked at again; " : "",
-                ApiAnswer.of(e)));
+                ApiAnswer.of(e),
+                Remedies.suffix(action, ApiAnswer.of(e))));
   }
 
   private String namespace() {

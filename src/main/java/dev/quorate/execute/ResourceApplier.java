@@ -1,8 +1,10 @@
 package dev.quorate.execute;
 
+import dev.quorate.desired.object.Fingerprint;
 import dev.quorate.execute.apply.Replacement;
 import dev.quorate.execute.apply.Takeover;
 import dev.quorate.model.Labels;
+import dev.quorate.plan.Remedies;
 import dev.quorate.plan.WriteResult;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
@@ -19,12 +21,12 @@ import java.util.concurrent.ConcurrentHashMap;
  * Server-side apply with the operator's field manager, skipped when the live object already holds
  * everything that is wanted and nothing that was wanted before. An apply carries the version that
  * was read. The answer of the last comparison is kept per object, so that a pass at rest compares
- * numbers only.
+ * fingerprints only.
  */
 public final class ResourceApplier {
   private static final int UNPROCESSABLE = 422;
 
-  private record Comparison(String resourceVersion, int wanted) {}
+  private record Comparison(String resourceVersion, String wanted) {}
 
   /** Whether a live object holds all that is wanted, and nothing that we wanted before. */
   @FunctionalInterface
@@ -44,7 +46,7 @@ public final class ResourceApplier {
       HasMetadata desired, Optional<HasMetadata> found, KubernetesClient client, Holds holds) {
     var live = found.map(object -> isOfAnother(object) ? adopted(desired, object, client) : object);
     var key = ObjectKey.of(desired);
-    int wanted = client.getKubernetesSerialization().asJson(desired).hashCode();
+    String wanted = Fingerprint.of(client.getKubernetesSerialization().asJson(desired));
     if (live.isPresent() && isEqual(key, live.get(), desired, wanted, holds)) {
       return WriteResult.unchanged();
     }
@@ -75,7 +77,8 @@ public final class ResourceApplier {
     try {
       return serverSideApply(desired, client);
     } catch (KubernetesClientException e) {
-      if (e.getCode() != UNPROCESSABLE) {
+      // A policy answers with the same code, and must not be bypassed with a different request.
+      if (e.getCode() != UNPROCESSABLE || Remedies.isFromPolicy(ApiAnswer.of(e))) {
         throw e;
       }
       if (!exists) {
@@ -114,7 +117,7 @@ public final class ResourceApplier {
   }
 
   private boolean isEqual(
-      ObjectKey key, HasMetadata live, HasMetadata desired, int wanted, Holds holds) {
+      ObjectKey key, HasMetadata live, HasMetadata desired, String wanted, Holds holds) {
     var comparison = new Comparison(version(live), wanted);
     if (comparison.equals(equal.get(key))) {
       return true;

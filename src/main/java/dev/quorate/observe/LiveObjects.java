@@ -2,15 +2,22 @@ package dev.quorate.observe;
 
 import dev.quorate.facts.LiveObject;
 import dev.quorate.model.Labels;
+import dev.quorate.model.Storage;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The cluster's objects as the API server had them when the pass began. */
@@ -82,7 +89,33 @@ public final class LiveObjects {
         object instanceof Pod pod && !labels.containsKey(Labels.ROLE)
             ? Optional.of(JobPod.trial(pod))
             : Optional.empty(),
-        address.map(told::get));
+        address.map(told::get),
+        flags(object));
+  }
+
+  private static Set<LiveObject.Flag> flags(HasMetadata object) {
+    return switch (object) {
+      case PersistentVolumeClaim claim
+          when ApiDefaults.annotations(claim.getMetadata()).containsKey(Labels.LEFT) ->
+          Set.of(LiveObject.Flag.LEFT);
+      case PodDisruptionBudget budget when blocksEvictions(budget) ->
+          Set.of(LiveObject.Flag.BLOCKS_EVICTIONS);
+      case StatefulSet set when deletesWhenScaled(set) ->
+          Set.of(LiveObject.Flag.DELETES_CLAIMS_WHEN_SCALED);
+      default -> Set.of();
+    };
+  }
+
+  private static boolean blocksEvictions(PodDisruptionBudget budget) {
+    return budget.getSpec() != null
+        && new IntOrString(0).equals(budget.getSpec().getMaxUnavailable());
+  }
+
+  private static boolean deletesWhenScaled(StatefulSet set) {
+    return Optional.ofNullable(set.getSpec())
+        .map(StatefulSetSpec::getPersistentVolumeClaimRetentionPolicy)
+        .filter(policy -> Storage.Policy.DELETE.keyword().equals(policy.getWhenScaled()))
+        .isPresent();
   }
 
   /** Headless Services have none. */

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +21,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** One write to the world. Executed in the order of the plan; the first failure ends the pass. */
+/**
+ * One write to the world. Actions are executed in the order of the plan; {@link Prerequisites} says
+ * which ones are skipped after a rejected write.
+ */
 public sealed interface Action permits Action.Disruptive, Action.Harmless {
 
   /** Makes an object what it should be; nothing is sent when it already is. Disturbs nobody. */
@@ -38,6 +44,12 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
           || (desired instanceof Service service
               && service.getSpec().getType() == null
               && service.getSpec().getSelector().containsKey(Labels.POD_NAME));
+    }
+
+    /** Whether it sets the PDB to {@code maxUnavailable: 0}. */
+    public boolean closesBudget() {
+      return desired instanceof PodDisruptionBudget budget
+          && budget.getSpec().getMaxUnavailable().getIntVal() == 0;
     }
   }
 
@@ -88,7 +100,39 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
   record GrowUnasked(GrowClaim growth) implements Harmless {}
 
   /** Deletes an object of ours that nothing uses any more. */
-  record Prune(String kind, String name, String uid) implements Harmless {}
+  record Prune(Kind kind, String name, String uid) implements Harmless {
+
+    /** The kinds of object that can be pruned. */
+    public enum Kind {
+      CONFIG_MAP("ConfigMap"),
+      SERVICE("Service"),
+      NETWORK_POLICY("NetworkPolicy"),
+      POD("Pod"),
+      /** Only as a part of {@link DeleteVolumes}. */
+      CLAIM("PersistentVolumeClaim");
+
+      private final String text;
+
+      Kind(String text) {
+        this.text = text;
+      }
+
+      public String text() {
+        return text;
+      }
+    }
+
+    /** Takes the kind as Kubernetes spells it, and throws for one that cannot be pruned. */
+    public Prune(String kind, String name, String uid) {
+      this(
+          Stream.of(Kind.values())
+              .filter(known -> known.text().equals(kind))
+              .findFirst()
+              .orElseThrow(() -> new IllegalArgumentException("cannot prune a " + kind)),
+          name,
+          uid);
+    }
+  }
 
   /**
    * Deletes a broken pod so that its StatefulSet makes it again. Disruptive: preceded by an
@@ -245,6 +289,23 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
       implements Disruptive {
     public ReplaceVolumes {
       volumes = List.copyOf(volumes);
+    }
+  }
+
+  /**
+   * Deletes the PVCs of members that have left and whose pods are gone, after a real write has
+   * committed without them (I5, I10). Disturbs no member, but is preceded by an uncached read (I8).
+   *
+   * @param through who takes the write, as {@code host:port}
+   */
+  record DeleteVolumes(List<Prune> claims, List<String> through) implements Harmless {
+    public DeleteVolumes {
+      claims = List.copyOf(claims);
+    }
+
+    /** The names of the PVCs, for messages. */
+    public String names() {
+      return claims.stream().map(Prune::name).collect(Collectors.joining(", "));
     }
   }
 

@@ -5,7 +5,6 @@ import dev.quorate.health.MemberHealth;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Revisions;
-import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +22,7 @@ import java.util.stream.Stream;
  * @param formedVersion config version (hex) of the formed record, once there is one
  * @param ahead what a person has to approve; known to be nothing when nothing has to be
  * @param requeue when to look again without an event
+ * @param onRejection how to continue when the API server rejects a write
  */
 public record Plan(
     Stage stage,
@@ -32,11 +32,35 @@ public record Plan(
     Optional<Revisions> revisions,
     Optional<String> formedVersion,
     Probed<Optional<Ahead>> ahead,
-    Duration requeue) {
+    Duration requeue,
+    OnRejection onRejection) {
 
   public Plan {
     actions = List.copyOf(actions);
     blockers = List.copyOf(blockers);
+  }
+
+  /** A plan in which every action depends on all earlier ones. */
+  @SuppressWarnings("checkstyle:ParameterNumber")
+  public Plan(
+      Stage stage,
+      List<Action> actions,
+      List<Blocker> blockers,
+      SortedMap<MemberId, MemberHealth> health,
+      Optional<Revisions> revisions,
+      Optional<String> formedVersion,
+      Probed<Optional<Ahead>> ahead,
+      Duration requeue) {
+    this(
+        stage,
+        actions,
+        blockers,
+        health,
+        revisions,
+        formedVersion,
+        ahead,
+        requeue,
+        OnRejection.STOP);
   }
 
   /** Whether nothing is wrong and nothing is awaited. */
@@ -56,26 +80,42 @@ public record Plan(
 
   /** The same, with what lies ahead. */
   public Plan foreseeing(Probed<Optional<Ahead>> what) {
-    return new Plan(stage, actions, blockers, health, revisions, formedVersion, what, requeue);
+    return new Plan(
+        stage, actions, blockers, health, revisions, formedVersion, what, requeue, onRejection);
+  }
+
+  /** The same plan, in which a rejected write holds back only the actions that depend on it. */
+  public Plan with(Prerequisites prerequisites) {
+    return with(new OnRejection(Optional.of(prerequisites), onRejection.otherGrowth()));
+  }
+
+  private Plan with(OnRejection other) {
+    return new Plan(
+        stage, actions, blockers, health, revisions, formedVersion, ahead, requeue, other);
+  }
+
+  /** The same plan, with the volume expansions to try when the planned one is rejected. */
+  public Plan orGrowing(List<Action.GrowClaim> alternatives) {
+    return with(new OnRejection(onRejection.prerequisites(), alternatives));
   }
 
   /** The same with one more action, after all others. */
   public Plan and(Action last) {
     var all = Stream.concat(actions.stream(), Stream.of(last)).toList();
-    return new Plan(stage, all, blockers, health, revisions, formedVersion, ahead, requeue);
+    return new Plan(
+        stage, all, blockers, health, revisions, formedVersion, ahead, requeue, onRejection);
   }
 
   /** The same; of an ensemble that is ready, one more thing is said. */
   public Plan noting(String more) {
     var said = stage.isReady() ? new Stage(stage.reason(), stage.message() + "; " + more) : stage;
-    return new Plan(said, actions, blockers, health, revisions, formedVersion, ahead, requeue);
+    return new Plan(
+        said, actions, blockers, health, revisions, formedVersion, ahead, requeue, onRejection);
   }
 
   /** Whether the disruption budget lets nobody go. */
   public boolean refusesEvictions() {
     return actions.stream()
-        .anyMatch(action ->
-            action instanceof Action.Apply(PodDisruptionBudget budget)
-                && budget.getSpec().getMaxUnavailable().getIntVal() == 0);
+        .anyMatch(action -> action instanceof Action.Apply apply && apply.closesBudget());
   }
 }

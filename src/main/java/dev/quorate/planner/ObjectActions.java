@@ -8,12 +8,15 @@ import dev.quorate.model.Role;
 import dev.quorate.plan.Action;
 import dev.quorate.plan.PlanInput;
 import dev.quorate.planner.membership.BackupTrial;
+import dev.quorate.planner.membership.Contacts;
 import dev.quorate.planner.membership.NameConflictCheck;
 import dev.quorate.planner.quorum.EmptyStart;
 import dev.quorate.planner.tls.AuthorityChange;
 import dev.quorate.planner.tls.Certificates;
 import dev.quorate.planner.volume.ClaimRecords;
 import dev.quorate.planner.volume.ClaimTemplates;
+import dev.quorate.planner.volume.DepartedVolumes;
+import dev.quorate.planner.volume.LogClaimRecords;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -33,6 +36,7 @@ final class ObjectActions {
 
   static List<Action> of(PlanInput input) {
     List<Action> actions = new ArrayList<>(ClaimRecords.of(input));
+    actions.addAll(LogClaimRecords.of(input));
     if (!input.state().superuser().exists()) {
       actions.add(new Action.CreateSuperuser());
     }
@@ -102,6 +106,14 @@ final class ObjectActions {
     return Stream.of(configurations(input), networkPolicy(input), outsideServices(input))
         .flatMap(actions -> actions)
         .toList();
+  }
+
+  /** Deletes the PVCs of members that have left, if the retention policy says so. */
+  static Optional<Action> deleteVolumes(PlanInput input) {
+    var claims = DepartedVolumes.toDelete(input);
+    return claims.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Action.DeleteVolumes(claims, Contacts.of(input)));
   }
 
   /** A load balancer costs money. */

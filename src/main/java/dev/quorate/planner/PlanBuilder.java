@@ -1,6 +1,7 @@
 package dev.quorate.planner;
 
 import dev.quorate.desired.DesiredResources;
+import dev.quorate.facts.LiveObject;
 import dev.quorate.facts.ObservedState;
 import dev.quorate.facts.Probed;
 import dev.quorate.health.Arithmetic;
@@ -15,6 +16,7 @@ import dev.quorate.plan.Action;
 import dev.quorate.plan.Blocker;
 import dev.quorate.plan.Plan;
 import dev.quorate.plan.PlanInput;
+import dev.quorate.plan.Prerequisites;
 import dev.quorate.plan.RuleResult;
 import dev.quorate.plan.Stage;
 import dev.quorate.planner.handover.Handover;
@@ -27,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes a decision down as a plan, with the health of every member beside it. */
@@ -44,12 +47,17 @@ record PlanBuilder(
   }
 
   Plan paused() {
+    var hazards = PausedHazards.of(ensemble.names(), state, topology).toList();
     return plan(
         new Stage(
             Reason.PAUSED,
-            "spec.paused is true, nothing is changed; " + Arithmetic.of(state.quorum())),
+            "spec.paused is true, nothing is changed; "
+                + Arithmetic.of(state.quorum())
+                + hazards.stream().map(b -> "; " + b.message()).collect(Collectors.joining())),
         List.of(),
-        CertificateRule.whilePaused(state.tls(), state.now()).stream().toList(),
+        Stream.concat(
+                CertificateRule.whilePaused(state.tls(), state.now()).stream(), hazards.stream())
+            .toList(),
         Optional.empty(),
         intervals.atRest());
   }
@@ -75,15 +83,31 @@ record PlanBuilder(
   }
 
   Plan decided(PlanInput input, RuleResult result) {
+    var names = ensemble.names();
+    return withActions(input, result)
+        .with(
+            new Prerequisites(
+                names,
+                state.object("ServiceAccount", names.serviceAccount()).isPresent(),
+                state.objects().stream()
+                    .filter(object -> object.kind().equals("Service") && !object.managed())
+                    .map(LiveObject::name)
+                    .collect(Collectors.toSet()),
+                result instanceof RuleResult.Begin && result.takesVote()));
+  }
+
+  private Plan withActions(PlanInput input, RuleResult result) {
     List<Action> actions = new ArrayList<>(ObjectActions.of(input));
     var desired = Optional.of(input.desired());
     return switch (result) {
       case RuleResult.Pass _ -> {
         actions.addAll(ObjectActions.prune(input));
+        ObjectActions.deleteVolumes(input).ifPresent(actions::add);
         yield plan(atRest(), actions, List.of(), desired, intervals.atRest());
       }
       case RuleResult.Tell(Stage stage, List<Blocker> blockers) -> {
         actions.addAll(ObjectActions.prune(input));
+        ObjectActions.deleteVolumes(input).ifPresent(actions::add);
         yield plan(stage, actions, blockers, desired, intervals.atRest());
       }
       case RuleResult.Wait(Stage stage, List<Blocker> blockers) -> {
@@ -98,7 +122,7 @@ record PlanBuilder(
       case RuleResult.Held(Stage stage, List<Blocker> blockers, Instant until) ->
           plan(stage, actions, blockers, desired, intervals.until(state.now(), until));
       case RuleResult.Act(Stage stage, Action action) -> {
-        // Whoever is helped need not wait for what members can do without, should that be refused.
+        // A repair does not wait for writes that the members can do without.
         List<Action> later = new ArrayList<>(actions);
         later.retainAll(ObjectActions.dispensable(input));
         actions.removeAll(later);

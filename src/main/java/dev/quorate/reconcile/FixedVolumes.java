@@ -7,7 +7,9 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Mount;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.plan.Remedies;
 import dev.quorate.validation.subject.Warning;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -23,17 +25,23 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Which volumes could not grow, although they have a {@code maxSize}? The API server knows their
- * class, which the operator may not read; so it is asked for more, without effect. That is said
- * long before the night in which they fill.
+ * Warns of volumes that have a {@code maxSize} but could not be expanded, long before they fill.
+ * Only the API server knows the StorageClass, the quotas and the policies, so the next automatic
+ * step is sent to it as a dry run.
  */
 final class FixedVolumes {
-  /** Somebody who has read the warning allows it, and wants to see the warning go. */
-  private static final Duration ASK_AGAIN = Duration.ofMinutes(1);
+  /** A warning disappears soon after its cause has been removed. */
+  private static final Duration AFTER_REJECTION = Duration.ofMinutes(1);
 
-  private record Verdict(Instant asked, Optional<String> refusal) {
-    boolean holds(Instant now) {
-      return refusal.isEmpty() || asked.plus(ASK_AGAIN).isAfter(now);
+  /** Other workloads may use up a quota that had room. */
+  private static final Duration AFTER_ACCEPTANCE = Duration.ofMinutes(30);
+
+  private static final int UNPROCESSABLE = 422;
+
+  private record Verdict(Instant asked, long bytes, Optional<String> refusal) {
+    boolean holds(long step, Instant now) {
+      var validity = refusal.isEmpty() ? AFTER_ACCEPTANCE : AFTER_REJECTION;
+      return bytes == step && asked.plus(validity).isAfter(now);
     }
   }
 
@@ -52,10 +60,14 @@ final class FixedVolumes {
     Map<String, Verdict> now = new HashMap<>();
     SortedMap<String, Warning> warnings = new TreeMap<>();
     for (var volume : growing(ensemble, state)) {
+      long step = nextStep(ensemble, volume);
+      if (step <= size(volume)) {
+        continue;
+      }
       var verdict =
           Optional.ofNullable(before.get(volume.uid()))
-              .filter(known -> known.holds(state.now()))
-              .or(() -> ask(volume, names.namespace(), state.now(), client));
+              .filter(known -> known.holds(step, state.now()))
+              .or(() -> ask(volume, step, names.namespace(), state.now(), client));
       verdict.ifPresent(known -> now.put(volume.uid(), known));
       var field = field(ensemble, volume);
       verdict
@@ -76,22 +88,30 @@ final class FixedVolumes {
         .toList();
   }
 
-  /** Empty when nobody says. */
+  /** Twice the present size, up to {@code maxSize}. */
+  private static long nextStep(Ensemble ensemble, VolumeFacts volume) {
+    var most = ensemble.as(volume.member().role()).storage().maxSize(volume.template());
+    return Math.min(
+        2 * size(volume), new Quantity(most.orElseThrow()).getNumericalAmount().longValue());
+  }
+
+  private static long size(VolumeFacts volume) {
+    return volume
+        .requested()
+        .getNumericalAmount()
+        .max(volume.capacity().orElseThrow().getNumericalAmount())
+        .longValue();
+  }
+
+  /** Empty when the API server gives no verdict. */
   private static Optional<Verdict> ask(
-      VolumeFacts volume, String namespace, Instant now, KubernetesClient client) {
-    long more =
-        volume
-                .requested()
-                .getNumericalAmount()
-                .max(volume.capacity().orElseThrow().getNumericalAmount())
-                .longValue()
-            + 1;
+      VolumeFacts volume, long more, String namespace, Instant now, KubernetesClient client) {
     try {
       new ObjectWriter(client).tryGrowth(namespace, volume.claim(), more);
-      return Optional.of(new Verdict(now, Optional.empty()));
+      return Optional.of(new Verdict(now, more, Optional.empty()));
     } catch (KubernetesClientException e) {
-      return e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
-          ? Optional.of(new Verdict(now, Optional.of(e.getStatus().getMessage())))
+      return e.getCode() == HttpURLConnection.HTTP_FORBIDDEN || e.getCode() == UNPROCESSABLE
+          ? Optional.of(new Verdict(now, more, Optional.of(e.getStatus().getMessage())))
           : Optional.empty();
     }
   }
@@ -106,10 +126,14 @@ final class FixedVolumes {
   }
 
   private static Warning warning(String field, VolumeFacts volume, String why) {
-    return new Warning(
-        Reason.SPEC_WARNING,
-        field,
-        "the volumes cannot grow (%s); set allowVolumeExpansion: true on StorageClass %s if its driver can, else remove maxSize and choose a size that lasts"
-            .formatted(why, volume.storageClass().orElse("of the claims")));
+    String text =
+        Remedies.of(why)
+            .map(remedy ->
+                "the next automatic expansion would be rejected (%s); %s, or lower maxSize"
+                    .formatted(why, remedy))
+            .orElseGet(() ->
+                "the volumes cannot grow (%s); set allowVolumeExpansion: true on StorageClass %s if its driver can, else remove maxSize and choose a size that lasts"
+                    .formatted(why, volume.storageClass().orElse("of the claims")));
+    return new Warning(Reason.SPEC_WARNING, field, text);
   }
 }

@@ -77,10 +77,19 @@ record NextLook(Duration longest, DoubleSupplier chance) {
   private Duration busy(Pass.Planned planned, ZookeeperClusterStatus told, Duration repeated) {
     Duration inVain =
         refusedSince(told)
+            .filter(_ -> !continuesDespiteRejections(planned))
             .map(since -> Duration.between(since, planned.state().now()))
             .map(refused -> longer(refused, repeated))
             .orElse(repeated);
     return longer(planned.plan().requeue(), shorter(inVain, longest));
+  }
+
+  /** A rejected write that holds nothing back must not slow down a change that is under way. */
+  private static boolean continuesDespiteRejections(Pass.Planned planned) {
+    var outcomes = planned.outcomes();
+    return outcomes.failure().isEmpty()
+        && !outcomes.others().isEmpty()
+        && !planned.plan().stage().isReady();
   }
 
   private static Duration longer(Duration a, Duration b) {

@@ -2,6 +2,7 @@ package dev.quorate.status;
 
 import dev.quorate.api.Condition;
 import dev.quorate.model.Announcement;
+import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.plan.Action;
 import java.util.List;
@@ -74,6 +75,12 @@ final class ActionAnnouncements {
               Announcement.of(Reason.REMOVING_MEMBER, remove.message() + "; its pod is deleted"));
       case Action.ReplaceVolumes replace ->
           Stream.of(Announcement.of(Reason.REPLACING_MEMBER, replace.pod(), replace.message()));
+      case Action.DeleteVolumes delete ->
+          Stream.of(
+              Announcement.of(
+                  Reason.REMOVING_MEMBER,
+                  "Deleted the PVCs of members that left, because retention.whenScaled is Delete: "
+                      + delete.names()));
       case Action.StopMembers stop -> Stream.of(Announcement.of(stop.reason(), stop.message()));
       case Action.BeginHistory begin ->
           Stream.of(Announcement.of(Reason.RECOVERING, begin.message()));
@@ -94,7 +101,8 @@ final class ActionAnnouncements {
               Announcement.of(
                   Reason.CHANGING_AUTHORITIES,
                   "Took the next step to other authorities for certificates"));
-      case Action.AnnotateClaim annotate when atRest ->
+      case Action.AnnotateClaim annotate
+          when atRest && annotate.annotations().containsKey(Labels.FORMED) ->
           repaired("The record on PersistentVolumeClaim " + annotate.claim());
       case Action.Apply _,
           Action.CreateSuperuser _,

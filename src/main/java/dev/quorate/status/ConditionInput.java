@@ -185,10 +185,24 @@ record ConditionInput(Pass pass, boolean formed, SortedMap<MemberId, MemberHealt
               .map(r -> Blocker.of(Reason.INVALID_SPEC, r.message()));
       case Pass.Planned planned ->
           Stream.of(
-                  planned.outcomes().failure().map(ConditionInput::blocker).stream(),
+                  planned.outcomes().failures().map(ConditionInput::blocker),
                   planned.plan().blockers().stream())
               .flatMap(s -> s);
     };
+  }
+
+  /**
+   * The blockers that decide conditions. A rejected attempt to close the PDB is left out while it
+   * holds nothing back: it ends when the PDB may open again, and must not fail a GitOps rollout.
+   */
+  Stream<Blocker> obstacles() {
+    var passing =
+        planned().stream()
+            .flatMap(planned -> planned.outcomes().others().stream())
+            .filter(failed -> failed.action() instanceof Action.Apply apply && apply.closesBudget())
+            .map(ConditionInput::blocker)
+            .toList();
+    return blockers().filter(blocker -> !passing.contains(blocker));
   }
 
   private static Blocker blocker(Failure failure) {

@@ -92,7 +92,7 @@ final class ReadyCondition {
   /** A write that met newer facts comes again in the next pass; what is waited for says more. */
   private static Optional<Judgement> blocker(ConditionInput situation) {
     return situation
-        .blockers()
+        .obstacles()
         .filter(b -> b.reason() != Reason.SITUATION_CHANGED && !Stage.isReminder(b.reason()))
         .findFirst()
         .map(b -> Judgement.no(b.reason(), b.message()));

@@ -40,7 +40,7 @@ final class StalledCondition {
 
   private static Optional<Judgement> blocked(ConditionInput situation) {
     return situation
-        .blockers()
+        .obstacles()
         .filter(b -> b.reason().needsAPerson())
         .findFirst()
         .map(b -> Judgement.yes(b.reason(), b.sentence()));

@@ -52,7 +52,7 @@ final class UpToDateCondition {
   /** What is about one member is about its pod, not about what the specification says. */
   private static Optional<Judgement> notCarriedOut(ConditionInput situation) {
     return situation
-        .blockers()
+        .obstacles()
         .filter(UpToDateCondition::isNotCarriedOut)
         .findFirst()
         .map(b -> Judgement.no(b.reason(), b.message()))

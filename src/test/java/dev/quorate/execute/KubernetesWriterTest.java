@@ -109,6 +109,14 @@ class KubernetesWriterTest extends WithApiServer {
   }
 
   @Test
+  void anEditWithTheSameStringHashCodeIsApplied() {
+    var writer = writer(() -> Optional.ofNullable(client.resource(configMap("")).get()));
+    writer.apply(new Action.Apply(configMap("Aa")));
+    writer.apply(new Action.Apply(configMap("BB")));
+    assertThat(client.resource(configMap("")).get().getData()).containsEntry("formed", "BB");
+  }
+
+  @Test
   void anApplyThatWasDecidedFromAnOldCacheIsRefused() {
     ConfigMap old = client.resource(configMap("false")).create();
     client.resource(configMap("true")).forceConflicts().serverSideApply();

@@ -2,6 +2,8 @@ package dev.quorate.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.facts.VolumeFacts.Growth;
+import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
 import dev.quorate.model.Storage;
 import dev.quorate.plan.Action;
@@ -85,6 +87,62 @@ class AutomaticGrowthTest {
 
     assertThat(growth(plan(upTo("1Ti"), growing.has("data-zk-2", "20Gi"), "data-zk-2")))
         .containsExactly("data-zk-0 20Gi");
+  }
+
+  private static List<String> alternatives(Plan plan) {
+    return plan.onRejection().otherGrowth().stream().map(g -> g.claim() + " " + g.to()).toList();
+  }
+
+  @Test
+  void aRejectedStepIsFollowedBySmallerOnesAndThenByTheNextPvc() {
+    var plan = plan(upTo("100Gi"), volumes(healthy()), "data-zk-0", "data-zk-2");
+    assertThat(growth(plan)).containsExactly("data-zk-0 20Gi");
+    assertThat(alternatives(plan))
+        .startsWith("data-zk-0 15Gi", "data-zk-0 12800Mi", "data-zk-0 11520Mi", "data-zk-2 20Gi");
+  }
+
+  @Test
+  void aRejectedPvcLetsTheOthersReachANewSizeOneAtATime() {
+    var larger = Ensembles.of(3).storage(Ensembles.persistent("20Gi"));
+    assertThat(alternatives(plan(larger, volumes(healthy())))).hasSize(2);
+    assertThat(alternatives(plan(larger, volumes(healthy()).asks("data-zk-2", "20Gi")))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10Gi, 15Gi, grow data-zk-2 to 15Gi",
+    "15Gi, 100Gi, grow data-zk-2 to 15Gi",
+    "15Gi, , grow data-zk-2 to 15Gi",
+    "10Gi, 100Gi, wait for VolumeCannotGrow zk-2",
+    "10Gi, 10Gi, wait for VolumeCannotGrow zk-2"
+  })
+  void anInfeasibleRequestIsLoweredToWhatTheSpecAllows(String size, String most, String next) {
+    var data = new Storage.Volume(size, Optional.empty(), Optional.ofNullable(most));
+    var storage =
+        new Storage.Persistent(data, Optional.empty(), Ensembles.persistent(size).retention());
+    var stuck =
+        volumes(healthy())
+            .allHave(size)
+            .has("data-zk-2", "10Gi")
+            .asks("data-zk-2", "20Gi")
+            .says("data-zk-2", new Growth(Optional.empty(), Optional.empty(), true));
+    assertThat(new PlannedSteps().next(Ensembles.of(3).storage(storage).build(), stuck.build()))
+        .containsExactly(next);
+  }
+
+  @Test
+  void aDriverThatExpandsOnlyDetachedVolumesIsReportedWithTheProcedure() {
+    var error = "ControllerResizeError: rpc error: code = FailedPrecondition desc = in use";
+    var inUse =
+        volumes(healthy())
+            .asks("data-zk-2", "20Gi")
+            .says("data-zk-2", new Growth(Optional.empty(), Optional.of(error), false));
+    assertThat(plan(upTo("1Ti"), inUse).blockers())
+        .singleElement()
+        .satisfies(blocker -> {
+          assertThat(blocker.reason()).isEqualTo(Reason.VOLUME_NEEDS_RESTART);
+          assertThat(blocker.message()).contains("set spec.stopped to true");
+        });
   }
 
   /** Git goes on to say 10Gi. */

@@ -49,20 +49,30 @@ class StopTest {
   @Test
   void noClaimGoesWithThePodOfAMemberThatHasNotLeft() {
     assertThat(sets(thrifty().stopped(), ObservedStates.healthy(3)))
-        .containsExactly("3 Delete", "0 Retain");
+        .containsExactly("3 Retain", "0 Retain");
     assertThat(sets(thrifty().stopped(), ObservedStates.healthy(3).replicas(0).terminating(1)))
         .containsExactly("0 Retain");
     assertThat(
             sets(
                 thrifty().recoverFrom(1),
                 ObservedStates.healthy(3).electing(1).podMissing(2).podMissing(3)))
-        .containsExactly("3 Delete", "0 Retain");
+        .containsExactly("3 Retain", "0 Retain");
+  }
+
+  @Test
+  void pdbOpensWhenTheLastPodIsGoneAndClosesBeforeTheMembersWake() {
+    var steps = new PlannedSteps();
+    var stopped = thrifty().stopped().build();
+    var ending = ObservedStates.healthy(3).replicas(0).podMissing(1).podMissing(2).terminating(3);
+    assertThat(steps.plan(stopped, ending).refusesEvictions()).isTrue();
+    assertThat(steps.plan(stopped, withoutPods()).refusesEvictions()).isFalse();
+    assertThat(steps.plan(thrifty().build(), withoutPods()).refusesEvictions()).isTrue();
   }
 
   @Test
   void itWakesAsItWasWhateverIsWantedByThen() {
     assertThat(sets(thrifty().stopped(), withoutPods())).containsExactly("0 Retain");
-    assertThat(sets(thrifty(), withoutPods())).containsExactly("3 Delete");
+    assertThat(sets(thrifty(), withoutPods())).containsExactly("3 Retain");
     assertThat(sets(Ensembles.of(1), withoutPods())).containsExactly("3 Retain");
   }
 }

@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 
 /**
  * Is there a member that is not wanted any more? It leaves in three steps (I5): it is taken out of
- * the committed configuration, a write commits without it, its pod goes. Its claim goes or stays by
- * the StatefulSet's own policy. One at a time, so that a corrected specification is never more than
- * one step away.
+ * the committed configuration, a write commits without it, its pod goes. Its PVCs are deleted
+ * afterwards if the retention policy says so. One at a time, so that a corrected specification is
+ * never more than one step away.
  */
 public final class RemoveRule implements PlanningRule {
   @Override

@@ -5,12 +5,10 @@ import dev.quorate.facts.PodFacts;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
-import dev.quorate.model.Storage;
 import dev.quorate.plan.PlanInput;
 import dev.quorate.planner.volume.ClaimTemplates;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** How many pods a StatefulSet makes: it knows only a number, and makes ordinals 0 and up. */
@@ -56,11 +54,8 @@ final class SetSize {
         .build();
   }
 
-  /** The same without pods, whose claims stay whatever becomes of those of members that leave. */
+  /** The same without pods. */
   static StatefulSet stopped(Role role, PlanInput input) {
-    var set = resized(role, input, 0);
-    Optional.ofNullable(set.getSpec().getPersistentVolumeClaimRetentionPolicy())
-        .ifPresent(retention -> retention.setWhenScaled(Storage.Policy.RETAIN.keyword()));
-    return set;
+    return resized(role, input, 0);
   }
 }

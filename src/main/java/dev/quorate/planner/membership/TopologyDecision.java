@@ -160,6 +160,9 @@ public final class TopologyDecision {
    * lowers it: a removal that only waits keeps no node from being drained.
    */
   private static int maxUnavailable(Ensemble ensemble, ObservedState state) {
+    if (isStopped(ensemble, state)) {
+      return 1;
+    }
     QuorumView quorum = state.quorum();
     boolean joining =
         quorum
@@ -173,6 +176,13 @@ public final class TopologyDecision {
     boolean counted =
         quorum.unsynced().stream().allMatch(id -> id.isOurs(Role.VOTER) && !isReady(state, id));
     return quorum.isAvailable() && counted && oursSuffice(quorum) ? 1 : 0;
+  }
+
+  /** There is no pod to protect, and AKS rejects upgrades while any PDB has maxUnavailable 0. */
+  private static boolean isStopped(Ensemble ensemble, ObservedState state) {
+    return ensemble.stopped()
+        && state.replicas(Role.VOTER) == 0
+        && state.pods().findAny().isEmpty();
   }
 
   /** Kubernetes knows nothing of voters that are not ours, so none of them is relied on. */

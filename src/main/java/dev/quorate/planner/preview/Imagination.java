@@ -103,6 +103,7 @@ record Imagination(PlanInput input, ObservedState state) {
               set.version().uid().equals(a.uid()) ? ImaginedSet.remade(set, wanted(a.set())) : set);
       case Action.StopMembers _,
           Action.BeginHistory _,
+          Action.DeleteVolumes _,
           Action.GrowUnasked _,
           Action.Apply _,
           Action.CreateSuperuser _,

@@ -30,6 +30,7 @@ public final class EvictionPause {
    */
   public static Optional<String> why(PlanInput input, RuleResult next, Recent recent) {
     if (input.topology().maxUnavailable() == 0
+        || !input.state().quorum().isAvailable()
         || input.committed().voters().size() == 1
         || ClientsSettled.sessions(input).orElse(0) == 0
         || restarts(input, next)) {

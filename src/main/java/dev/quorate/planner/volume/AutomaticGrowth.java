@@ -23,19 +23,27 @@ public final class AutomaticGrowth {
 
   private AutomaticGrowth() {}
 
-  /** The same plan, in which at most one claim asks for more. */
+  /**
+   * The same plan, in which at most one PVC is expanded. If the API server rejects that expansion,
+   * smaller steps and then the other PVCs are tried.
+   */
   public static Plan beside(Plan plan, PlanInput input, Recent recent) {
-    return plan.actions().stream().anyMatch(Action.GrowClaim.class::isInstance)
+    var growths =
+        ClaimTemplates.all(input).map(templates -> new VolumeGrowth(input, templates)).toList();
+    var steps = growths.stream().flatMap(growth -> steps(growth, recent)).distinct().toList();
+    for (var action : plan.actions()) {
+      if (action instanceof Action.GrowClaim planned) {
+        var others = growths.stream().flatMap(growth -> growth.insteadOf(planned));
+        return plan.orGrowing(Stream.concat(others, steps.stream()).distinct().toList());
+      }
+    }
+    return steps.isEmpty()
         ? plan
-        : ClaimTemplates.all(input)
-            .map(templates -> new VolumeGrowth(input, templates))
-            .flatMap(growth -> steps(growth, recent))
-            .findFirst()
-            .map(plan::and)
-            .orElse(plan);
+        : plan.and(new Action.GrowUnasked(steps.getFirst()))
+            .orGrowing(steps.subList(1, steps.size()));
   }
 
-  private static Stream<Action> steps(VolumeGrowth growth, Recent recent) {
+  private static Stream<Action.GrowClaim> steps(VolumeGrowth growth, Recent recent) {
     var all = growth.volumes();
     var settled = all.stream().filter(AutomaticGrowth::hasWhatItAsksFor).toList();
     var filling =
@@ -43,22 +51,37 @@ public final class AutomaticGrowth {
             .filter(volume ->
                 bytes(volume.requested()) <= recent.filling().getOrDefault(volume.claim(), 0L))
             .flatMap(volume ->
-                step(growth, volume, Math.max(largest(all, volume), 2 * capacity(volume))));
+                limited(growth, volume, Math.max(largest(all, volume), 2 * capacity(volume)))
+                    .flatMap(size -> withSmallerSteps(volume, size))
+                    .map(size -> growth.grow(volume, size)));
     // Those that have room follow one after the other.
     var following =
         settled.stream()
             .filter(_ -> settled.size() == all.size())
-            .flatMap(volume -> step(growth, volume, largest(all, volume)));
+            .flatMap(volume ->
+                limited(growth, volume, largest(all, volume))
+                    .map(size -> growth.grow(volume, size)));
     return Stream.concat(filling, following);
   }
 
-  private static Stream<Action> step(VolumeGrowth growth, VolumeFacts volume, long wanted) {
+  /** The wanted size within {@code maxSize}; empty when that adds nothing. */
+  private static Stream<Quantity> limited(VolumeGrowth growth, VolumeFacts volume, long wanted) {
     return growth
         .maxSize(volume)
         .map(most -> wanted < bytes(most) ? quantity(wanted) : most)
         .filter(size -> bytes(size) > capacity(volume))
-        .<Action>map(size -> new Action.GrowUnasked(growth.grow(volume, size)))
         .stream();
+  }
+
+  /** The full step, then a half, a quarter and an eighth of it. */
+  private static Stream<Quantity> withSmallerSteps(VolumeFacts volume, Quantity size) {
+    long has = capacity(volume);
+    var smaller =
+        Stream.of(2, 4, 8)
+            .map(divisor -> (has + (bytes(size) - has) / divisor) / MEBIBYTE * MEBIBYTE)
+            .filter(step -> step > has)
+            .map(AutomaticGrowth::quantity);
+    return Stream.concat(Stream.of(size), smaller);
   }
 
   private static boolean hasWhatItAsksFor(VolumeFacts volume) {

@@ -50,7 +50,7 @@ public final class UrgentGrowth {
   private static Stream<Action> larger(PlanInput input, VolumeGrowth growth) {
     return growth.volumes().stream()
         .filter(volume -> isAway(input, volume))
-        .filter(growth::asksForLess)
+        .filter(growth::needsNewRequest)
         .map(growth::grow);
   }
 

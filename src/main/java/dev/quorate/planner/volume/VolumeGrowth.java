@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Which volume of one role grows next, and what does it wait for? */
 record VolumeGrowth(PlanInput input, ClaimTemplates templates) {
@@ -34,6 +35,25 @@ record VolumeGrowth(PlanInput input, ClaimTemplates templates) {
         .map(volume -> step(volume, volumes));
   }
 
+  /**
+   * The requests of the other PVCs, for when the planned one is rejected. Empty while a volume is
+   * being expanded, so that they still grow one at a time. While a member is down, the volumes of
+   * those that serve are left alone.
+   */
+  Stream<Action.GrowClaim> insteadOf(Action.GrowClaim planned) {
+    var pending =
+        volumes().stream()
+            .filter(volume -> !templates.isOfOtherClass(volume) && !hasGrown(volume))
+            .toList();
+    return pending.stream().allMatch(this::needsNewRequest)
+            && pending.stream().anyMatch(volume -> volume.claim().equals(planned.claim()))
+        ? pending.stream()
+            .filter(v -> !v.claim().equals(planned.claim()))
+            .filter(v -> input.state().isWhole() || !input.serves(v.member()))
+            .map(this::grow)
+        : Stream.empty();
+  }
+
   /** The leader's last, and those of one member together. */
   List<VolumeFacts> volumes() {
     var leading = input.state().quorum().leading();
@@ -49,9 +69,24 @@ record VolumeGrowth(PlanInput input, ClaimTemplates templates) {
   /** What the specification says, or more when it has begun to grow by itself. */
   private Quantity wanted(VolumeFacts volume) {
     var written = templates.wantedSize(volume.template()).orElseThrow();
-    return maxSize(volume).isPresent() && ClaimTemplates.isLess(written, volume.requested())
-        ? volume.requested()
-        : written;
+    return lowered(volume)
+        .orElseGet(() ->
+            maxSize(volume).isPresent() && ClaimTemplates.isLess(written, volume.requested())
+                ? volume.requested()
+                : written);
+  }
+
+  /**
+   * The smaller size that the spec names for a PVC whose request the driver found infeasible.
+   * Kubernetes lets a request be lowered to any size above the capacity.
+   */
+  private Optional<Quantity> lowered(VolumeFacts volume) {
+    var written = templates.wantedSize(volume.template()).orElseThrow();
+    var has = volume.capacity().orElseGet(volume::requested);
+    return (ClaimTemplates.isLess(has, written) ? Optional.of(written) : maxSize(volume))
+        .filter(_ -> volume.growth().infeasible())
+        .filter(size -> ClaimTemplates.isLess(has, size))
+        .filter(size -> ClaimTemplates.isLess(size, volume.requested()));
   }
 
   Optional<Quantity> maxSize(VolumeFacts volume) {
@@ -65,12 +100,12 @@ record VolumeGrowth(PlanInput input, ClaimTemplates templates) {
 
   private boolean hasGrown(VolumeFacts volume) {
     var wanted = wanted(volume);
-    return !asksForLess(volume)
+    return !needsNewRequest(volume)
         && volume.capacity().filter(has -> !ClaimTemplates.isLess(has, wanted)).isPresent();
   }
 
-  boolean asksForLess(VolumeFacts volume) {
-    return ClaimTemplates.isLess(volume.requested(), wanted(volume));
+  boolean needsNewRequest(VolumeFacts volume) {
+    return ClaimTemplates.isLess(volume.requested(), wanted(volume)) || lowered(volume).isPresent();
   }
 
   private RuleResult step(VolumeFacts volume, List<VolumeFacts> volumes) {
@@ -87,7 +122,7 @@ record VolumeGrowth(PlanInput input, ClaimTemplates templates) {
                     volumes.stream().filter(this::hasGrown).count(),
                     volumes.size(),
                     Arithmetic.of(input.state().quorum())));
-    if (asksForLess(volume)) {
+    if (needsNewRequest(volume)) {
       return new RuleResult.Begin(stage, grow(volume));
     }
     return volume.growth().infeasible() || volume.growth().error().isPresent()
@@ -99,7 +134,7 @@ record VolumeGrowth(PlanInput input, ClaimTemplates templates) {
             .orElseGet(() -> waitFor(stage, volume, Reason.GROWING_VOLUMES, what));
   }
 
-  Action grow(VolumeFacts volume) {
+  Action.GrowClaim grow(VolumeFacts volume) {
     return grow(volume, wanted(volume));
   }
 
@@ -129,12 +164,22 @@ record VolumeGrowth(PlanInput input, ClaimTemplates templates) {
 
   private RuleResult failed(Stage stage, VolumeFacts volume, String what) {
     String error = volume.growth().error().orElse("the storage driver has given up");
-    return volume.growth().infeasible()
+    if (volume.growth().infeasible()) {
+      return waitFor(
+          stage,
+          volume,
+          Reason.VOLUME_CANNOT_GROW,
+          "%s: %s; if the driver accepts a smaller size, write it as %s.size or maxSize; otherwise %s"
+              .formatted(what, error, templates.field(volume.template()), remedy(volume)));
+    }
+    // With this gRPC code a CSI driver reports that it expands only volumes that are not in use.
+    return error.contains("FailedPrecondition")
         ? waitFor(
             stage,
             volume,
-            Reason.VOLUME_CANNOT_GROW,
-            "%s: %s; %s".formatted(what, error, remedy(volume)))
+            Reason.VOLUME_NEEDS_RESTART,
+            "%s: %s; if the driver expands only detached volumes, set spec.stopped to true, which is an outage, and back to false when kubectl describe pvc %s shows the new size or FileSystemResizePending"
+                .formatted(what, error, volume.claim()))
         : waitFor(stage, volume, Reason.VOLUME_RESIZE_ERROR, what + ": " + error);
   }
 

@@ -1,0 +1,20 @@
+package dev.quorate.plan;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How a plan continues when the API server rejects one of its writes.
+ *
+ * @param prerequisites empty when every action depends on all earlier ones
+ * @param otherGrowth volume expansions to try, in order, when the planned one is rejected
+ */
+public record OnRejection(
+    Optional<Prerequisites> prerequisites, List<Action.GrowClaim> otherGrowth) {
+  /** The first rejected write ends the reconciliation. */
+  public static final OnRejection STOP = new OnRejection(Optional.empty(), List.of());
+
+  public OnRejection {
+    otherGrowth = List.copyOf(otherGrowth);
+  }
+}

@@ -1,0 +1,126 @@
+package dev.quorate.plan;
+
+import dev.quorate.facts.VolumeFacts;
+import dev.quorate.model.MemberId;
+import dev.quorate.model.Mount;
+import dev.quorate.model.Names;
+import dev.quorate.model.Role;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Which actions of a plan depend on which earlier writes. When the API server rejects a write, only
+ * the actions that depend on it are skipped.
+ *
+ * @param hasServiceAccount whether the members' ServiceAccount exists, so that pods can be created
+ *     even if an update of it is rejected
+ * @param formerServices Services of an adopted ensemble that still select the previous operator's
+ *     pods, so that their clients would lose every member that restarts
+ * @param needsClosedBudget whether the plan starts to remove a healthy voter, during which no other
+ *     voter may be evicted. A repair, or a change that is under way, is safer finished than paused
+ */
+public record Prerequisites(
+    Names names, boolean hasServiceAccount, Set<String> formerServices, boolean needsClosedBudget) {
+
+  /** The rejected write that an action has to wait for; empty when it can go ahead. */
+  public Optional<Action> missing(List<Action> rejected, Action next) {
+    return isIndependent(next)
+        ? Optional.empty()
+        : rejected.stream()
+            .filter(write -> isNeededByVoters(write) || holdsBack(write, next))
+            .findFirst()
+            .or(() -> missingRecord(rejected, next));
+  }
+
+  /** These neither start a pod, nor change the membership, nor let clients in. */
+  private static boolean isIndependent(Action action) {
+    return switch (action) {
+      case Action.GrowClaim _, Action.GrowUnasked _, Action.AnnotateClaim _, Action.RetryStart _ ->
+          true;
+      case Action.Apply(var object) ->
+          object instanceof PodDisruptionBudget || object instanceof NetworkPolicy;
+      default -> false;
+    };
+  }
+
+  /** Without these, a new voter pod would not start, or would start with outdated settings. */
+  private boolean isNeededByVoters(Action write) {
+    return switch (write) {
+      case Action.CreateSuperuser _, Action.CreateCertificates _ -> true;
+      case Action.Apply(var object) -> isNeededByVoters(object);
+      default -> false;
+    };
+  }
+
+  private boolean isNeededByVoters(HasMetadata object) {
+    String name = object.getMetadata().getName();
+    return switch (object) {
+      case ServiceAccount _ -> !hasServiceAccount;
+      case ConfigMap _ -> !name.equals(names.connection());
+      case Service _ -> name.equals(names.membersService()) || formerServices.contains(name);
+      case StatefulSet _ -> name.equals(names.voters());
+      default -> false;
+    };
+  }
+
+  private boolean holdsBack(Action write, Action next) {
+    return switch (write) {
+      case Action.Apply(PodDisruptionBudget _) ->
+          needsClosedBudget && next instanceof Action.Reconfigure;
+      case Action.Apply(StatefulSet _) -> needsObserverSet(next);
+      default -> false;
+    };
+  }
+
+  /** The live template of the observers may still refer to a ConfigMap that would be pruned. */
+  private boolean needsObserverSet(Action next) {
+    return switch (next) {
+      case Action.Prune prune -> prune.kind() == Action.Prune.Kind.CONFIG_MAP;
+      case Action.OrphanPods orphan -> orphan.set().equals(names.observers());
+      default -> members(next).anyMatch(id -> id.role() == Role.OBSERVER);
+    };
+  }
+
+  /**
+   * The records on the data PVCs name the voters if the resource is deleted and created again (I7).
+   * The newest record counts, so a minority may be outdated, as it is while members are down. The
+   * record of the member that joins or leaves must be current.
+   */
+  private Optional<Action> missingRecord(List<Action> rejected, Action next) {
+    Stream<MemberId> needed = members(next);
+    if (next instanceof Action.Reconfigure change) {
+      var voters = change.from().voters();
+      long outdated = voters.stream().filter(id -> record(rejected, id).isPresent()).count();
+      if (outdated >= change.from().majority()) {
+        needed = voters.stream();
+      }
+    } else if (!(next instanceof Action.RemovePods)) {
+      return Optional.empty();
+    }
+    return needed.flatMap(id -> record(rejected, id).stream()).findFirst();
+  }
+
+  private Optional<Action> record(List<Action> rejected, MemberId id) {
+    String claim = names.claim(Mount.DATA.volume(), id);
+    return rejected.stream()
+        .filter(write -> write instanceof Action.AnnotateClaim a && a.claim().equals(claim))
+        .findFirst();
+  }
+
+  private static Stream<MemberId> members(Action action) {
+    return switch (action) {
+      case Action.RemovePods remove -> remove.members().stream();
+      case Action.ReplaceVolumes replace -> replace.volumes().stream().map(VolumeFacts::member);
+      default -> Step.member(action).stream();
+    };
+  }
+}

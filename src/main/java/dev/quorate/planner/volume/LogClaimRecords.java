@@ -1,0 +1,38 @@
+package dev.quorate.planner.volume;
+
+import dev.quorate.facts.ClaimFacts;
+import dev.quorate.facts.LiveObject;
+import dev.quorate.model.Labels;
+import dev.quorate.model.Mount;
+import dev.quorate.plan.Action;
+import dev.quorate.plan.PlanInput;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Copies the {@code left} annotation of a member's data PVC to its log PVC, and removes it when the
+ * member has rejoined. The deletion protection policy sees only the PVC that is being deleted.
+ */
+public final class LogClaimRecords {
+  private LogClaimRecords() {}
+
+  public static List<Action> of(PlanInput input) {
+    return input.state().members().values().stream()
+        .flatMap(member -> member.claim().stream())
+        .flatMap(data -> copy(input, data).stream())
+        .toList();
+  }
+
+  private static Optional<Action> copy(PlanInput input, ClaimFacts data) {
+    var left = data.leftVersion();
+    var annotations = left.map(version -> Map.of(Labels.LEFT, version)).orElse(Map.of());
+    var name = input.ensemble().names().claim(Mount.DATALOG.volume(), data.member());
+    return input
+        .state()
+        .object("PersistentVolumeClaim", name)
+        .filter(log -> log.managed() && !log.terminating())
+        .filter(log -> log.has(LiveObject.Flag.LEFT) != left.isPresent())
+        .map(log -> new Action.AnnotateClaim(log.name(), log.uid(), annotations));
+  }
+}

@@ -1,0 +1,145 @@
+package dev.quorate.execute;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.quorate.model.Reason;
+import dev.quorate.plan.Action;
+import dev.quorate.plan.Outcomes;
+import dev.quorate.plan.Plan;
+import dev.quorate.plan.WriteResult;
+import dev.quorate.planner.PlannedSteps;
+import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.Plans;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Executes the real planner's plans against an API server that rejects some writes. */
+class RejectedWritesTest {
+  private final List<String> calls = new ArrayList<>();
+
+  private static Plan plan(Ensembles ensemble, ObservedStates states) {
+    return new PlannedSteps().plan(ensemble.build(), states);
+  }
+
+  private static Plan restart() {
+    return plan(Ensembles.of(3), ObservedStates.healthy(3).restartAsked(3));
+  }
+
+  private static Plan promotion() {
+    return plan(Ensembles.of(5), ObservedStates.healthy(3).replicas(4).synced(4));
+  }
+
+  /** Rejects every action whose description matches a regular expression. */
+  private Outcomes execute(Plan plan, String rejected) {
+    var writer =
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {ClusterWriter.class},
+            (_, method, arguments) -> {
+              calls.add(method.getName());
+              return arguments == null ? Optional.empty() : answer((Action) arguments[0], rejected);
+            });
+    return new Executor().execute(plan, (ClusterWriter) writer);
+  }
+
+  private static WriteResult answer(Action action, String rejected) {
+    String text = ActionText.of(action);
+    var reason =
+        action instanceof Action.GrowClaim ? Reason.VOLUME_CANNOT_GROW : Reason.API_REFUSED;
+    return text.matches(rejected) ? new WriteResult.Failed(reason, text) : WriteResult.changed();
+  }
+
+  private static Action.GrowClaim grow(String claim, String to) {
+    return new Action.GrowClaim(claim, "uid", "7", "10Gi", to, "remedy");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "apply PodDisruptionBudget zk",
+        "apply Service zk-client",
+        "apply ConfigMap zk-connection"
+      })
+  void restartsAndJoinsContinueAndTheRejectionIsReported(String rejected) {
+    for (var plan : List.of(restart(), promotion())) {
+      var outcomes = execute(plan, rejected);
+      assertThat(outcomes.done()).hasSize(plan.actions().size() - 1).anyMatch(Action::isDisruptive);
+      assertThat(outcomes.failure()).isEmpty();
+      assertThat(outcomes.others()).extracting(Outcomes.Failure::message).containsExactly(rejected);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "apply ConfigMap zk-config-.*",
+        "apply ConfigMap zk-membership",
+        "apply Service zk-members",
+        "apply StatefulSet zk"
+      })
+  void whatPodsNeedHoldsBackARestartButNeitherThePdbNorAnExpansion(String rejected) {
+    var growth = new Action.GrowUnasked(grow("data-zk-0", "20Gi"));
+    var outcomes = execute(restart().and(growth), rejected);
+    assertThat(outcomes.done().stream().map(ActionText::of))
+        .contains("apply PodDisruptionBudget zk", ActionText.of(growth))
+        .doesNotContain("apply StatefulSet zk", "apply Service zk-client");
+    assertThat(calls).doesNotContain("evictPod");
+    assertThat(outcomes.failure().orElseThrow().message()).contains("holds back: evict pod zk-2");
+  }
+
+  @Test
+  void aHealthyVoterIsNotRemovedWhileThePdbCannotBeClosed() {
+    var outcomes =
+        execute(plan(Ensembles.of(3), ObservedStates.healthy(5)), "apply PodDisruptionBudget zk");
+    assertThat(calls).doesNotContain("reconfigure");
+    assertThat(outcomes.failure().orElseThrow().message()).contains("holds back: reconfigure");
+  }
+
+  @Test
+  void aVoterJoinsUnlessTheRecordsOnAMajorityOfPvcsAreRejected() {
+    assertThat(execute(promotion(), "record on claim data-zk-1").done())
+        .hasAtLeastOneElementOfType(Action.Reconfigure.class);
+    assertThat(execute(promotion(), "record on claim data-zk-[01]").done())
+        .noneMatch(Action::isDisruptive);
+  }
+
+  @Test
+  void theFirstAcceptedAlternativeReplacesARejectedExpansion() {
+    var plan =
+        Plans.of(Reason.GROWING_VOLUMES, Duration.ZERO, List.of(grow("data-zk-0", "20Gi")))
+            .orGrowing(
+                List.of(
+                    grow("data-zk-0", "15Gi"),
+                    grow("data-zk-1", "20Gi"),
+                    grow("data-zk-2", "20Gi")));
+    var outcomes = execute(plan, "grow claim data-zk-0 .*");
+    assertThat(outcomes.done()).containsExactly(new Action.GrowUnasked(grow("data-zk-1", "20Gi")));
+    assertThat(outcomes.failure()).isPresent();
+    assertThat(execute(plan, "nothing").done()).containsExactly(grow("data-zk-0", "20Gi"));
+  }
+
+  @Test
+  void pvcsAreDeletedAfterACommittedWriteAndAnUncachedRead() {
+    var claim = new Action.Prune(Action.Prune.Kind.CLAIM, "data-zk-3", "uid");
+    var delete = new Action.DeleteVolumes(List.of(claim), List.of());
+    var plan = Plans.of(Reason.ENSEMBLE_READY, Duration.ZERO, List.of(delete));
+    execute(plan, "nothing");
+    assertThat(calls).containsExactly("barrier", "differsFromPlan", "prune");
+    calls.clear();
+    execute(plan, "delete the PVCs.*");
+    assertThat(calls).containsExactly("barrier");
+  }
+
+  @Test
+  void anUnknownKindIsNotPrunedAsAConfigMap() {
+    assertThatIllegalArgumentException().isThrownBy(() -> new Action.Prune("Secret", "zk", "uid"));
+  }
+}
