@@ -3,6 +3,7 @@ package dev.quorate.execute;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.plan.Action;
+import dev.quorate.plan.Remedies;
 import dev.quorate.plan.WriteResult;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
@@ -102,7 +103,11 @@ record VolumeWriter(KubernetesClient client, String namespace) {
       }
       return new WriteResult.Failed(
           Reason.VOLUME_CANNOT_GROW,
-          "%s: %s; %s".formatted(ActionText.of(action), ApiAnswer.of(e), action.remedy()));
+          "%s: %s; %s"
+              .formatted(
+                  ActionText.of(action),
+                  ApiAnswer.of(e),
+                  Remedies.of(ApiAnswer.of(e)).orElse(action.remedy())));
     }
   }
 
