@@ -7,7 +7,6 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.plan.Action;
-import dev.quorate.plan.Remedies;
 import dev.quorate.plan.WriteResult;
 import dev.quorate.zookeeper.ClientCertificate;
 import dev.quorate.zookeeper.Login;
@@ -21,7 +20,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.utils.ApiVersionUtil;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -36,7 +34,6 @@ import java.util.function.Supplier;
 
 /** Writes one cluster's objects through the Kubernetes API, for the length of one pass. */
 final class KubernetesWriter implements ClusterWriter {
-  private static final int HTTP_TOO_MANY_REQUESTS = 429;
 
   /**
    * So long a follower that hears nothing stays with its leader (syncLimit x tickTime, as shipped).
@@ -365,34 +362,12 @@ final class KubernetesWriter implements ClusterWriter {
     try {
       return write.get();
     } catch (KubernetesClientException e) {
-      return refused(action, e);
+      return ApiAnswer.result(action, e);
     } catch (DisruptiveRequests.TooLate _) {
       return new WriteResult.Failed(
           Reason.SITUATION_CHANGED,
           "%s: not done, because meanwhile %s".formatted(ActionText.of(action), old()));
     }
-  }
-
-  private static WriteResult refused(Action action, KubernetesClientException e) {
-    if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND && action instanceof Action.Prune) {
-      return WriteResult.unchanged();
-    }
-    if (e.getCode() == HTTP_TOO_MANY_REQUESTS && action instanceof Action.EvictPod) {
-      return new WriteResult.Failed(
-          Reason.EVICTION_REFUSED, "%s: %s".formatted(ActionText.of(action), ApiAnswer.of(e)));
-    }
-    boolean outdated =
-        e.getCode() == HttpURLConnection.HTTP_CONFLICT
-            || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
-            || ApiAnswer.isNamespaceGoing(e);
-    return new WriteResult.Failed(
-        outdated ? Reason.SITUATION_CHANGED : Reason.API_REFUSED,
-        "%s: %s%s%s"
-            .formatted(
-                ActionText.of(action),
-                outdated ? "it has changed meanwhile and is looked at again; " : "",
-                ApiAnswer.of(e),
-                Remedies.suffix(action, ApiAnswer.of(e))));
   }
 
   private String namespace() {

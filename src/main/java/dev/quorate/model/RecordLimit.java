@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The size of the largest record that a server reads from its disk or from the leader. A record can
  * be far larger than any request: the transaction that closes a session lists all of the session's
- * ephemeral znodes (decision 58).
+ * ephemeral znodes (decision 56).
  *
  * @param request the limit on a client request, in bytes
  * @param extra the bytes that a record may have beyond that
@@ -45,7 +45,8 @@ public record RecordLimit(long request, long extra) {
   /** Parses a system property as ZooKeeper does, which ignores a value that is not an integer. */
   public static Optional<Long> number(Map<String, String> settings, String key) {
     try {
-      return Optional.ofNullable(settings.get(key)).map(text -> Integer.decode(text.strip()).longValue());
+      return Optional.ofNullable(settings.get(key))
+          .map(text -> Integer.decode(text.strip()).longValue());
     } catch (NumberFormatException _) {
       return Optional.empty();
     }

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 class LargeRecordsIT extends EnsembleStory {
   private static final int BATCHES = 12;
   private static final int PER_BATCH = 1000;
-  private static final String PATH = "/locks/%0213d";
   private static final String ADVICE = "set jute.maxbuffer to 3145728";
 
   /** The limit that ZooKeeper has by default. */
@@ -118,7 +117,10 @@ class LargeRecordsIT extends EnsembleStory {
             IntStream.range(batch * PER_BATCH, (batch + 1) * PER_BATCH)
                 .mapToObj(i ->
                     Op.create(
-                        PATH.formatted(i), new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL))
+                        "/locks/%0213d".formatted(i),
+                        new byte[0],
+                        Ids.OPEN_ACL_UNSAFE,
+                        CreateMode.EPHEMERAL))
                 .toList());
       }
     }

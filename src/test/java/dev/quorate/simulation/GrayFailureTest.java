@@ -3,12 +3,8 @@ package dev.quorate.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.simulation.GrayFailure.Kind;
-import java.util.ArrayDeque;
 import java.util.EnumSet;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,7 +44,7 @@ class GrayFailureTest {
   private static Set<Kind> outages(World start, Set<Gate> open) {
     var operator = new Operator(open);
     Set<Kind> outages = EnumSet.noneOf(Kind.class);
-    for (World before : reachable(start, operator)) {
+    for (World before : new Moves(operator, false).withoutFaults(start)) {
       for (int member : before.synced().ordinals().toArray()) {
         Members working = before.synced().without(member);
         for (Kind kind : Kind.values()) {
@@ -65,19 +61,5 @@ class GrayFailureTest {
 
   private static boolean haveMajority(Members working, World world) {
     return working.minus(Volumes.terminating(world)).decideFor(world.committed().voters());
-  }
-
-  private static Set<World> reachable(World start, Operator operator) {
-    var moves = new Moves(operator, false);
-    Set<World> known = new HashSet<>(Set.of(start));
-    var open = new ArrayDeque<>(List.of(start));
-    while (!open.isEmpty()) {
-      World world = open.remove();
-      Stream.concat(moves.nature(world).stream(), Stream.of(moves.pass(world, true)))
-          .map(move -> move.next().get())
-          .filter(known::add)
-          .forEach(open::add);
-    }
-    return known;
   }
 }

@@ -19,6 +19,8 @@ record Mishap(
     NONE,
     /** The operator dies before it, or it is refused. */
     NOT_DONE,
+    /** The API server rejects it, and accepts the later writes. */
+    REJECTED,
     /** It is done, and the operator dies before it hears of it. */
     ANSWER_LOST,
     /** A reconfiguration reaches the leader only, which then fails. */

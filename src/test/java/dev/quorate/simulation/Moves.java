@@ -4,11 +4,15 @@ import dev.quorate.simulation.Laws.By;
 import dev.quorate.simulation.Member.Mode;
 import dev.quorate.simulation.Mishap.Kind;
 import dev.quorate.simulation.World.Listed;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** What can happen next, by who or what makes it happen. */
 final class Moves {
@@ -134,6 +138,20 @@ final class Moves {
   }
 
   // ---- the operator
+
+  /** Every world that the operator and the platform can reach when nothing goes wrong. */
+  Set<World> withoutFaults(World start) {
+    Set<World> known = new HashSet<>(Set.of(start));
+    var open = new ArrayDeque<>(List.of(start));
+    while (!open.isEmpty()) {
+      World world = open.remove();
+      Stream.concat(nature(world).stream(), Stream.of(pass(world, true)))
+          .map(move -> move.next().get())
+          .filter(known::add)
+          .forEach(open::add);
+    }
+    return known;
+  }
 
   Move pass(World world, boolean fromBelow) {
     return move(

@@ -233,7 +233,8 @@ final class Operator {
             plan.revisions(),
             plan.formedVersion(),
             plan.ahead(),
-            plan.requeue());
+            plan.requeue(),
+            plan.onRejection());
     return new Planned(seen, probed, silent, changed, state.quorum());
   }
 

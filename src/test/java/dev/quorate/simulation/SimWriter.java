@@ -77,7 +77,8 @@ final class SimWriter implements UnmodelledWrites {
   /** What goes wrong with the write that comes now. */
   private Kind next() {
     if (writes++ != mishap.at()) {
-      return writes > mishap.at() && mishap.kind() != Kind.NONE ? Kind.NOT_DONE : Kind.NONE;
+      boolean dies = mishap.kind() != Kind.NONE && mishap.kind() != Kind.REJECTED;
+      return writes > mishap.at() && dies ? Kind.NOT_DONE : Kind.NONE;
     }
     world = mishap.meanwhile().apply(world);
     return mishap.kind();

@@ -41,17 +41,18 @@ class ExposureRulesTest {
   @ValueSource(
       strings = {"0.0.0.0/0", "::/0", "10.0.0.0/0", "128.0.0.0/1", "2000::/3", "::FFFF:0:0/96"})
   void aRangeThatCoversTheInternetIsNoRestriction(String range) {
-    var service = "type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.0/8, '%s']";
+    var service =
+        "type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.0/8, '%s']".formatted(range);
 
-    assertThat(warnings(service.formatted(range), "")).singleElement().asString().contains(range);
+    assertThat(warnings(service, "")).singleElement().asString().contains(range);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"10.0.0.0/8", "203.0.113.0/24", "fc00::/7", "2001:db8::/32"})
   void aNarrowRangeIsEnough(String range) {
-    var service = "type: LoadBalancer, loadBalancerSourceRanges: ['%s']";
+    var service = "type: LoadBalancer, loadBalancerSourceRanges: ['%s']".formatted(range);
 
-    assertThat(warnings(service.formatted(range), "")).isEmpty();
+    assertThat(warnings(service, "")).isEmpty();
   }
 
   @Test

@@ -21,8 +21,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
 import org.apache.zookeeper.ZooDefs;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -95,10 +96,15 @@ class CuratorZooKeeperAdminIT {
   void theWriteCheckPassesOnEveryMemberEvenIfTheRootAclDeniesEverything() throws Exception {
     var check =
         new WriteCheck(admin, new FourLetterWords(Eventually.PATIENCE), Eventually.PATIENCE);
-    try (var client = new ZooKeeper(servers().getFirst(), 10_000, _ -> {})) {
-      client.addAuthInfo("digest", "super:s3cret".getBytes(StandardCharsets.UTF_8));
+    try (var client =
+        CuratorFrameworkFactory.builder()
+            .connectString(servers().getFirst())
+            .retryPolicy(new RetryOneTime(0))
+            .authorization("digest", "super:s3cret".getBytes(StandardCharsets.UTF_8))
+            .build()) {
+      client.start();
       for (var acl : List.of(ZooDefs.Ids.CREATOR_ALL_ACL, ZooDefs.Ids.OPEN_ACL_UNSAFE)) {
-        client.setACL("/", acl, -1);
+        client.setACL().withACL(acl).forPath("/");
         for (var server : ensemble.servers()) {
           var port = new ServerLine.ClientPort(server.host(), BareEnsemble.CLIENT_PORT);
           assertThat(check.failure(port, Optional.empty())).isEmpty();

@@ -124,7 +124,7 @@ public final class LoadRules {
                       .criticalAbove(100),
                   "SlowReads",
                   "SlowWrites"),
-          rule("D58", "RecordTooLarge", Area.POD, Level.CRITICAL)
+          rule("D57", "RecordTooLarge", Area.POD, Level.CRITICAL)
               .says(
                   CANNOT_READ,
                   "The member cannot start or sync. If a majority is affected, the ensemble has no"

@@ -75,7 +75,7 @@ record MemberLabels(Role role, Map<String, String> known) {
   /** A label whose value Kubernetes chooses may have any value. */
   boolean canMeet(LabelSelectorRequirement requirement) {
     String key = requirement.getKey();
-    return has(key) && !known.containsKey(key)
+    return (has(key) && !known.containsKey(key))
         ? !"DoesNotExist".equals(requirement.getOperator())
         : isMet(requirement, known.get(key));
   }

@@ -34,10 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Backups and schedules in the namespace {@code team} get nothing from the ensemble ns/zk. */
 class ForeignBackupsTest {
   private static final String FOREIGN = "{name: zk, namespace: ns}";
-  private static final String REJECTION =
-      "spec.clusterRef.namespace: a %1$s in the namespace team cannot back up an ensemble in the"
-          + " namespace ns, because a backup contains every znode regardless of its ACL; create the"
-          + " %1$s in the namespace of the ensemble, and omit this field";
 
   private final ApiServer server = ApiServer.start();
   private final KubernetesClient client = server.client();
@@ -118,7 +114,13 @@ class ForeignBackupsTest {
   private static void assertRejected(List<Condition> conditions, String kind) {
     assertThat(conditions).extracting(Condition::type).containsExactly("Ready", "Stalled");
     assertThat(conditions).extracting(Condition::reason).containsOnly("InvalidSpec");
-    assertThat(conditions).extracting(Condition::message).containsOnly(REJECTION.formatted(kind));
+    assertThat(conditions)
+        .extracting(Condition::message)
+        .containsOnly(
+            ("spec.clusterRef.namespace: a %1$s in the namespace team cannot back up an ensemble in the"
+                    + " namespace ns, because a backup contains every znode regardless of its ACL; create the"
+                    + " %1$s in the namespace of the ensemble, and omit this field")
+                .formatted(kind));
   }
 
   private List<Pod> pods() {
