@@ -40,7 +40,7 @@ spec:
                       maxItems: 5
                       type: array
                     user:
-                      description: "Name of a ZookeeperUser; one of another namespace as namespace/name."
+                      description: "Name of a ZookeeperUser, or namespace/name for a user in a different namespace that the ensemble admits."
                       maxLength: 127
                       minLength: 1
                       type: string
@@ -61,7 +61,7 @@ spec:
                     minLength: 1
                     type: string
                   namespace:
-                    description: "Its namespace; it has to admit this one in spec.applications.namespaces. Default: this namespace."
+                    description: "Namespace of the ZookeeperCluster. A ZookeeperUser or ZookeeperZnode may name a different namespace if the ZookeeperCluster admits its own in spec.applications.namespaces. A backup or schedule may not. Default: this namespace."
                     maxLength: 63
                     minLength: 1
                     type: string
@@ -72,7 +72,7 @@ spec:
                 - message: "clusterRef: cannot change, because the data would stay behind; make another ZookeeperZnode"
                   rule: "self.name==oldSelf.name&&has(self.__namespace__)==has(oldSelf.__namespace__)&&(!has(self.__namespace__)||self.__namespace__==oldSelf.__namespace__)"
               owner:
-                description: "Name of the ZookeeperUser who may do everything there; one of another namespace as namespace/name. Default: nobody, and everybody may do everything."
+                description: "Name of the ZookeeperUser who may do everything there, or namespace/name for a user in a different namespace that the ensemble admits. Default: nobody, and everybody may do everything."
                 maxLength: 127
                 minLength: 1
                 type: string
@@ -106,7 +106,7 @@ spec:
                     type: integer
                 type: object
               retention:
-                description: "When this resource is deleted: Retain keeps the data, Delete removes the path and all that is below it. Default: Retain."
+                description: "When this resource is deleted: Retain keeps the data, Delete removes the path and all that is below it. Deleting the CRD or the ZookeeperCluster never removes the data. Deleting the namespace removes it only if this resource has the annotation zookeeper.quorate.dev/allow-deletion=true. Default: Retain."
                 enum:
                 - Delete
                 - Retain

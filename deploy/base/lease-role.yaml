@@ -1,5 +1,5 @@
 # Generated from dev.quorate.artefacts.Permissions. To refresh it:
-# ./mvnw -q test -Dtest=PermissionsTest -Dquorate.refresh=true -Dcheckstyle.skip
+# dev/generate (for this test alone: ./mvnw -q test -Dtest=PermissionsTest -Dquorate.refresh=true)
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

@@ -1,5 +1,5 @@
 # Generated: what kubectl kustomize deploy/namespaced prints. To refresh it:
-# ./mvnw -q test -Dtest=ApplyCommandsTest -Dquorate.refresh=true -Dcheckstyle.skip
+# dev/generate (for this test alone: ./mvnw -q test -Dtest=ApplyCommandsTest -Dquorate.refresh=true)
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -63,7 +63,7 @@ spec:
             description: What is asked for.
             properties:
               clusterRef:
-                description: The ensemble, in this namespace.
+                description: The ensemble to back up. It must be in this namespace.
                 properties:
                   name:
                     description: Name of the ZookeeperCluster.
@@ -71,8 +71,10 @@ spec:
                     minLength: 1
                     type: string
                   namespace:
-                    description: 'Its namespace; it has to admit this one in spec.applications.namespaces.
-                      Default: this namespace.'
+                    description: 'Namespace of the ZookeeperCluster. A ZookeeperUser
+                      or ZookeeperZnode may name a different namespace if the ZookeeperCluster
+                      admits its own in spec.applications.namespaces. A backup or
+                      schedule may not. Default: this namespace.'
                     maxLength: 63
                     minLength: 1
                     type: string
@@ -501,7 +503,7 @@ spec:
             description: What is asked for.
             properties:
               clusterRef:
-                description: The ensemble, in this namespace.
+                description: The ensemble to back up. It must be in this namespace.
                 properties:
                   name:
                     description: Name of the ZookeeperCluster.
@@ -509,8 +511,10 @@ spec:
                     minLength: 1
                     type: string
                   namespace:
-                    description: 'Its namespace; it has to admit this one in spec.applications.namespaces.
-                      Default: this namespace.'
+                    description: 'Namespace of the ZookeeperCluster. A ZookeeperUser
+                      or ZookeeperZnode may name a different namespace if the ZookeeperCluster
+                      admits its own in spec.applications.namespaces. A backup or
+                      schedule may not. Default: this namespace.'
                     maxLength: 63
                     minLength: 1
                     type: string
@@ -1121,6 +1125,14 @@ spec:
                     - message: has a key that belongs to the operator or to Kubernetes;
                         remove it, or choose another key
                       rule: self.all(k,!k.matches(r'^((zookeeper\.quorate\.dev|(statefulset|apps|kubectl)\.kubernetes\.io)/.*|controller-revision-hash|app\.kubernetes\.io/(name|managed-by|component))$'))
+                  externalTrafficPolicy:
+                    description: For all NodePort and LoadBalancer Services. Local
+                      preserves client IP addresses, but only nodes that run a member
+                      accept traffic. Default Cluster.
+                    enum:
+                    - Cluster
+                    - Local
+                    type: string
                   labels:
                     additionalProperties:
                       anyOf:
@@ -3385,17 +3397,19 @@ spec:
                             for example 100Gi'
                           rule: '!has(self.maxSize)||!isQuantity(string(self.size))||isQuantity(self.maxSize)&&quantity(self.maxSize).compareTo(quantity(string(self.size)))>=0'
                       retention:
-                        description: 'As spec.storage.retention. Changing it: live,
-                          no member restarts.'
+                        description: 'As spec.storage.retention. Changing it: depends
+                          on the field.'
                         properties:
                           whenDeleted:
-                            description: As spec.storage.retention.whenDeleted.
+                            description: 'As spec.storage.retention.whenDeleted. Changing
+                              it: live, no member restarts.'
                             enum:
                             - Delete
                             - Retain
                             type: string
                           whenScaled:
-                            description: As spec.storage.retention.whenScaled.
+                            description: 'As spec.storage.retention.whenScaled. Changing
+                              it: nothing; it tells the operator how to act.'
                             enum:
                             - Delete
                             - Retain
@@ -4529,18 +4543,21 @@ spec:
                       rule: '!has(self.maxSize)||!isQuantity(string(self.size))||isQuantity(self.maxSize)&&quantity(self.maxSize).compareTo(quantity(string(self.size)))>=0'
                   retention:
                     description: 'What happens to volumes that are no longer used.
-                      Changing it: live, no member restarts.'
+                      Changing it: depends on the field.'
                     properties:
                       whenDeleted:
                         description: 'When the cluster is deleted: Retain keeps every
-                          volume, Delete removes them. Default Retain.'
+                          volume, Delete removes them. Default Retain. Changing it:
+                          live, no member restarts.'
                         enum:
                         - Delete
                         - Retain
                         type: string
                       whenScaled:
-                        description: 'When a member has left the ensemble: Retain
-                          keeps its volume, Delete removes it. Default Retain.'
+                        description: 'For members that have left the ensemble: Retain
+                          keeps their PVCs, Delete makes the operator delete them.
+                          Scaling the StatefulSet by hand deletes none. Default Retain.
+                          Changing it: nothing; it tells the operator how to act.'
                         enum:
                         - Delete
                         - Retain
@@ -5203,6 +5220,11 @@ spec:
                     - message: has a key that belongs to the operator or to Kubernetes;
                         remove it, or choose another key
                       rule: self.all(k,!k.matches(r'^((zookeeper\.quorate\.dev|(statefulset|apps|kubectl)\.kubernetes\.io)/.*|controller-revision-hash|app\.kubernetes\.io/(name|managed-by|component))$'))
+                  externalTrafficPolicy:
+                    enum:
+                    - Cluster
+                    - Local
+                    type: string
                   labels:
                     additionalProperties:
                       anyOf:
@@ -8826,8 +8848,10 @@ spec:
                     minLength: 1
                     type: string
                   namespace:
-                    description: 'Its namespace; it has to admit this one in spec.applications.namespaces.
-                      Default: this namespace.'
+                    description: 'Namespace of the ZookeeperCluster. A ZookeeperUser
+                      or ZookeeperZnode may name a different namespace if the ZookeeperCluster
+                      admits its own in spec.applications.namespaces. A backup or
+                      schedule may not. Default: this namespace.'
                     maxLength: 63
                     minLength: 1
                     type: string
@@ -9096,8 +9120,8 @@ spec:
                       maxItems: 5
                       type: array
                     user:
-                      description: Name of a ZookeeperUser; one of another namespace
-                        as namespace/name.
+                      description: Name of a ZookeeperUser, or namespace/name for
+                        a user in a different namespace that the ensemble admits.
                       maxLength: 127
                       minLength: 1
                       type: string
@@ -9119,8 +9143,10 @@ spec:
                     minLength: 1
                     type: string
                   namespace:
-                    description: 'Its namespace; it has to admit this one in spec.applications.namespaces.
-                      Default: this namespace.'
+                    description: 'Namespace of the ZookeeperCluster. A ZookeeperUser
+                      or ZookeeperZnode may name a different namespace if the ZookeeperCluster
+                      admits its own in spec.applications.namespaces. A backup or
+                      schedule may not. Default: this namespace.'
                     maxLength: 63
                     minLength: 1
                     type: string
@@ -9132,9 +9158,9 @@ spec:
                     behind; make another ZookeeperZnode'
                   rule: self.name==oldSelf.name&&has(self.__namespace__)==has(oldSelf.__namespace__)&&(!has(self.__namespace__)||self.__namespace__==oldSelf.__namespace__)
               owner:
-                description: 'Name of the ZookeeperUser who may do everything there;
-                  one of another namespace as namespace/name. Default: nobody, and
-                  everybody may do everything.'
+                description: 'Name of the ZookeeperUser who may do everything there,
+                  or namespace/name for a user in a different namespace that the ensemble
+                  admits. Default: nobody, and everybody may do everything.'
                 maxLength: 127
                 minLength: 1
                 type: string
@@ -9176,7 +9202,10 @@ spec:
                 type: object
               retention:
                 description: 'When this resource is deleted: Retain keeps the data,
-                  Delete removes the path and all that is below it. Default: Retain.'
+                  Delete removes the path and all that is below it. Deleting the CRD
+                  or the ZookeeperCluster never removes the data. Deleting the namespace
+                  removes it only if this resource has the annotation zookeeper.quorate.dev/allow-deletion=true.
+                  Default: Retain.'
                 enum:
                 - Delete
                 - Retain

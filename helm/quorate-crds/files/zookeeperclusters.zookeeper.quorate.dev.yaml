@@ -84,6 +84,12 @@ spec:
                       rule: "self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\\W_]([-\\w.]{0,61}[^\\W_])?$'))"
                     - message: "has a key that belongs to the operator or to Kubernetes; remove it, or choose another key"
                       rule: "self.all(k,!k.matches(r'^((zookeeper\\.quorate\\.dev|(statefulset|apps|kubectl)\\.kubernetes\\.io)/.*|controller-revision-hash|app\\.kubernetes\\.io/(name|managed-by|component))$'))"
+                  externalTrafficPolicy:
+                    description: "For all NodePort and LoadBalancer Services. Local preserves client IP addresses, but only nodes that run a member accept traffic. Default Cluster."
+                    enum:
+                    - Cluster
+                    - Local
+                    type: string
                   labels:
                     additionalProperties:
                       type: string
@@ -2118,16 +2124,16 @@ spec:
                         - message: "maxSize: not a quantity of at least size; write for example 100Gi"
                           rule: "!has(self.maxSize)||!isQuantity(string(self.size))||isQuantity(self.maxSize)&&quantity(self.maxSize).compareTo(quantity(string(self.size)))>=0"
                       retention:
-                        description: "As spec.storage.retention. Changing it: live, no member restarts."
+                        description: "As spec.storage.retention. Changing it: depends on the field."
                         properties:
                           whenDeleted:
-                            description: As spec.storage.retention.whenDeleted.
+                            description: "As spec.storage.retention.whenDeleted. Changing it: live, no member restarts."
                             enum:
                             - Delete
                             - Retain
                             type: string
                           whenScaled:
-                            description: As spec.storage.retention.whenScaled.
+                            description: "As spec.storage.retention.whenScaled. Changing it: nothing; it tells the operator how to act."
                             enum:
                             - Delete
                             - Retain
@@ -3121,16 +3127,16 @@ spec:
                     - message: "maxSize: not a quantity of at least size; write for example 100Gi"
                       rule: "!has(self.maxSize)||!isQuantity(string(self.size))||isQuantity(self.maxSize)&&quantity(self.maxSize).compareTo(quantity(string(self.size)))>=0"
                   retention:
-                    description: "What happens to volumes that are no longer used. Changing it: live, no member restarts."
+                    description: "What happens to volumes that are no longer used. Changing it: depends on the field."
                     properties:
                       whenDeleted:
-                        description: "When the cluster is deleted: Retain keeps every volume, Delete removes them. Default Retain."
+                        description: "When the cluster is deleted: Retain keeps every volume, Delete removes them. Default Retain. Changing it: live, no member restarts."
                         enum:
                         - Delete
                         - Retain
                         type: string
                       whenScaled:
-                        description: "When a member has left the ensemble: Retain keeps its volume, Delete removes it. Default Retain."
+                        description: "For members that have left the ensemble: Retain keeps their PVCs, Delete makes the operator delete them. Scaling the StatefulSet by hand deletes none. Default Retain. Changing it: nothing; it tells the operator how to act."
                         enum:
                         - Delete
                         - Retain
@@ -3708,6 +3714,11 @@ spec:
                       rule: "self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\\W_]([-\\w.]{0,61}[^\\W_])?$'))"
                     - message: "has a key that belongs to the operator or to Kubernetes; remove it, or choose another key"
                       rule: "self.all(k,!k.matches(r'^((zookeeper\\.quorate\\.dev|(statefulset|apps|kubectl)\\.kubernetes\\.io)/.*|controller-revision-hash|app\\.kubernetes\\.io/(name|managed-by|component))$'))"
+                  externalTrafficPolicy:
+                    enum:
+                    - Cluster
+                    - Local
+                    type: string
                   labels:
                     additionalProperties:
                       type: string

@@ -438,7 +438,7 @@
   annotations:
     runbook_url: DataDivergence.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has different data than the other members"
-    description: "Its clients may read data that was never written, or miss data that was. If all followers are named, replace none of them: the leader's data may be wrong. Otherwise save the log of the one member that differs from the majority, then replace it: kubectl annotate pod <pod> -n {{ $labels.namespace }} zookeeper.quorate.dev/replace=true. kubectl describe zkc has the evidence and the next command."
+    description: "Its clients may read data that was never written, or miss data that was. A comparison with the majority of the voters has confirmed this. Save the member's log and any data that only it has, then replace it, which deletes its volumes: kubectl annotate pod <pod> -n {{ $labels.namespace }} zookeeper.quorate.dev/replace=true. kubectl describe zkc has the evidence and the next command."
 - alert: ZookeeperCorruptData
   expr: max by (namespace, cluster) (quorate_cluster_problem{rule="CorruptData"}) > 0
   labels:
@@ -559,3 +559,19 @@
     runbook_url: ClientsMissing.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble misses clients that did not come back after an interruption"
     description: "Their sessions have ended, and with them their locks and registrations. They may go on as if nothing had happened. Look at the logs of these clients, and at what is between them and the members. Some never open another session, and have to be restarted. kubectl describe zkc has the evidence and the next command."
+- alert: ZookeeperDiskHangs
+  expr: max by (namespace, cluster) (quorate_cluster_problem{rule="DiskHangs"}) > 0
+  labels:
+    severity: warning
+  annotations:
+    runbook_url: DiskHangs.md
+    summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot write its transaction log, because its disk does not respond"
+    description: "It acknowledges no writes, so the ensemble tolerates one failure fewer. Check its volume and its node. If the disk does not recover, delete the pod while the other voters are synced, and keep its PVC. kubectl describe zkc has the evidence and the next command."
+- alert: ZookeeperRecordTooLarge
+  expr: max by (namespace, cluster) (quorate_cluster_problem{rule="RecordTooLarge"}) > 0
+  labels:
+    severity: critical
+  annotations:
+    runbook_url: RecordTooLarge.md
+    summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot read a transaction or a znode that is larger than jute.maxbuffer allows"
+    description: "The member cannot start or sync. If a majority is affected, the ensemble has no leader. Raise jute.maxbuffer in spec.config to at least the size of the record, and keep the volumes. kubectl describe zkc has the evidence and the next command."

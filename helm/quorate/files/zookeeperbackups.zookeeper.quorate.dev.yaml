@@ -24,7 +24,7 @@ spec:
           spec:
             properties:
               clusterRef:
-                description: "The ensemble, in this namespace."
+                description: The ensemble to back up. It must be in this namespace.
                 properties:
                   name:
                     description: Name of the ZookeeperCluster.
@@ -32,7 +32,7 @@ spec:
                     minLength: 1
                     type: string
                   namespace:
-                    description: "Its namespace; it has to admit this one in spec.applications.namespaces. Default: this namespace."
+                    description: "Namespace of the ZookeeperCluster. A ZookeeperUser or ZookeeperZnode may name a different namespace if the ZookeeperCluster admits its own in spec.applications.namespaces. A backup or schedule may not. Default: this namespace."
                     maxLength: 63
                     minLength: 1
                     type: string

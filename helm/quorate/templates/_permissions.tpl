@@ -1,6 +1,6 @@
 {{- /*
 Generated from dev.quorate.artefacts.Permissions. To refresh it:
-./mvnw -q test -Dtest=PermissionsTest -Dquorate.refresh=true -Dcheckstyle.skip
+dev/generate (for this test alone: ./mvnw -q test -Dtest=PermissionsTest -Dquorate.refresh=true)
 */ -}}
 {{- define "quorate.permissions.clusters" -}}
 - apiGroups: ["zookeeper.quorate.dev"]

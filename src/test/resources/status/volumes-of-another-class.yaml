@@ -5,7 +5,7 @@ conditions:
   reason: "VolumeClassDiffers"
   message: "spec.storage.data.storageClassName is fast, and zk-0, zk-1, zk-2 have\
     \ volumes of class standard; no volume can change its class, so replace these\
-    \ members one by one, the leader last; next: kubectl annotate pod zk-0 zookeeper.quorate.dev/replace=true"
+    \ members one by one, the leader last; next: kubectl annotate pod zk-0 -n ns zookeeper.quorate.dev/replace=true"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
 - type: "UpToDate"
@@ -13,7 +13,7 @@ conditions:
   reason: "VolumeClassDiffers"
   message: "spec.storage.data.storageClassName is fast, and zk-0, zk-1, zk-2 have\
     \ volumes of class standard; no volume can change its class, so replace these\
-    \ members one by one, the leader last; next: kubectl annotate pod zk-0 zookeeper.quorate.dev/replace=true"
+    \ members one by one, the leader last; next: kubectl annotate pod zk-0 -n ns zookeeper.quorate.dev/replace=true"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
 - type: "Stalled"
@@ -21,12 +21,12 @@ conditions:
   reason: "VolumeClassDiffers"
   message: "spec.storage.data.storageClassName is fast, and zk-0, zk-1, zk-2 have\
     \ volumes of class standard; no volume can change its class, so replace these\
-    \ members one by one, the leader last; next: kubectl annotate pod zk-0 zookeeper.quorate.dev/replace=true"
+    \ members one by one, the leader last; next: kubectl annotate pod zk-0 -n ns zookeeper.quorate.dev/replace=true"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
 blocked:
 - reason: "VolumeClassDiffers"
   message: "spec.storage.data.storageClassName is fast, and zk-0, zk-1, zk-2 have\
     \ volumes of class standard; no volume can change its class, so replace these\
-    \ members one by one, the leader last; next: kubectl annotate pod zk-0 zookeeper.quorate.dev/replace=true"
+    \ members one by one, the leader last; next: kubectl annotate pod zk-0 -n ns zookeeper.quorate.dev/replace=true"
   since: "2026-07-01T12:00:00Z"

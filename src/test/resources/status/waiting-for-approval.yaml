@@ -4,9 +4,9 @@ conditions:
   status: "False"
   reason: "WaitingForApproval"
   message: "the plan (status.plan, steps: 5) waits for approval: kubectl -n ns annotate\
-    \ zkc/zk zookeeper.quorate.dev/approve=z56vnjkjnk --overwrite; next: 3 of 3 members\
-    \ still have to restart; zk-0 is restarted: it runs revision 0ld0ld0ld0, not 5d7c9b41aa;\
-    \ 3 of 3 voters synced, majority is 2, may lose 1"
+    \ zkc/zk zookeeper.quorate.dev/approve=z56vnjkjnk --overwrite --field-manager=flux-client-side-apply;\
+    \ next: 3 of 3 members still have to restart; zk-0 is restarted: it runs revision\
+    \ 0ld0ld0ld0, not 5d7c9b41aa; 3 of 3 voters synced, majority is 2, may lose 1"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
 - type: "MembershipInSync"
@@ -25,9 +25,9 @@ conditions:
   status: "True"
   reason: "WaitingForApproval"
   message: "the plan (status.plan, steps: 5) waits for approval: kubectl -n ns annotate\
-    \ zkc/zk zookeeper.quorate.dev/approve=z56vnjkjnk --overwrite; next: 3 of 3 members\
-    \ still have to restart; zk-0 is restarted: it runs revision 0ld0ld0ld0, not 5d7c9b41aa;\
-    \ 3 of 3 voters synced, majority is 2, may lose 1"
+    \ zkc/zk zookeeper.quorate.dev/approve=z56vnjkjnk --overwrite --field-manager=flux-client-side-apply;\
+    \ next: 3 of 3 members still have to restart; zk-0 is restarted: it runs revision\
+    \ 0ld0ld0ld0, not 5d7c9b41aa; 3 of 3 voters synced, majority is 2, may lose 1"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
 ready: "3/5"
@@ -116,5 +116,5 @@ plan:
 blocked:
 - reason: "WaitingForApproval"
   message: "the plan (status.plan, steps: 5) waits for approval: kubectl -n ns annotate\
-    \ zkc/zk zookeeper.quorate.dev/approve=z56vnjkjnk --overwrite"
+    \ zkc/zk zookeeper.quorate.dev/approve=z56vnjkjnk --overwrite --field-manager=flux-client-side-apply"
   since: "2026-07-01T12:00:00Z"

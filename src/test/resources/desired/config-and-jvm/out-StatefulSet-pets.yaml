@@ -195,7 +195,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-rknnw7skxh"
+          name: "pets-config-lvmg2tt7x7"
         name: "config"
       - configMap:
           name: "pets-membership"

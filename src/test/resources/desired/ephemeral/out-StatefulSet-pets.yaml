@@ -193,7 +193,7 @@ spec:
       - emptyDir: {}
         name: "data"
       - configMap:
-          name: "pets-config-5b7kqp6mct"
+          name: "pets-config-8pttp5rw8c"
         name: "config"
       - configMap:
           name: "pets-membership"

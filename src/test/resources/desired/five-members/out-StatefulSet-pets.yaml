@@ -194,7 +194,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-4lwlvhwj2b"
+          name: "pets-config-g9sgs7qx76"
         name: "config"
       - configMap:
           name: "pets-membership"

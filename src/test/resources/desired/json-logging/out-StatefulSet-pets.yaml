@@ -194,7 +194,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-szbnbkwvbf"
+          name: "pets-config-t5tfmqj8s5"
         name: "config"
       - configMap:
           name: "pets-membership"

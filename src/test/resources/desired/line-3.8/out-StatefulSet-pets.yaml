@@ -194,7 +194,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-79gp5jltjr"
+          name: "pets-config-44ng82rhqv"
         name: "config"
       - configMap:
           name: "pets-membership"

@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/managed-by: "quorate"
     app.kubernetes.io/name: "zookeeper"
     zookeeper.quorate.dev/cluster: "pets-of-the-whole-wide-world-and-a-bit-x"
-  name: "pets-of-the-whole-wide-world-and-a-bit-x-config-4lwlvhwj2b"
+  name: "pets-of-the-whole-wide-world-and-a-bit-x-config-g9sgs7qx76"
   namespace: "shop"
   ownerReferences:
   - apiVersion: "zookeeper.quorate.dev/v1alpha1"
@@ -31,6 +31,19 @@ data:
       </appender>
       <logger name="org.apache.zookeeper.server.NIOServerCnxn" level="WARN"/>
       <logger name="org.apache.zookeeper.server.NettyServerCnxn" level="WARN"/>
+      <appender name="snapshots" class="ch.qos.logback.core.FileAppender">
+        <file>${QUORATE_RUN_DIR:-/tmp}/quorate-unreadable-snapshots</file>
+        <append>false</append>
+        <filter class="ch.qos.logback.classic.filter.ThresholdFilter">
+          <level>WARN</level>
+        </filter>
+        <encoder>
+          <pattern>%msg: %ex{0}</pattern>
+        </encoder>
+      </appender>
+      <logger name="org.apache.zookeeper.server.persistence.FileSnap">
+        <appender-ref ref="snapshots"/>
+      </logger>
       <root level="INFO">
         <appender-ref ref="stdout"/>
       </root>
@@ -56,6 +69,7 @@ data:
     fastleader.minNotificationInterval=50
     forceSync=yes
     initLimit=10
+    jute.maxbuffer.extrasize=67108864
     jvm.pause.monitor=true
     leader.maxTimeToWaitForEpoch=2000
     leaderConnectDelayDuringRetryMs=200

@@ -194,7 +194,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-of-the-whole-wide-world-and-a-bit-x-config-4lwlvhwj2b"
+          name: "pets-of-the-whole-wide-world-and-a-bit-x-config-g9sgs7qx76"
         name: "config"
       - configMap:
           name: "pets-of-the-whole-wide-world-and-a-bit-x-membership"

@@ -198,7 +198,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-5b7kqp6mct"
+          name: "pets-config-8pttp5rw8c"
         name: "config"
       - configMap:
           name: "pets-membership"

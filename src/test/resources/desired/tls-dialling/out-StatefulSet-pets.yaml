@@ -202,7 +202,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-nq8k44fb6t"
+          name: "pets-config-669dpzx2v8"
         name: "config"
       - configMap:
           name: "pets-membership"

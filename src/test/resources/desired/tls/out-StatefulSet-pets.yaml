@@ -203,7 +203,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-dqzmmqxn4h"
+          name: "pets-config-snm4qpncrw"
         name: "config"
       - configMap:
           name: "pets-membership"

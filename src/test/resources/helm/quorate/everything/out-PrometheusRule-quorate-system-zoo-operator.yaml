@@ -771,9 +771,9 @@ spec:
     - alert: "ZookeeperDataDivergence"
       annotations:
         description: "Its clients may read data that was never written, or miss data\
-          \ that was. If all followers are named, replace none of them: the leader's\
-          \ data may be wrong. Otherwise save the log of the one member that differs\
-          \ from the majority, then replace it: kubectl annotate pod <pod> -n {{ $labels.namespace\
+          \ that was. A comparison with the majority of the voters has confirmed this.\
+          \ Save the member's log and any data that only it has, then replace it,\
+          \ which deletes its volumes: kubectl annotate pod <pod> -n {{ $labels.namespace\
           \ }} zookeeper.quorate.dev/replace=true. kubectl describe zkc has the evidence\
           \ and the next command."
         runbook_url: "https://git.example.com/quorate/docs/runbooks/DataDivergence.md"
@@ -974,3 +974,29 @@ spec:
         }) > 0"
       labels:
         severity: "warning"
+    - alert: "ZookeeperDiskHangs"
+      annotations:
+        description: "It acknowledges no writes, so the ensemble tolerates one failure\
+          \ fewer. Check its volume and its node. If the disk does not recover, delete\
+          \ the pod while the other voters are synced, and keep its PVC. kubectl describe\
+          \ zkc has the evidence and the next command."
+        runbook_url: "https://git.example.com/quorate/docs/runbooks/DiskHangs.md"
+        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot write\
+          \ its transaction log, because its disk does not respond"
+      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"DiskHangs\"\
+        }) > 0"
+      labels:
+        severity: "warning"
+    - alert: "ZookeeperRecordTooLarge"
+      annotations:
+        description: "The member cannot start or sync. If a majority is affected,\
+          \ the ensemble has no leader. Raise jute.maxbuffer in spec.config to at\
+          \ least the size of the record, and keep the volumes. kubectl describe zkc\
+          \ has the evidence and the next command."
+        runbook_url: "https://git.example.com/quorate/docs/runbooks/RecordTooLarge.md"
+        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot read\
+          \ a transaction or a znode that is larger than jute.maxbuffer allows"
+      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"RecordTooLarge\"\
+        }) > 0"
+      labels:
+        severity: "critical"

@@ -186,7 +186,10 @@ class MemberSettingsIT {
 
   @Test
   void bufferLimitIsThatOfAServerToTheByte() throws IOException {
-    var limits = MemberLimits.of(Map.of("jute.maxbuffer", "50000", "jute.maxbuffer.extrasize", "50000"), new Jvm(96, List.of()));
+    var limits =
+        MemberLimits.of(
+            Map.of("jute.maxbuffer", "50000", "jute.maxbuffer.extrasize", "50000"),
+            new Jvm(96, List.of()));
 
     trialAgreesWithServer(
         backup(1, 100_000),

@@ -41,7 +41,8 @@ class RestoreGuardsTest {
   private WrittenLog server;
   private Archive archive;
   private LogWriter writer;
-  private MemberLimits limits = MemberLimits.of(Map.of("jute.maxbuffer", "4096", "jute.maxbuffer.extrasize", "4096"), JVM);
+  private MemberLimits limits =
+      MemberLimits.of(Map.of("jute.maxbuffer", "4096", "jute.maxbuffer.extrasize", "4096"), JVM);
 
   @BeforeEach
   void begin() throws IOException {
