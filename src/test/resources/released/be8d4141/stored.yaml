@@ -1,6 +1,6 @@
 apiVersion: v1
 items:
-- apiVersion: zookeeper.quorate.dev/v1beta1
+- apiVersion: zookeeper.quorate.dev/v1alpha1
   kind: ZookeeperBackup
   metadata:
     creationTimestamp: "2026-12-26T14:54:23Z"
@@ -63,7 +63,7 @@ items:
     taken: "2026-12-26T14:54:26Z"
     znodes: 7
     zxid: 10000000a
-- apiVersion: zookeeper.quorate.dev/v1beta1
+- apiVersion: zookeeper.quorate.dev/v1alpha1
   kind: ZookeeperBackupSchedule
   metadata:
     creationTimestamp: "2026-12-26T14:54:28Z"
@@ -120,7 +120,7 @@ items:
       type: Ready
     next: "2026-12-27T01:00:00Z"
     observedGeneration: 1
-- apiVersion: zookeeper.quorate.dev/v1beta1
+- apiVersion: zookeeper.quorate.dev/v1alpha1
   kind: ZookeeperCluster
   metadata:
     creationTimestamp: "2026-12-26T14:53:55Z"
@@ -471,7 +471,7 @@ items:
       updated: 3
     selector: app.kubernetes.io/managed-by=quorate,zookeeper.quorate.dev/cluster=zk,zookeeper.quorate.dev/role=voter
     version: 3.9.6
-- apiVersion: zookeeper.quorate.dev/v1beta1
+- apiVersion: zookeeper.quorate.dev/v1alpha1
   kind: ZookeeperUser
   metadata:
     creationTimestamp: "2026-12-26T14:54:18Z"
@@ -530,7 +530,7 @@ items:
     identity: digest:orders.default
     observedGeneration: 1
     secretName: orders-zookeeper
-- apiVersion: zookeeper.quorate.dev/v1beta1
+- apiVersion: zookeeper.quorate.dev/v1alpha1
   kind: ZookeeperZnode
   metadata:
     creationTimestamp: "2026-12-26T14:54:22Z"

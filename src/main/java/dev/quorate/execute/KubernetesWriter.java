@@ -2,6 +2,7 @@ package dev.quorate.execute;
 
 import dev.quorate.desired.SuperuserSecret;
 import dev.quorate.execute.apply.LabelWriter;
+import dev.quorate.execute.voters.RemainingVotersCheck;
 import dev.quorate.facts.ObservedState;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
@@ -211,8 +212,14 @@ final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public WriteResult checkRemainingVoters(Action action) {
-    return voters.before(
-        action, state, ClientCertificate.ofOperator(secret(ensemble.names().certificates())));
+    var certificate = ClientCertificate.ofOperator(secret(ensemble.names().certificates()));
+    var failures = voters.failures(action, state, new Login.Anonymous(certificate));
+    return failures.isEmpty()
+        ? WriteResult.unchanged()
+        : new WriteResult.Failed(
+            Reason.VOTER_NOT_SYNCED,
+            "%s: postponed, because %s"
+                .formatted(ActionText.of(action), String.join("; ", failures)));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.quorate.execute;
 
+import dev.quorate.execute.voters.RemainingVotersCheck;
 import dev.quorate.facts.ObservedState;
 import dev.quorate.model.Ensemble;
 import dev.quorate.zookeeper.WriteCheck;

@@ -18,7 +18,6 @@ import java.util.OptionalDouble;
  */
 public final class WriteCheck {
   private static final String FLUSHES = "sync_processor_queue_flush_time_ms";
-  private static final Duration POLL = Duration.ofMillis(25);
 
   private final ZooKeeperAdmin admin;
   private final FourLetterWords words;
@@ -36,16 +35,15 @@ public final class WriteCheck {
   /**
    * Why the server failed the check; empty if it passed.
    *
-   * @param certificate present if the port requires TLS
+   * @param login has a certificate if the port requires TLS
    */
-  public Optional<String> failure(ClientPort server, Optional<ClientCertificate> certificate)
-      throws InterruptedException {
-    var way = certificate.isPresent() ? words.overTls() : words;
+  public Optional<String> failure(ClientPort server, Login.Anonymous login) {
+    var way = login.certificate().isPresent() ? words.overTls() : words;
     var before = mntr(way, server);
     if (!(before instanceof Reading.Report<MntrReport>) && !isNotAllowed(before)) {
       return Optional.of("it has stopped answering as a serving member");
     }
-    var unwritten = write(server, certificate);
+    var unwritten = write(server, login);
     var flushes = flushes(before);
     // A server that Quorate did not configure may not report its flushes.
     if (unwritten.isPresent() || flushes.isEmpty()) {
@@ -58,9 +56,9 @@ public final class WriteCheck {
                 .formatted(limit.toMillis()));
   }
 
-  private Optional<String> write(ClientPort server, Optional<ClientCertificate> certificate) {
+  private Optional<String> write(ClientPort server, Login login) {
     var address = HostName.withPort(server.host(), server.number());
-    try (var session = admin.open(List.of(address), new Login.Anonymous(certificate))) {
+    try (var session = admin.open(List.of(address), login)) {
       return switch (session.barrier()) {
         case AdminResult.Done<Duration> _ -> Optional.empty();
         // The ACL of the root may deny the write. The leader commits that result like any other.
@@ -77,14 +75,13 @@ public final class WriteCheck {
     }
   }
 
-  private boolean flushesMoreThan(double before, FourLetterWords way, ClientPort server)
-      throws InterruptedException {
-    long end = System.nanoTime() + limit.toNanos();
+  /** A healthy disk has flushed by the first or second poll, so the polls need no pause. */
+  private boolean flushesMoreThan(double before, FourLetterWords way, ClientPort server) {
+    var deadline = Deadline.in(limit);
     while (flushes(mntr(way, server)).orElse(before) <= before) {
-      if (System.nanoTime() - end >= 0) {
+      if (deadline.hasPassed()) {
         return false;
       }
-      Thread.sleep(POLL);
     }
     return true;
   }

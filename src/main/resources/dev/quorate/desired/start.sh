@@ -30,6 +30,7 @@ refuse() {
   exit "$code"
 }
 
+# shellcheck disable=SC2329 # The ERR trap calls it.
 command_failed() {
   refuse "$WRITE_FAILED" "a command failed in line $1, most often because a volume is full or read-only (the line above says which)." \
     "Make room on it or repair it; the container is started again by itself."

@@ -56,6 +56,14 @@ class ExecutorTest {
   }
 
   @Test
+  void noPodIsDeletedWhileARemainingVoterFailsTheWriteCheck() {
+    script.result(
+        "write check", new WriteResult.Failed(Reason.VOTER_NOT_SYNCED, "zk-1 is cut off"));
+    assertThat(execute(DELETE)).containsExactly("VoterNotSynced: zk-1 is cut off");
+    assertThat(script.calls).isEmpty();
+  }
+
+  @Test
   void performsInTheOrderOfThePlanAndTellsWhatChanged() {
     script.result("prune", WriteResult.unchanged());
     assertThat(execute(RECORD, SUPERUSER, PRUNE))

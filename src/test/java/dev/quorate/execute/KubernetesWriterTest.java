@@ -2,6 +2,7 @@ package dev.quorate.execute;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.execute.voters.RemainingVotersCheck;
 import dev.quorate.facts.ObservedState;
 import dev.quorate.local.api.rest.Faults;
 import dev.quorate.model.Ensemble;

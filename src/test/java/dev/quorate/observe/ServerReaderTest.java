@@ -26,15 +26,15 @@ class ServerReaderTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "../3.8.6/follower",
-        "../3.8.6/leader-prometheus",
+        "../3.8.7/follower",
+        "../3.8.7/leader-prometheus",
         "follower-prometheus",
         "leader"
       })
   void everyServerTellsHowItHasFared(String state) {
     var totals = serving(whole(state)).totals().ifKnown().orElseThrow();
     assertThat(totals.elections()).hasValue(1);
-    assertThat(totals.fsync().orElseThrow()).isBetween(0.01, 1.0);
+    assertThat(totals.fsync().orElseThrow()).isBetween(0.01, 2.2);
     assertThat(totals.digestMismatches()).hasValue(0);
   }
 

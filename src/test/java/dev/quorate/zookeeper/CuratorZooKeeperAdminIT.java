@@ -107,7 +107,7 @@ class CuratorZooKeeperAdminIT {
         client.setACL().withACL(acl).forPath("/");
         for (var server : ensemble.servers()) {
           var port = new ServerLine.ClientPort(server.host(), BareEnsemble.CLIENT_PORT);
-          assertThat(check.failure(port, Optional.empty())).isEmpty();
+          assertThat(check.failure(port, new Login.Anonymous())).isEmpty();
         }
       }
     }

@@ -72,7 +72,7 @@ public final class BrokenPods {
    * back.
    */
   private static boolean cannotRejoin(PlanInput input, MemberId id, PodFacts pod) {
-    return input.state().quorum().isAvailable()
+    return input.state().quorum().commits()
         && !pod.ready()
         && isElecting(input, id)
         && pod.serverUnreadySince()

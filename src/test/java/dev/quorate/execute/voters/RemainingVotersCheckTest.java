@@ -1,4 +1,4 @@
-package dev.quorate.execute;
+package dev.quorate.execute.voters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,9 +10,9 @@ import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.TlsStage;
 import dev.quorate.plan.Action;
-import dev.quorate.plan.WriteResult;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.zookeeper.ClientCertificate;
+import dev.quorate.zookeeper.Login;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,14 +25,17 @@ class RemainingVotersCheckTest {
   private final Set<String> checked = ConcurrentHashMap.newKeySet();
   private String failingIp = "";
 
-  private WriteResult check(Action action, ObservedState state) {
+  private List<String> check(Action action, ObservedState state) {
     return new RemainingVotersCheck(
-            (server, certificate) -> {
+            (server, login) -> {
               checked.add(
-                  server.host() + ":" + server.number() + (certificate.isPresent() ? " TLS" : ""));
+                  server.host()
+                      + ":"
+                      + server.number()
+                      + (login.certificate().isPresent() ? " TLS" : ""));
               return Optional.of("its disk hangs").filter(_ -> server.host().equals(failingIp));
             })
-        .before(action, state, Optional.of(CERTIFICATE));
+        .failures(action, state, new Login.Anonymous(Optional.of(CERTIFICATE)));
   }
 
   private static String ip(ObservedState state, int id) {
@@ -52,7 +55,7 @@ class RemainingVotersCheckTest {
   @Test
   void anEvictionChecksEveryOtherVoterIncludingTheLeader() {
     var state = ObservedStates.healthy(3).build();
-    assertThat(check(evict(state, 1), state)).isEqualTo(WriteResult.unchanged());
+    assertThat(check(evict(state, 1), state)).isEmpty();
     assertThat(checked).containsOnly(ip(state, 2) + ":2181", ip(state, 3) + ":2181");
   }
 
@@ -61,20 +64,14 @@ class RemainingVotersCheckTest {
     var state = ObservedStates.healthy(3).build();
     failingIp = ip(state, 3);
     assertThat(check(evict(state, 1), state))
-        .isInstanceOfSatisfying(
-            WriteResult.Failed.class,
-            failed -> {
-              assertThat(failed.reason()).isEqualTo(Reason.VOTER_NOT_SYNCED);
-              assertThat(failed.message())
-                  .endsWith("because zk-2 cannot be relied on for the quorum: its disk hangs");
-            });
+        .containsExactly("zk-2 cannot be relied on for the quorum: its disk hangs");
   }
 
   @Test
   void theFaultyVoterItselfCanBeRestarted() {
     var state = ObservedStates.healthy(3).build();
     failingIp = ip(state, 3);
-    assertThat(check(evict(state, 3), state)).isEqualTo(WriteResult.unchanged());
+    assertThat(check(evict(state, 3), state)).isEmpty();
   }
 
   @Test

@@ -1,16 +1,14 @@
-package dev.quorate.execute;
+package dev.quorate.execute.voters;
 
 import dev.quorate.facts.ObservedState;
 import dev.quorate.facts.PodFacts;
 import dev.quorate.model.MemberId;
-import dev.quorate.model.Reason;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ServerLine.ClientPort;
 import dev.quorate.model.TlsStage;
 import dev.quorate.plan.Action;
 import dev.quorate.plan.RemainingVoters;
-import dev.quorate.plan.WriteResult;
-import dev.quorate.zookeeper.ClientCertificate;
+import dev.quorate.zookeeper.Login;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,21 +17,22 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 
 /** Runs the write check on all voters that an action relies on, in parallel. */
-record RemainingVotersCheck(RemainingVotersCheck.OfServer check) {
+public record RemainingVotersCheck(RemainingVotersCheck.OfServer check) {
   /** The check of one server; see {@link dev.quorate.zookeeper.WriteCheck}. */
   @FunctionalInterface
-  interface OfServer {
-    Optional<String> failure(ClientPort server, Optional<ClientCertificate> certificate)
-        throws InterruptedException;
+  public interface OfServer {
+    Optional<String> failure(ClientPort server, Login.Anonymous login);
   }
 
   /**
-   * @param certificate the operator's, for members that reject plaintext
+   * Why the action is unsafe now, with one entry for each voter that failed; empty if it is safe.
+   *
+   * @param login with the operator's certificate, for members that reject plaintext
    */
-  WriteResult before(Action action, ObservedState state, Optional<ClientCertificate> certificate) {
+  public List<String> failures(Action action, ObservedState state, Login.Anonymous login) {
     List<Callable<Optional<String>>> checks = new ArrayList<>();
     for (MemberId voter : RemainingVoters.after(action, state.quorum())) {
-      checks.add(() -> failure(voter, state, certificate));
+      checks.add(() -> failure(voter, state, login));
     }
     List<String> failures = new ArrayList<>();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -46,17 +45,10 @@ record RemainingVotersCheck(RemainingVotersCheck.OfServer check) {
     } catch (ExecutionException e) {
       throw new IllegalStateException("the write check failed", e.getCause());
     }
-    return failures.isEmpty()
-        ? WriteResult.unchanged()
-        : new WriteResult.Failed(
-            Reason.VOTER_NOT_SYNCED,
-            "%s: postponed, because %s"
-                .formatted(ActionText.of(action), String.join("; ", failures)));
+    return failures;
   }
 
-  private Optional<String> failure(
-      MemberId voter, ObservedState state, Optional<ClientCertificate> certificate)
-      throws InterruptedException {
+  private Optional<String> failure(MemberId voter, ObservedState state, Login.Anonymous login) {
     var pod = state.member(voter).pod().filter(_ -> !state.quorum().foreign().contains(voter));
     boolean tls = pod.filter(p -> p.refusesPlaintext() || p.tls() == TlsStage.REQUIRED).isPresent();
     int port = tls ? ServerLine.TLS_CLIENT_PORT : ServerLine.CLIENT_PORT;
@@ -66,7 +58,7 @@ record RemainingVotersCheck(RemainingVotersCheck.OfServer check) {
             : externalAddress(voter, state);
     var failure =
         server.isPresent()
-            ? check.failure(server.get(), certificate.filter(_ -> tls))
+            ? check.failure(server.get(), tls ? login : new Login.Anonymous())
             : Optional.of("its address is unknown");
     String name = pod.map(PodFacts::name).orElse("server." + voter);
     return failure.map(why -> "%s cannot be relied on for the quorum: %s".formatted(name, why));
