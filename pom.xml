@@ -92,12 +92,14 @@
     <!-- Whether two stories run at a time: where each has a cluster of its own, and memory for it. -->
     <stories.parallel>true</stories.parallel>
     <!-- A profile selects another test layer with these properties. The setup script installs the programs that the layer needs. -->
-    <layer.includes>**/*IT.java</layer.includes>
+    <layer.includes>**/QuickstartIT.java,**/CuratorZooKeeperAdminIT.java</layer.includes>
     <layer.excludes>**/*ApiServerIT.java,**/*PrometheusIT.java,**/*ImageIT.java</layer.excludes>
     <layer.reports>${project.build.directory}/failsafe-reports</layer.reports>
     <layer.setup>none</layer.setup>
     <layer.setup.phase>none</layer.setup.phase>
     <unit.skip>false</unit.skip>
+    <unit.tags>!slow</unit.tags>
+    <unit.reports>${project.build.directory}/surefire-reports</unit.reports>
     <quorate.apiserver>false</quorate.apiserver>
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -592,6 +594,8 @@
         <version>${maven-surefire-plugin.version}</version>
         <configuration>
           <skip>${unit.skip}</skip>
+          <groups>${unit.tags}</groups>
+          <reportsDirectory>${unit.reports}</reportsDirectory>
           <!-- Most tests end before the JVM's second compiler would pay off. -->
           <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx1g --enable-native-access=ALL-UNNAMED ${javac.exports}</argLine>
           <systemPropertyVariables>
@@ -888,6 +892,17 @@
         <maven.compiler.proc>none</maven.compiler.proc>
         <checkstyle.skip>true</checkstyle.skip>
         <enforcer.skip>true</enforcer.skip>
+        <unit.tags/>
+      </properties>
+    </profile>
+    <!-- The unit tests with the tag slow, and the integration tests on real ZooKeeper servers: ./mvnw -Pslow verify -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <unit.tags>slow</unit.tags>
+        <unit.reports>${project.build.directory}/slow-reports</unit.reports>
+        <layer.includes>**/*IT.java</layer.includes>
+        <checkstyle.skip>true</checkstyle.skip>
       </properties>
     </profile>
     <!-- One test at a time: others read the files that some rewrite. -->

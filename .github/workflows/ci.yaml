@@ -27,6 +27,7 @@ jobs:
             17
           cache: maven
       - run: ./mvnw verify
+      - run: ./mvnw -Pslow verify
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         if: failure()
         with:

@@ -24,9 +24,11 @@ import java.net.URI;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the operator's connection makes of a server that vanishes without a word. */
+@Tag("slow")
 class KubernetesConnectionTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two operators in this JVM, on one API server. */
+@Tag("slow")
 class OperatorProcessTest {
   @AutoClose private final Replicas replicas = new Replicas();
 

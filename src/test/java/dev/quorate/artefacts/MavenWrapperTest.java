@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code mvnw} as in a JDK image: without Maven, unzip, curl and wget. */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class MavenWrapperTest {
   private static final List<String> PROGRAMS =
       List.of(

@@ -11,10 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pod that {@code helm test} starts for the operator, and the script in it. */
+@Tag("slow")
 class OperatorTestPodTest {
   private static final Path SCRIPT = Path.of("helm/quorate/files/test.sh");
 

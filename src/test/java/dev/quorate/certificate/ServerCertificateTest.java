@@ -25,11 +25,13 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.NameConstraints;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Secrets as people and cert-manager write them, and what is wrong with others. */
+@Tag("slow")
 class ServerCertificateTest {
   private static final SortedSet<String> HOSTS = new TreeSet<>(List.of("*.ns.svc"));
 

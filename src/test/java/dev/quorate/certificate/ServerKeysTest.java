@@ -22,11 +22,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which certificate clients see, while a company renews, forgets and replaces its own. */
+@Tag("slow")
 class ServerKeysTest {
   private static final SortedSet<String> HOSTS = new TreeSet<>(List.of("*.ns.svc"));
   private static final Duration MONTH = Duration.ofDays(30);

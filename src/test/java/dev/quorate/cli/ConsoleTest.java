@@ -21,10 +21,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pages in a browser, of clusters that no operator looks after. */
+@Tag("slow")
 class ConsoleTest {
   private static final Pattern LINK =
       Pattern.compile("<(?:a|link|script)[^>]* (?:href|src)=\"([^\"]+)\"");

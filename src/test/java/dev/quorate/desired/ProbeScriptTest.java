@@ -14,9 +14,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What one question of the probe script tells of a member. */
+@Tag("slow")
 class ProbeScriptTest extends OneOfThreeVoters {
   private static final String NOT_SERVING =
       "This ZooKeeper instance is not currently serving requests\n";

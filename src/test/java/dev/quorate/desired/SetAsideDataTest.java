@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is set aside when a member is not listed, what it keeps, and for how long. */
+@Tag("slow")
 class SetAsideDataTest extends OneOfThreeVoters {
   private void takenOut() throws Exception {
     ensemble.membership(List.of(lines.get(0), lines.get(2)));

@@ -10,11 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which server list is taken, what is kept, and what the configuration folder looks like. */
+@Tag("slow")
 class StartScriptFilesTest extends OneOfThreeVoters {
   @ParameterizedTest
   @ValueSource(strings = {"a00000000", "1000000000", "7fffffffffffffff", "ffffffffffffffff"})

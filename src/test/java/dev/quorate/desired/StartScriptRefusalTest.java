@@ -6,11 +6,13 @@ import dev.quorate.testing.MemberProcess;
 import dev.quorate.testing.MemberVolume;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a member does not start: an exit code per reason, a sentence, and untouched volumes. */
+@Tag("slow")
 class StartScriptRefusalTest extends OneOfThreeVoters {
   @ParameterizedTest
   @ValueSource(strings = {"POD_NAME", "QUORATE_DOMAIN", "QUORATE_DATA_DIR", "QUORATE_RUN_DIR"})

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.testing.MemberVolume;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which of its three ways a member starts in: restart, first bootstrap, joiner. */
+@Tag("slow")
 class StartScriptTest extends OneOfThreeVoters {
   @Test
   void bootstrapsOnAnEmptyVolumeWhenTheOperatorSaysSo() throws Exception {

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /** A sender and a real HTTP server. */
 @Isolated("reads what this JVM logs")
+@Tag("slow")
 class NotifierTest {
   private static final Instant NOON = Instant.parse("2026-07-01T12:00:00.250Z");
   private static final Backoff AT_ONCE =

@@ -23,11 +23,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The framework's set-up, with ConfigMaps for clusters: nothing here depends on what is reconciled.
  */
+@Tag("slow")
 class ControlLoopTest {
   private final ApiServer server = ApiServer.start();
   private final KubernetesClient client =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +16,7 @@ import org.slf4j.LoggerFactory;
  * Every order in which a change can go on, with one failure of a member, one of the operator, and
  * one write of a client. All states: {@code -Dquorate.states=10000000}.
  */
+@Tag("slow")
 class EveryOrderTest {
   private static final int STATES = Integer.getInteger("quorate.states", 600);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * What each precaution is good for: the same search finds nothing with all of them, and the
  * shortest way to harm without one. docs/simulation.md says what each prevents.
  */
+@Tag("slow")
 class GateTest {
   private static final int STATES = 3_000;
   private static final int FEW = 1_000;

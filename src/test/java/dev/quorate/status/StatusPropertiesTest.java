@@ -17,9 +17,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What holds for every status, whatever was seen, planned and done. */
+@Tag("slow")
 class StatusPropertiesTest {
   private static final int SEEDS = 1000;
   private static final Instant EARLIER = ObservedStates.NOW;

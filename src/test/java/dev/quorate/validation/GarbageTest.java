@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an old or missing schema lets through (3.g "with the CRD's validation removed"). */
+@Tag("slow")
 class GarbageTest {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final int ROUNDS = 3000;

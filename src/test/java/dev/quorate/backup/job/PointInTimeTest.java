@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.zookeeper.server.persistence.FileTxnLog;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A restore gives the data that the ensemble had at the moment that is asked for, or is refused.
  */
+@Tag("slow")
 class PointInTimeTest {
   private static final int RUNS = Integer.getInteger("quorate.histories", 30);
   private static final long SEED = Long.getLong("quorate.seed", 1);

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * authorities change, and the operator with them. Whoever could read a node can do so until the end
  * that was told, a new login from its first moment, and nobody ever reads what was not given to it.
  */
+@Tag("slow")
 class AccessModelTest {
   private static final int STEPS = Integer.getInteger("quorate.steps", 25);
   private static final String READER = "dora";

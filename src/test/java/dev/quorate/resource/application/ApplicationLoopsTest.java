@@ -11,9 +11,11 @@ import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import java.time.Duration;
 import java.util.List;
 import org.apache.zookeeper.KeeperException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What changes around an application takes nothing from it that it has. */
+@Tag("slow")
 class ApplicationLoopsTest extends InApplicationWorld {
   @Test
   void aCertificateInPlaceOfAPasswordRefusesNobody() throws Exception {

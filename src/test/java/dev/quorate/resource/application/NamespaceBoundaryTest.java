@@ -6,11 +6,13 @@ import dev.quorate.desired.ConnectionDetails;
 import dev.quorate.model.Keys;
 import dev.quorate.model.Labels;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The ensemble admits the namespace shop, and not bi. */
+@Tag("slow")
 class NamespaceBoundaryTest extends InApplicationWorld {
   private static final String DENIED = "False NamespaceNotAdmitted ";
 

@@ -18,12 +18,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A znode is whose its resource says, and says itself what it waits for. */
+@Tag("slow")
 class ZnodeLoopsTest extends InApplicationWorld {
   /** Only the operator's log said why {@code kubectl delete} did not end. */
   @Test

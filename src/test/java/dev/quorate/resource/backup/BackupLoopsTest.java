@@ -39,9 +39,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Backups and schedules at an API server; the test says what nodes make of their pods. */
+@Tag("slow")
 class BackupLoopsTest {
   private static final String NAMESPACE = "ns";
   private final ApiServer server = ApiServer.start();
