@@ -8,13 +8,17 @@ import dev.quorate.testing.ToldStatus;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The number of voters is edited while the last edit is still being followed, under client load. It
@@ -50,22 +54,28 @@ class ChangeOfMindIT extends EnsembleStory {
     awaitVoters(3);
   }
 
+  /** States, not status messages: the operator does not write a message that passes quickly. */
+  static Stream<Arguments> steps() {
+    return Stream.of(
+        step(5, "the joiner has a pod", now -> now.pods().contains("zk-3")),
+        step(5, "the joiner follows", now -> now.mode("zk-3").equals("follower")),
+        step(5, "the joiner has a vote", now -> now.voters().contains(4)),
+        step(1, "a voter has left", now -> now.voters().size() < 3),
+        step(1, "its pod is deleted", now -> now.pods().size() < 3));
+  }
+
+  private static Arguments step(int wanted, String name, Predicate<Members> reached) {
+    return Arguments.of(wanted, Named.of(name, reached));
+  }
+
   /** A correction is applied whatever has failed, and however long nothing has moved. */
   @ParameterizedTest
-  @CsvSource({
-    "5, zk-3 is created",
-    "5, zk-3 joins when it has the leader's data",
-    "5, zk-3 has the leader's data and joins",
-    "1, leaves: 3 voters are committed",
-    "1, deleting the pods of"
-  })
+  @MethodSource("steps")
   @Order(2)
-  void takenBackAtEveryStep(int wanted, String step) {
-    try (var history = new StatusHistory(user.resource(ZK))) {
-      user.apply(Manifest.ensemble(ZK, wanted));
-      awaitStep(history, step);
-      user.apply(Manifest.ensemble(ZK, 3));
-    }
+  void takenBackAtEveryStep(int wanted, Predicate<Members> step) {
+    user.apply(Manifest.ensemble(ZK, wanted));
+    cluster.await("the step is reached", () -> step.test(members));
+    user.apply(Manifest.ensemble(ZK, 3));
     user.awaitReady(ZK);
     awaitVoters(3);
   }
