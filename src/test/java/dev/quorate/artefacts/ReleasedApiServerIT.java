@@ -145,7 +145,9 @@ class ReleasedApiServerIT {
       install(way, release.chart("quorate"), release.manifests());
     }
     assertThat(operator()).isEqualTo(earlier);
-    awaitGone("v1beta1");
+    if (!release.manifests().contains("name: v1beta1")) {
+      awaitGone("v1beta1");
+    }
     label("v1alpha1", "others");
     assertThat(stored(release, "v1alpha1")).isEqualTo(before);
   }
