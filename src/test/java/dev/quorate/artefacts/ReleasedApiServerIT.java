@@ -227,8 +227,10 @@ class ReleasedApiServerIT {
       """;
 
   private void install(Way way, String chart, String manifests) throws Exception {
+    // Unpublished charts share a version, so only the tag makes their operators differ.
+    var tag = "--set=image.tag=" + (chart.equals(CHART) ? "current" : "earlier");
     switch (way) {
-      case HELM -> helm.succeed("upgrade", "--install", "quorate", chart, "-n", SYSTEM);
+      case HELM -> helm.succeed("upgrade", "--install", "quorate", chart, "-n", SYSTEM, tag);
       case KUBECTL -> kubectl.succeed(manifests, "apply", "-f", "-");
       case FLUX -> flux(manifests);
       case AS_ARGO_CD -> {
@@ -239,6 +241,7 @@ class ReleasedApiServerIT {
             chart,
             "-n",
             SYSTEM,
+            tag,
             "--no-hooks",
             "--kube-version=1.30.0",
             "--output-dir",
