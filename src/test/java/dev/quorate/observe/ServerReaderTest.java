@@ -17,24 +17,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ServerReaderTest {
   private static final Path RECORDED = Path.of("src/test/resources/zookeeper/words/3.9.5");
 
   /** What a canary is judged by is reported by both lines and by both metrics providers. */
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "../3.8.7/follower",
-        "../3.8.7/leader-prometheus",
-        "follower-prometheus",
-        "leader"
-      })
-  void everyServerTellsHowItHasFared(String state) {
+  @CsvSource({
+    "../3.8.7/follower, 0.01, 1.0",
+    "../3.8.7/leader-prometheus, 2.10, 2.11",
+    "follower-prometheus, 0.01, 1.0",
+    "leader, 0.01, 1.0"
+  })
+  void everyServerTellsHowItHasFared(String state, double leastFsync, double mostFsync) {
     var totals = serving(whole(state)).totals().ifKnown().orElseThrow();
     assertThat(totals.elections()).hasValue(1);
-    assertThat(totals.fsync().orElseThrow()).isBetween(0.01, 2.2);
+    assertThat(totals.fsync().orElseThrow()).isBetween(leastFsync, mostFsync);
     assertThat(totals.digestMismatches()).hasValue(0);
   }
 
