@@ -7,6 +7,7 @@ import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Kubectl;
 import dev.quorate.testing.Manifests;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,6 +31,10 @@ class SteadyStateIT extends EnsembleTestBase {
 
   private static final int SETTLE_RECONCILES = 4;
   private static final int EDITS = 100;
+
+  /** A discovery request has neither a resource nor a name. */
+  private static final String API_DISCOVERY = "get  ";
+
   private static final int APPLIES_BY_KUBECTL = 5;
   private static final int OPERATOR_RESTARTS = Integer.getInteger("quorate.rest.operators", 4);
 
@@ -114,16 +119,20 @@ class SteadyStateIT extends EnsembleTestBase {
       cluster.awaitReconciles(1);
     }
     cluster.awaitReconciles(SETTLE_RECONCILES);
-    assertThat(requestsSince(start)).isEmpty();
+    assertThat(requestsSince(start))
+        .as("each operator asks once whether it runs on OpenShift")
+        .isEqualTo(Collections.nCopies(OPERATOR_RESTARTS, API_DISCOVERY));
   }
 
   /**
    * Excludes watches and the list requests that verify them, because the operator needs those to
-   * observe the cluster.
+   * observe the cluster. Also excludes the lookup of the operator's own pod, which is repeated
+   * every minute only because that pod does not exist here.
    */
   private List<String> requestsSince(Instant time) {
     return cluster.operatorRequests().since(time).stream()
         .filter(request -> !request.startsWith("watch ") && !request.startsWith("list "))
+        .filter(request -> !request.equals("get pods quorate-0"))
         .toList();
   }
 }
