@@ -25,7 +25,10 @@ public final class DashboardQueries {
           "Time to sync with the leader",
           "Snapshot write time",
           "Failed requests",
-          "PVC usage");
+          "PVC usage",
+          "Age of the newest backup",
+          "Overdue backups",
+          "Transaction log archiving gaps");
 
   private DashboardQueries() {}
 
@@ -46,8 +49,8 @@ public final class DashboardQueries {
   }
 
   /**
-   * Returns the queries of the panels that have data when there are only reads and writes, and the
-   * performance probe is disabled.
+   * Returns the queries of the panels that have data when there are only reads and writes, no
+   * backup schedule exists, and the performance probe is disabled.
    */
   public static List<PanelQueries> withDataInSteadyState(
       String namespace, String cluster, String member) {
