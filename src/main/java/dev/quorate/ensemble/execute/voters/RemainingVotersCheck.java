@@ -37,7 +37,7 @@ public record RemainingVotersCheck(RemainingVotersCheck.ServerCheck check) {
   public List<String> findFailures(Action action, ObservedState state, Login.Anonymous login) {
     List<Callable<Optional<String>>> checks = new ArrayList<>();
     for (MemberId voter : RemainingVoters.afterAction(action, state.quorum())) {
-      checks.add(() -> findFailure(voter, state, login));
+      checks.add(() -> findFailure(voter, action, state, login));
     }
     List<String> failures = new ArrayList<>();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -53,14 +53,15 @@ public record RemainingVotersCheck(RemainingVotersCheck.ServerCheck check) {
     return failures;
   }
 
-  private Optional<String> findFailure(MemberId voter, ObservedState state, Login.Anonymous login) {
+  private Optional<String> findFailure(
+      MemberId voter, Action action, ObservedState state, Login.Anonymous login) {
     var pod = state.member(voter).pod().filter(_ -> !state.quorum().external().contains(voter));
     boolean tls = pod.filter(p -> p.rejectsPlaintext() || p.tls() == TlsStage.REQUIRED).isPresent();
     int port = tls ? ServerLine.TLS_CLIENT_PORT : ServerLine.CLIENT_PORT;
     var server =
         pod.isPresent()
             ? pod.flatMap(PodFacts::ip).map(ip -> new ClientPort(ip, port))
-            : externalAddress(voter, state);
+            : externalAddress(voter, action, state);
     var failure =
         server.isPresent()
             ? check.findFailure(server.get(), tls ? login : new Login.Anonymous())
@@ -71,12 +72,21 @@ public record RemainingVotersCheck(RemainingVotersCheck.ServerCheck check) {
             .formatted(name, cause));
   }
 
-  private static Optional<ClientPort> externalAddress(MemberId voter, ObservedState state) {
+  /**
+   * A source server that rejoins in a migration's rollback has a server line only in the action.
+   */
+  private static Optional<ClientPort> externalAddress(
+      MemberId voter, Action action, ObservedState state) {
+    var joining =
+        action instanceof Action.Reconfigure reconfigure
+            ? reconfigure.change().joining()
+            : List.<ServerLine>of();
     return state
         .quorum()
         .config()
         .ifKnown()
         .flatMap(config -> config.server(voter))
+        .or(() -> joining.stream().filter(line -> line.id().equals(voter)).findFirst())
         .map(line ->
             line.plaintextEndpoint().orElse(new ClientPort(line.host(), ServerLine.CLIENT_PORT)));
   }

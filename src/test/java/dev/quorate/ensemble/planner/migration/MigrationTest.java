@@ -2,6 +2,8 @@ package dev.quorate.ensemble.planner.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.ensemble.execute.voters.RemainingVotersCheck;
+import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.planner.PlannerFixture;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
@@ -22,12 +24,15 @@ import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerLine;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.zookeeper.Login;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -190,6 +195,26 @@ class MigrationTest {
     assertThat(
             steps.plan(MIGRATING, stateWith(config(VERSION, 1, 2, 11), 1, 2, 3)).stage().message())
         .contains("stop server.3", "second ensemble");
+  }
+
+  /** The server is not in the dynamic configuration, so only the action has its address. */
+  @Test
+  void rollbackChecksTheReturningSourceServerAtItsAddress() {
+    var state = stateWith(config(VERSION, 1, 11, 12), 1, 2);
+    var join =
+        steps.plan(FOLLOWING, state).actions().stream()
+            .filter(Action::isDisruptive)
+            .findFirst()
+            .orElseThrow();
+    Set<String> checked = ConcurrentHashMap.newKeySet();
+    var check =
+        new RemainingVotersCheck((server, _) -> {
+          checked.add(server.host());
+          return Optional.empty();
+        });
+
+    assertThat(check.findFailures(join, state, new Login.Anonymous())).isEmpty();
+    assertThat(checked).hasSize(4).contains("m1.example", "m2.example");
   }
 
   /** Otherwise a slow network could trigger the last step. */
