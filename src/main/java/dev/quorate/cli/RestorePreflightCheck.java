@@ -9,6 +9,7 @@ import dev.quorate.backup.HeapEstimate;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.ensemble.validation.rule.RestoreBackupCheck;
+import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.job.MemberLimits;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -56,12 +57,15 @@ record RestorePreflightCheck(
 
   /**
    * Returns why the operator rejected this backup with the current spec, if it has already tried
-   * it.
+   * it. A rejection whose request has been removed is outdated, because its cause may be fixed.
    */
   static Optional<String> findReportedRejection(ClusterFacts facts, String backup) {
     var reasons = List.of(Reason.BACKUP_UNREADABLE.text(), Reason.BACKUP_TOO_LARGE.text());
+    var annotations = facts.resource().getMetadata().getAnnotations();
+    boolean isRequested = annotations != null && annotations.containsKey(Labels.RESTORE);
     return facts.blocked().stream()
-        .filter(blocked -> isStatusCurrent(facts) && reasons.contains(blocked.reason()))
+        .filter(
+            blocked -> isRequested && isStatusCurrent(facts) && reasons.contains(blocked.reason()))
         .map(BlockedStatus::message)
         .filter(message -> message.startsWith("backup " + backup + " "))
         // An unschedulable pod is not final, because a new node may still be starting.

@@ -203,6 +203,15 @@ class RestoreCommandTest {
   }
 
   @Test
+  void rejectionCountsOnlyWhileItsRequestExists() {
+    createClusterWithBackup("retried", "", "1Mi");
+    writeStatus("retried", "BackupUnreadable", "backup retried has a wrong key");
+
+    assertThat(restore("retried", "--yes", "--no-wait").exitCode()).isZero();
+    assertThat(restore("retried").out()).contains("expected to reject", "wrong key");
+  }
+
+  @Test
   void passedTrialEndsTheWait() {
     createClusterWithBackup("passed", "", "1Mi");
 
