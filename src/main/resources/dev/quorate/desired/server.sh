@@ -34,6 +34,12 @@ repeat_snapshot_problem() {
   fi
 }
 
+# Writes pause while a new leader writes its first snapshot, with code that is not compiled yet. These options make the JIT
+# compiler finish that code much sooner (decision 59).
+readonly SNAPSHOT_JIT_OPTIONS="-XX:CompileCommand=quiet \
+-XX:CompileCommand=dontinline,org.apache.zookeeper.server.DataTree::serializeNode* \
+-XX:CompileCommand=dontinline,org.apache.jute.BinaryOutputArchive::write*"
+
 # After SIGTERM, a JVM pauses for 300 ms with its connections open, which delays the election of a new leader. So the server
 # gets SIGKILL. Process 1 cannot be killed from inside its container, so the server runs as a child of this script.
 run_server() {
@@ -41,7 +47,7 @@ run_server() {
   ! needs_graceful_exit || signal=TERM
   trap 'stop_server "$signal"' TERM INT HUP
   # By default zkServer.sh kills the JVM when the heap is full, and the exit code would then not show the cause.
-  SERVER_JVMFLAGS="-XX:OnOutOfMemoryError:= ${SERVER_JVMFLAGS:-}" zkServer.sh start-foreground &
+  SERVER_JVMFLAGS="-XX:OnOutOfMemoryError:= $SNAPSHOT_JIT_OPTIONS ${SERVER_JVMFLAGS:-}" zkServer.sh start-foreground &
   server=$!
   trap 'dumped=yes; kill -QUIT "$server" || true' QUIT
   while true; do

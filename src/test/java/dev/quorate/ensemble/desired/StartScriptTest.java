@@ -41,7 +41,7 @@ class StartScriptTest extends MemberScriptTestBase {
     member.withStubProgram("zkServer.sh", "echo \"flags: $SERVER_JVMFLAGS\"");
 
     assertThat(member.bootstrapping().startAndAwaitExit().output())
-        .contains("flags: -XX:OnOutOfMemoryError:= " + flags);
+        .contains("flags: -XX:OnOutOfMemoryError:= ", "BinaryOutputArchive::write* " + flags);
   }
 
   @Test
