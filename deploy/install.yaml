@@ -1438,7 +1438,7 @@ spec:
                     - message: 'diagnosis.thresholds: a key is not a rule with a threshold;
                         use a rule from docs/reference/diagnostic-rules.md, such as
                         SlowLogDisk'
-                      rule: self.all(k,k in['DiskFilling','FileDescriptors','HeapPressure','ProcessorLimit','ZxidRollOver','AuthFailures','ConnectionChurn','ConnectionImbalance','ConnectionLimit','ContainerRestarted','DataDivergence','DataTooLarge','EphemeralSurge','LaggingMember','LeaderFlapping','LongPauses','OversizeData','PendingSyncs','ProbeSlow','QuotaNearlyUsed','RequestQueue','SessionsExpiring','SlowElection','SlowLogDisk','SlowReads','SlowSnapshots','SlowSync','SlowWrites','SyncLoops','ThrottlingActive','TooManyNodes','TooManyWatches','UnrecoverableError','WatchStorm'])
+                      rule: self.all(k,k in['DiskFilling','FileDescriptors','HeapPressure','ProcessorLimit','ZxidRollOver','AuthFailures','ConnectionChurn','ConnectionImbalance','ConnectionLimit','ContainerRestarted','DataDivergence','DataTooLarge','EphemeralSurge','HeapFilling','LaggingMember','LeaderFlapping','LongPauses','OversizeData','PendingSyncs','ProbeSlow','QuotaNearlyUsed','RequestQueue','SessionsExpiring','SlowElection','SlowLogDisk','SlowReads','SlowSnapshots','SlowSync','SlowWrites','SyncLoops','ThrottlingActive','TooManyNodes','TooManyWatches','UnrecoverableError','WatchStorm'])
                     - message: 'diagnosis.thresholds: values must not be negative,
                         and percentages must be below 100, for example DiskFilling:
                         80'
@@ -3773,6 +3773,30 @@ spec:
               endpoint:
                 description: Address for clients, as host:port.
                 type: string
+              estimates:
+                description: Expected write pause and duration of changes, with the
+                  current data.
+                properties:
+                  memberJoinSeconds:
+                    description: Time to add one member, which copies all data, in
+                      seconds.
+                    type: integer
+                  memberRestartSeconds:
+                    description: Time to restart one member, in seconds.
+                    type: integer
+                  rollingRestartSeconds:
+                    description: Time for a rolling restart of all members while clients
+                      are connected, in seconds.
+                    type: integer
+                  source:
+                    description: 'Source of these times: Measured (a member timed
+                      a snapshot) or DataSize (derived from the amount of data).'
+                    type: string
+                  writePauseMillis:
+                    description: How long writes pause when the leader restarts, in
+                      milliseconds.
+                    type: integer
+                type: object
               formed:
                 description: Records when the ensemble first had a quorum. Set only
                   once.
@@ -4399,7 +4423,7 @@ spec:
                     - message: 'diagnosis.thresholds: a key is not a rule with a threshold;
                         use a rule from docs/reference/diagnostic-rules.md, such as
                         SlowLogDisk'
-                      rule: self.all(k,k in['DiskFilling','FileDescriptors','HeapPressure','ProcessorLimit','ZxidRollOver','AuthFailures','ConnectionChurn','ConnectionImbalance','ConnectionLimit','ContainerRestarted','DataDivergence','DataTooLarge','EphemeralSurge','LaggingMember','LeaderFlapping','LongPauses','OversizeData','PendingSyncs','ProbeSlow','QuotaNearlyUsed','RequestQueue','SessionsExpiring','SlowElection','SlowLogDisk','SlowReads','SlowSnapshots','SlowSync','SlowWrites','SyncLoops','ThrottlingActive','TooManyNodes','TooManyWatches','UnrecoverableError','WatchStorm'])
+                      rule: self.all(k,k in['DiskFilling','FileDescriptors','HeapPressure','ProcessorLimit','ZxidRollOver','AuthFailures','ConnectionChurn','ConnectionImbalance','ConnectionLimit','ContainerRestarted','DataDivergence','DataTooLarge','EphemeralSurge','HeapFilling','LaggingMember','LeaderFlapping','LongPauses','OversizeData','PendingSyncs','ProbeSlow','QuotaNearlyUsed','RequestQueue','SessionsExpiring','SlowElection','SlowLogDisk','SlowReads','SlowSnapshots','SlowSync','SlowWrites','SyncLoops','ThrottlingActive','TooManyNodes','TooManyWatches','UnrecoverableError','WatchStorm'])
                     - message: 'diagnosis.thresholds: values must not be negative,
                         and percentages must be below 100, for example DiskFilling:
                         80'
@@ -6393,6 +6417,19 @@ spec:
                 type: array
               endpoint:
                 type: string
+              estimates:
+                properties:
+                  memberJoinSeconds:
+                    type: integer
+                  memberRestartSeconds:
+                    type: integer
+                  rollingRestartSeconds:
+                    type: integer
+                  source:
+                    type: string
+                  writePauseMillis:
+                    type: integer
+                type: object
               formed:
                 properties:
                   configVersion:

@@ -547,10 +547,10 @@ spec:
         severity: "critical"
     - alert: "ZookeeperSlowSync"
       annotations:
-        description: "If the data grows, the sync times out, and a restarted member\
-          \ cannot rejoin the ensemble. Increase spec.config.initLimit while all members\
-          \ are synced. For the evidence and the next command, run kubectl describe\
-          \ zkc."
+        description: "If the data grows, syncs and leader elections time out repeatedly,\
+          \ and a new or restarted member cannot join the ensemble. Increase spec.config.initLimit\
+          \ while all members are synced. For the evidence and the next command, run\
+          \ kubectl describe zkc."
         runbook_url: "docs/runbooks/SlowSync.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member needs most\
           \ of the time that initLimit allows to sync with the leader"
@@ -560,10 +560,10 @@ spec:
         severity: "warning"
     - alert: "ZookeeperSlowSync"
       annotations:
-        description: "If the data grows, the sync times out, and a restarted member\
-          \ cannot rejoin the ensemble. Increase spec.config.initLimit while all members\
-          \ are synced. For the evidence and the next command, run kubectl describe\
-          \ zkc."
+        description: "If the data grows, syncs and leader elections time out repeatedly,\
+          \ and a new or restarted member cannot join the ensemble. Increase spec.config.initLimit\
+          \ while all members are synced. For the evidence and the next command, run\
+          \ kubectl describe zkc."
         runbook_url: "docs/runbooks/SlowSync.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member needs most\
           \ of the time that initLimit allows to sync with the leader"
@@ -1037,5 +1037,33 @@ spec:
           \ a transaction or a znode that is larger than jute.maxbuffer allows"
       expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"RecordTooLarge\"\
         }) > 0"
+      labels:
+        severity: "critical"
+    - alert: "ZookeeperHeapFilling"
+      annotations:
+        description: "All members hold the same znodes, so they run out of memory\
+          \ at about the same time, and the ensemble stops. Set the recommended memory\
+          \ request and limit in spec.pod.resources. If you have set spec.jvm.heap,\
+          \ remove or increase it. For the evidence and the next command, run kubectl\
+          \ describe zkc."
+        runbook_url: "docs/runbooks/HeapFilling.md"
+        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon\
+          \ have too little JVM heap for its znodes and watches"
+      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"HeapFilling\"\
+        }) == 1"
+      labels:
+        severity: "warning"
+    - alert: "ZookeeperHeapFilling"
+      annotations:
+        description: "All members hold the same znodes, so they run out of memory\
+          \ at about the same time, and the ensemble stops. Set the recommended memory\
+          \ request and limit in spec.pod.resources. If you have set spec.jvm.heap,\
+          \ remove or increase it. For the evidence and the next command, run kubectl\
+          \ describe zkc."
+        runbook_url: "docs/runbooks/HeapFilling.md"
+        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon\
+          \ have too little JVM heap for its znodes and watches"
+      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"HeapFilling\"\
+        }) == 2"
       labels:
         severity: "critical"

@@ -42,6 +42,7 @@ nav:
       - Common tasks: docs/how-to/README.md
       - Plan and configure:
           - "Sizing for production": docs/how-to/production.md
+          - "Large ensembles": docs/how-to/large-ensembles.md
           - "Affinity, zones, tolerations": docs/how-to/scheduling.md
           - "zoo.cfg, JVM and sidecars": docs/how-to/configure.md
       - Operate:
@@ -105,6 +106,7 @@ nav:
       - docs/runbooks/EphemeralSurge.md
       - docs/runbooks/FewVoters.md
       - docs/runbooks/FileDescriptors.md
+      - docs/runbooks/HeapFilling.md
       - docs/runbooks/HeapPressure.md
       - docs/runbooks/KilledForMemory.md
       - docs/runbooks/LaggingMember.md
@@ -235,3 +237,4 @@ nav:
           - docs/decisions/0056-jute-maxbuffer-extrasize.md
           - docs/decisions/0057-deletion-protection.md
           - docs/decisions/0058-startup-and-election-tuning.md
+          - docs/decisions/0059-write-pause-of-large-ensembles.md

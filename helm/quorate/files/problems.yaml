@@ -286,7 +286,7 @@
   annotations:
     runbook_url: SlowSync.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member needs most of the time that initLimit allows to sync with the leader"
-    description: "If the data grows, the sync times out, and a restarted member cannot rejoin the ensemble. Increase spec.config.initLimit while all members are synced. For the evidence and the next command, run kubectl describe zkc."
+    description: "If the data grows, syncs and leader elections time out repeatedly, and a new or restarted member cannot join the ensemble. Increase spec.config.initLimit while all members are synced. For the evidence and the next command, run kubectl describe zkc."
 - alert: ZookeeperSlowSync
   expr: max by (namespace, cluster) (quorate_cluster_problem{rule="SlowSync"}) == 2
   labels:
@@ -294,7 +294,7 @@
   annotations:
     runbook_url: SlowSync.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member needs most of the time that initLimit allows to sync with the leader"
-    description: "If the data grows, the sync times out, and a restarted member cannot rejoin the ensemble. Increase spec.config.initLimit while all members are synced. For the evidence and the next command, run kubectl describe zkc."
+    description: "If the data grows, syncs and leader elections time out repeatedly, and a new or restarted member cannot join the ensemble. Increase spec.config.initLimit while all members are synced. For the evidence and the next command, run kubectl describe zkc."
 - alert: ZookeeperSlowSnapshots
   expr: max by (namespace, cluster) (quorate_cluster_problem{rule="SlowSnapshots"}) > 0
   labels:
@@ -575,3 +575,19 @@
     runbook_url: RecordTooLarge.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot read a transaction or a znode that is larger than jute.maxbuffer allows"
     description: "The member cannot start or sync. If a majority of the voters is affected, the ensemble has no quorum. Set jute.maxbuffer in spec.config to at least the size of the transaction or znode. Do not delete any PVC. For the evidence and the next command, run kubectl describe zkc."
+- alert: ZookeeperHeapFilling
+  expr: max by (namespace, cluster) (quorate_cluster_problem{rule="HeapFilling"}) == 1
+  labels:
+    severity: warning
+  annotations:
+    runbook_url: HeapFilling.md
+    summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon have too little JVM heap for its znodes and watches"
+    description: "All members hold the same znodes, so they run out of memory at about the same time, and the ensemble stops. Set the recommended memory request and limit in spec.pod.resources. If you have set spec.jvm.heap, remove or increase it. For the evidence and the next command, run kubectl describe zkc."
+- alert: ZookeeperHeapFilling
+  expr: max by (namespace, cluster) (quorate_cluster_problem{rule="HeapFilling"}) == 2
+  labels:
+    severity: critical
+  annotations:
+    runbook_url: HeapFilling.md
+    summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon have too little JVM heap for its znodes and watches"
+    description: "All members hold the same znodes, so they run out of memory at about the same time, and the ensemble stops. Set the recommended memory request and limit in spec.pod.resources. If you have set spec.jvm.heap, remove or increase it. For the evidence and the next command, run kubectl describe zkc."

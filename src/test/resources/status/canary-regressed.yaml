@@ -51,3 +51,9 @@ blocked:
     \ rollout of revision 5d7c9b41aa is stopped. Revert the spec, or continue anyway:\
     \ kubectl annotate pod zk-0 -n ns zookeeper.quorate.dev/canary=accepted"
   since: "2026-07-01T12:00:00Z"
+estimates:
+  writePauseMillis: 600
+  memberRestartSeconds: 6
+  memberJoinSeconds: 6
+  rollingRestartSeconds: 78
+  source: "DataSize"

@@ -49,3 +49,9 @@ blocked:
   message: "this member is the canary for revision 5d7c9b41aa and must stay healthy\
     \ until 2026-07-01T12:13:20Z (spec.rollout.canarySoakSeconds is 1800)"
   since: "2026-07-01T12:00:00Z"
+estimates:
+  writePauseMillis: 600
+  memberRestartSeconds: 6
+  memberJoinSeconds: 6
+  rollingRestartSeconds: 1818
+  source: "DataSize"

@@ -44,7 +44,7 @@ public record DiagnosisSpec(
   public static final String THRESHOLDS =
       SHARES
           + ", 'AuthFailures', 'ConnectionChurn', 'ConnectionImbalance', 'ConnectionLimit',"
-          + " 'ContainerRestarted', 'DataDivergence', 'DataTooLarge', 'EphemeralSurge',"
+          + " 'ContainerRestarted', 'DataDivergence', 'DataTooLarge', 'EphemeralSurge', 'HeapFilling',"
           + " 'LaggingMember', 'LeaderFlapping', 'LongPauses', 'OversizeData', 'PendingSyncs', 'ProbeSlow',"
           + " 'QuotaNearlyUsed', 'RequestQueue', 'SessionsExpiring', 'SlowElection', 'SlowLogDisk', 'SlowReads',"
           + " 'SlowSnapshots', 'SlowSync', 'SlowWrites', 'SyncLoops', 'ThrottlingActive',"

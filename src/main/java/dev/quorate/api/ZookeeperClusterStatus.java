@@ -57,12 +57,61 @@ public record ZookeeperClusterStatus(
     @JsonPropertyDescription(
             "The operator installation that manages this resource, and any other that watches"
                 + " it.")
-        OperatorStatus operator) {
+        OperatorStatus operator,
+    @JsonPropertyDescription("Expected write pause and duration of changes, with the current data.")
+        EstimatesStatus estimates) {
   /** Treats a status that cannot be read as absent. */
   static final class Reader extends StatusReader<ZookeeperClusterStatus> {
     Reader() {
       super(ZookeeperClusterStatus.class);
     }
+  }
+
+  /** Creates a status without {@code estimates}. */
+  @SuppressWarnings("checkstyle:ParameterNumber")
+  public ZookeeperClusterStatus(
+      Long observedGeneration,
+      List<Condition> conditions,
+      Integer replicas,
+      Integer readyReplicas,
+      String ready,
+      String selector,
+      String version,
+      String endpoint,
+      TlsStatus tls,
+      FormedStatus formed,
+      QuorumStatus quorum,
+      List<LeaderStatus> leaderHistory,
+      List<ConfigurationChangeStatus> configurationHistory,
+      List<MemberStatus> members,
+      RolloutStatus rollout,
+      PlanStatus plan,
+      List<BlockedStatus> blocked,
+      List<ProblemStatus> problems,
+      List<AdvisoryStatus> advisories,
+      OperatorStatus operator) {
+    this(
+        observedGeneration,
+        conditions,
+        replicas,
+        readyReplicas,
+        ready,
+        selector,
+        version,
+        endpoint,
+        tls,
+        formed,
+        quorum,
+        leaderHistory,
+        configurationHistory,
+        members,
+        rollout,
+        plan,
+        blocked,
+        problems,
+        advisories,
+        operator,
+        null);
   }
 
   /** Creates a status without {@code tls}, {@code advisories} and {@code operator}. */
@@ -155,6 +204,16 @@ public record ZookeeperClusterStatus(
 
   /** Returns a copy without {@code operator}. */
   public ZookeeperClusterStatus withoutOperator() {
+    return copyWith(null, estimates);
+  }
+
+  /** Returns a copy without {@code estimates}. */
+  public ZookeeperClusterStatus withoutEstimates() {
+    return copyWith(operator, null);
+  }
+
+  private ZookeeperClusterStatus copyWith(
+      OperatorStatus newOperator, EstimatesStatus newEstimates) {
     return new ZookeeperClusterStatus(
         observedGeneration,
         conditions,
@@ -175,6 +234,7 @@ public record ZookeeperClusterStatus(
         blocked,
         problems,
         advisories,
-        null);
+        newOperator,
+        newEstimates);
   }
 }

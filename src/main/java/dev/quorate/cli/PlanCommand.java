@@ -8,6 +8,7 @@ import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.screen.ExpectedImpact;
 import dev.quorate.cli.screen.PlanScreen;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.Lines;
@@ -30,7 +31,8 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description = {
       "Show or approve a pending change.",
-      "Lists the steps that the operator plans and their effect on the quorum. A"
+      "Lists the steps that the operator plans, their effect on the quorum, and the"
+          + " expected duration and write pause. A"
           + " plan exists only if changes require approval (spec.rollout.approval:"
           + " Manual, or the annotation zookeeper.quorate.dev/plan)."
     },
@@ -72,10 +74,26 @@ final class PlanCommand implements Callable<Integer> {
                 output.render(
                     () -> PlanScreen.of(facts, options.colorMode(context)),
                     () -> toDocument(facts)));
+        if (!output.isMachineReadable()) {
+          printImpact(apiConnection, facts);
+        }
       }
       context.out().flush();
       return ExitCode.OK;
     }
+  }
+
+  /** Without a plan, shows the impact of the most common change. */
+  private void printImpact(ApiConnection apiConnection, ClusterFacts facts) {
+    var subject = facts.plan().isPresent() ? "This plan" : "A rolling restart";
+    facts
+        .plan()
+        .map(plan -> ExpectedImpact.ofPlan(facts, plan))
+        .orElseGet(() -> ExpectedImpact.ofRollingRestart(facts))
+        .ifPresent(impact -> {
+          context.out().println();
+          new ImpactPrinter(context, apiConnection, facts).print(subject, impact);
+        });
   }
 
   private static Map<String, Object> toDocument(ClusterFacts facts) {
@@ -84,6 +102,10 @@ final class PlanCommand implements Callable<Integer> {
     document.put("name", facts.name());
     document.put("asksForApproval", PlanScreen.requiresApproval(facts));
     facts.plan().ifPresent(plan -> document.put("plan", plan));
+    facts
+        .plan()
+        .flatMap(plan -> ExpectedImpact.ofPlan(facts, plan))
+        .ifPresent(impact -> document.put("expected", impact));
     return document;
   }
 

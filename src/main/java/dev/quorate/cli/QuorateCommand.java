@@ -54,6 +54,7 @@ final class QuorateCommand {
             .addSubcommand(new PortForwardCommand(context))
             .addSubcommand(new ConsoleCommand(context))
             .addSubcommand(new BenchCommand(context))
+            .addSubcommand(new SizingCommand(context))
             .addSubcommand(new PlanCommand(context))
             .addSubcommand(new RestartCommand(context))
             .addSubcommand(new ReplaceCommand(context))

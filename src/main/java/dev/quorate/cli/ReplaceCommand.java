@@ -7,6 +7,7 @@ import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.screen.DisruptionPreview;
+import dev.quorate.cli.screen.ExpectedImpact;
 import dev.quorate.cli.screen.MemberResolver;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.Lines;
@@ -69,6 +70,9 @@ final class ReplaceCommand implements Callable<Integer> {
       Lines.print(
           context.out(),
           new DisruptionPreview(facts, options.colorMode(context)).describeReplacement(pod));
+      var printer = new ImpactPrinter(context, apiConnection, facts);
+      ExpectedImpact.ofReplacement(facts, pod)
+          .ifPresent(impact -> printer.print("The replacement", impact));
       if (!sure) {
         throw new CommandException(
             "Nothing was changed. To replace the member: %s --member %s --yes"

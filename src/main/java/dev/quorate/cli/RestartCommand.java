@@ -6,6 +6,7 @@ import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.screen.DisruptionPreview;
+import dev.quorate.cli.screen.ExpectedImpact;
 import dev.quorate.cli.screen.MemberResolver;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.Lines;
@@ -57,12 +58,17 @@ final class RestartCommand implements Callable<Integer> {
       var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
       var screen = new DisruptionPreview(facts, options.colorMode(context));
       var writer = new AnnotationWriter(apiConnection);
+      var printer = new ImpactPrinter(context, apiConnection, facts);
       if (member == null) {
         Lines.print(context.out(), screen.describeRollingRestart());
+        ExpectedImpact.ofRollingRestart(facts)
+            .ifPresent(impact -> printer.print("The restart", impact));
         writer.annotateCluster(name, Labels.RESTART_AT, now());
       } else {
         var pod = new MemberResolver(facts).resolvePod(member);
         Lines.print(context.out(), screen.describeRestart(pod));
+        ExpectedImpact.ofRestart(facts, pod)
+            .ifPresent(impact -> printer.print("The restart", impact));
         writer.annotatePod(pod, Labels.RESTART, "true");
       }
       Lines.print(

@@ -82,6 +82,7 @@ public enum Reason {
   PLAN_APPROVED("PlanApproved"),
   APPROVAL_OUTDATED("ApprovalOutdated"),
   CLIENTS_SETTLING("ClientsSettling"),
+  TIMEOUT_TOO_SHORT("TimeoutTooShort", Severity.STALLED),
   WAITING_FOR_WINDOW("WaitingForWindow"),
   WAITING_FOR_TURN("WaitingForTurn"),
   CANARY_SOAKING("CanarySoaking"),

@@ -90,6 +90,7 @@ public final class AdminServerClient {
         c.path("packets_received").asLong(),
         c.path("outstanding_requests").asLong(),
         c.path("avg_latency").asDouble(),
-        c.path("max_latency").asDouble());
+        c.path("max_latency").asDouble(),
+        c.path("session_timeout").asLong());
   }
 }

@@ -10,6 +10,7 @@ package dev.quorate.zookeeper;
  * @param outstanding the queued requests
  * @param averageLatency milliseconds
  * @param maxLatency milliseconds
+ * @param sessionTimeoutMillis the timeout that the member has granted; 0 if it is not reported
  */
 public record ClientConnection(
     String address,
@@ -18,7 +19,8 @@ public record ClientConnection(
     long received,
     long outstanding,
     double averageLatency,
-    double maxLatency) {
+    double maxLatency,
+    long sessionTimeoutMillis) {
 
   /** Returns the client's address without the port. */
   public String host() {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Tests request rates that are computed from two samples taken two seconds apart. */
 class RequestRatesTest {
   private static ClientConnection client(String address, long received) {
-    return new ClientConnection(address, "0x1", "GETD", received, 0, 0, 0);
+    return new ClientConnection(address, "0x1", "GETD", received, 0, 0, 0, 30_000);
   }
 
   private static Map<String, Probed<MemberLoad>> sampleAt(

@@ -239,9 +239,10 @@ final class SampleScreens {
                         9_104_411 + 3L * seconds,
                         0,
                         0.31,
-                        44),
+                        44,
+                        30_000),
                     new ClientConnection(
-                        "10.1.4.18:52100", "0x1000a31c5d20004", "PING", 312, 0, 0, 1)))));
+                        "10.1.4.18:52100", "0x1000a31c5d20004", "PING", 312, 0, 0, 1, 30_000)))));
     members.put(
         "zk-1",
         load(
@@ -255,7 +256,8 @@ final class SampleScreens {
                         120_553 + 840L * seconds,
                         7,
                         4.5,
-                        610)))));
+                        610,
+                        30_000)))));
     members.put("zk-2", load(seconds, Probed.unknown("its admin server does not answer")));
     return members;
   }

@@ -6,11 +6,14 @@ import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.PodReadinessIssue;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts.Load;
+import dev.quorate.ensemble.state.ServerFacts.Timings;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.testing.ObservedMemberBuilder.ServerState;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -176,6 +179,24 @@ abstract class MemberStateBuilder<S extends MemberStateBuilder<S>> {
 
   public S version(int id, String release) {
     return change(id, m -> m.version = release);
+  }
+
+  /**
+   * Gives all members znodes of 330 bytes each, the times that they measured for this data, and the
+   * default {@code initLimit}.
+   */
+  public S data(long znodes, double snapshotMillis, double loadMillis) {
+    var bytes = OptionalLong.of(330 * znodes);
+    for (var member : members.values()) {
+      member.load =
+          Probed.known(new Load(2, 20, 9, OptionalLong.of(9), 0, znodes, 100, 100, bytes));
+      member.timings =
+          new Timings(
+              OptionalDouble.of(snapshotMillis),
+              OptionalDouble.of(loadMillis),
+              OptionalDouble.of(20_000));
+    }
+    return self();
   }
 
   public S load(int id, Load load) {

@@ -65,6 +65,7 @@ public final class ObservedMemberBuilder {
   public int restarts;
   public Probed<Load> load = Probed.unknown("not asked");
   public Probed<Totals> totals = Probed.unknown("not asked");
+  public ServerFacts.Timings timings = ServerFacts.Timings.NONE;
   public boolean served;
   public Probed<Optional<WarningEvent>> warningEvent = Probed.known(Optional.empty());
   public boolean hasPvc;
@@ -321,6 +322,7 @@ public final class ObservedMemberBuilder {
             Probed.known(sync),
             Probed.known(config),
             load,
-            totals));
+            totals,
+            timings));
   }
 }

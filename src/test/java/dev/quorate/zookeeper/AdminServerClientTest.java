@@ -21,6 +21,7 @@ class AdminServerClientTest {
           "packets_sent" : 907,
           "session_id" : 72057800001454080,
           "last_operation" : "GETD",
+          "session_timeout" : 30000,
           "avg_latency" : 0.25,
           "max_latency" : 12
         }, {
@@ -45,7 +46,7 @@ class AdminServerClientTest {
             new ParsedResponse.Report<>(
                 List.of(
                     new ClientConnection(
-                        "10.1.2.3:41234", "0x100002ff4620000", "GETD", 907, 2, 0.25, 12))));
+                        "10.1.2.3:41234", "0x100002ff4620000", "GETD", 907, 2, 0.25, 12, 30_000))));
   }
 
   @ParameterizedTest

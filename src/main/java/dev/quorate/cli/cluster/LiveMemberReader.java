@@ -7,6 +7,7 @@ import dev.quorate.zookeeper.ConfReport;
 import dev.quorate.zookeeper.FourLetterClient;
 import dev.quorate.zookeeper.FourLetterCommand;
 import dev.quorate.zookeeper.FourLetterResponse;
+import dev.quorate.zookeeper.MemberReports;
 import dev.quorate.zookeeper.MntrGauge;
 import dev.quorate.zookeeper.MntrReport;
 import dev.quorate.zookeeper.ParsedResponse;
@@ -54,6 +55,21 @@ public final class LiveMemberReader {
   /** Reads the client connections of each member. */
   public Map<String, Probed<List<ClientConnection>>> readClients(Collection<PodSummary> pods) {
     return ParallelMemberQuery.run(pods, this::readClientsOf);
+  }
+
+  /** Reads each member's responses to {@code srvr}, {@code mntr} and {@code conf}. */
+  public Map<String, Probed<MemberReports>> readReports(Collection<PodSummary> pods) {
+    return ParallelMemberQuery.run(
+        pods,
+        pod -> {
+          try (var route = routes.open(client, namespace, pod, pod.port())) {
+            return Probed.known(
+                new MemberReports(
+                    SrvrReport.read(send(pod, route, FourLetterCommand.SRVR)),
+                    MntrReport.read(send(pod, route, FourLetterCommand.MNTR)),
+                    ConfReport.read(send(pod, route, FourLetterCommand.CONF))));
+          }
+        });
   }
 
   /** Reads how many requests each member has answered since it started. */

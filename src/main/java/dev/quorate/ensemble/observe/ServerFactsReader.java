@@ -5,6 +5,7 @@ import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.ServerFacts.Load;
 import dev.quorate.ensemble.state.ServerFacts.Mode;
 import dev.quorate.ensemble.state.ServerFacts.Sync;
+import dev.quorate.ensemble.state.ServerFacts.Timings;
 import dev.quorate.ensemble.state.ServerFacts.Totals;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
@@ -22,10 +23,11 @@ import java.util.function.Supplier;
  * Converts a server's responses to four-letter word commands to {@link ServerFacts}. If a response
  * is missing or cannot be parsed, the facts that depend on it are unknown.
  */
-final class ServerFactsReader {
+public final class ServerFactsReader {
   private ServerFactsReader() {}
 
-  static Probed<ServerFacts> read(MemberReports reports) {
+  /** Reads a server that allows {@code srvr}, {@code mntr} and {@code conf}. */
+  public static Probed<ServerFacts> read(MemberReports reports) {
     return switch (reports.srvr()) {
       case ParsedResponse.Report<SrvrReport>(SrvrReport srvr) ->
           Probed.known(serving(srvr, reports));
@@ -38,14 +40,16 @@ final class ServerFactsReader {
 
   private static ServerFacts.Serving serving(SrvrReport srvr, MemberReports reports) {
     Probed<MntrReport> mntr = toProbed("mntr", reports.mntr());
+    Probed<ConfReport> conf = toProbed("conf", reports.conf());
     return new ServerFacts.Serving(
         mode(srvr.mode()),
         srvr.zxid(),
         srvr.version(),
         sync(mntr),
-        config(toProbed("conf", reports.conf())),
+        config(conf),
         mntr.map(m -> load(srvr, m)),
-        mntr.map(ServerFactsReader::totals));
+        mntr.map(ServerFactsReader::totals),
+        mntr.ifKnown().map(m -> timings(m, conf)).orElse(Timings.NONE));
   }
 
   /**
@@ -92,7 +96,8 @@ final class ServerFactsReader {
                         ? toProbed("conf is not in 4lw.commands.whitelist", configZnode.get())
                         : serving.config(),
                     serving.load(),
-                    serving.totals())
+                    serving.totals(),
+                    serving.timings())
                 : facts);
   }
 
@@ -169,6 +174,16 @@ final class ServerFactsReader {
         srvr.sent(),
         mntr.count(MntrGauge.APPROXIMATE_DATA_SIZE),
         mntr.count(MntrGauge.LOCAL_SESSIONS).orElse(0));
+  }
+
+  private static Timings timings(MntrReport mntr, Probed<ConfReport> conf) {
+    var initLimit =
+        conf.ifKnown().stream()
+            .flatMapToDouble(report ->
+                ConfReport.number(report.settings(), "initLimit").stream()
+                    .map(ticks -> ticks * report.tickTime()))
+            .findFirst();
+    return new Timings(mntr.average("snapshottime"), mntr.average("dbinittime"), initLimit);
   }
 
   private static Totals totals(MntrReport mntr) {

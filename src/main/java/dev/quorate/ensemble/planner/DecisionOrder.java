@@ -125,12 +125,13 @@ final class DecisionOrder {
   /** Evaluates the same rules on a projected state, to list the steps that lie ahead. */
   static final PlanPreview PREVIEW = new PlanPreview(RULES);
 
-  /** Step 4: pending changes of credentials, approval, maintenance window, concurrency limit. */
+  /** Step 4: credentials, timeouts, approval, maintenance window, concurrency limit. */
   static final DisruptionPolicy DISRUPTION_POLICY =
       new DisruptionPolicy(
           List.of(
               SuperuserSecretRule::findDisruptionBlocker,
               CertificateRule::findDisruptionBlocker,
+              TimeoutGate::findBlocker,
               new ApprovalGate(PREVIEW)::findBlocker,
               MaintenanceWindowGate::findBlocker,
               ChangeSlotGate::findBlocker));

@@ -34,6 +34,7 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
             .findBlocker(input, disruption)
             .map(policyHold ->
                 evaluateWhileHeld(input, policyHold, rules.subList(heldIndex, rules.size())))
+            .map(held -> isHeldForTimeout(held) ? withUrgentExpansion(input, held) : held)
             .orElse(disruption);
       }
       if (!(result instanceof RuleResult.NotApplicable)) {
@@ -65,6 +66,12 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
         && PendingStep.targetMember(disruption.action())
             .filter(id -> id.role() == Role.VOTER)
             .isPresent();
+  }
+
+  /** Unlike the other holds, this one does not apply to a volume expansion. */
+  private static boolean isHeldForTimeout(RuleResult result) {
+    return result instanceof RuleResult.Held held
+        && held.stage().reason() == Reason.TIMEOUT_TOO_SHORT;
   }
 
   /** A volume that is about to fill up is expanded even while a rule waits for something else. */

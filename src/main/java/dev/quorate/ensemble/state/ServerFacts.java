@@ -13,20 +13,20 @@ public sealed interface ServerFacts {
 
   /**
    * Returns a copy without the values that change while the ensemble is idle: load, totals and the
-   * counter part of the zxid.
+   * counter part of the zxid. A large change of the data size stays visible.
    */
   default ServerFacts withoutVolatileFields() {
     return switch (this) {
       case NotServing _ -> this;
-      case Serving(var mode, var zxid, var version, var sync, var config, var load, var totals) ->
+      case Serving serving ->
           new Serving(
-              mode,
-              zxid & Serving.EPOCH_MASK,
-              version,
-              sync,
-              config,
-              load.map(_ -> Load.NONE),
-              totals.map(_ -> Totals.NONE));
+              serving.mode(),
+              serving.zxid() & Serving.EPOCH_MASK,
+              serving.version(),
+              serving.sync(),
+              serving.config(),
+              serving.load().map(Load::withOnlyCoarseSize),
+              serving.totals().map(_ -> Totals.NONE));
     };
   }
 
@@ -52,9 +52,22 @@ public sealed interface ServerFacts {
       Probed<Sync> sync,
       Probed<QuorumConfig> config,
       Probed<Load> load,
-      Probed<Totals> totals)
+      Probed<Totals> totals,
+      Timings timings)
       implements ServerFacts {
     private static final long EPOCH_MASK = -1L << Integer.SIZE;
+
+    /** Creates the facts of a server that reports no timings. */
+    public Serving(
+        Mode mode,
+        long zxid,
+        String version,
+        Probed<Sync> sync,
+        Probed<QuorumConfig> config,
+        Probed<Load> load,
+        Probed<Totals> totals) {
+      this(mode, zxid, version, sync, config, load, totals, Timings.NONE);
+    }
 
     /**
      * The epoch of the last transaction. A leader shows the epoch of its own election as soon as it
@@ -138,8 +151,10 @@ public sealed interface ServerFacts {
       long packetsSent,
       OptionalLong dataSize,
       long localSessions) {
-    private static final Load NONE =
-        new Load(0, 0, 0, OptionalLong.empty(), 0, 0, 0, 0, OptionalLong.empty(), 0);
+    /** Below these sizes, the data has no noticeable effect on the duration of a change. */
+    private static final int MIN_RELEVANT_ZNODES = 50_000;
+
+    private static final int MIN_RELEVANT_BYTES = 50 << 20;
 
     /** Creates the load of a server without local sessions. */
     @SuppressWarnings(
@@ -167,6 +182,18 @@ public sealed interface ServerFacts {
           0);
     }
 
+    private Load withOnlyCoarseSize() {
+      long coarseZnodes = sizeClass(znodes / MIN_RELEVANT_ZNODES);
+      var coarseBytes = OptionalLong.of(sizeClass(dataSize.orElse(0) / MIN_RELEVANT_BYTES));
+      return new Load(0, 0, 0, OptionalLong.empty(), 0, coarseZnodes, 0, 0, coarseBytes, 0);
+    }
+
+    /** Keeps the two highest bits, so the result changes when the value has grown by up to half. */
+    private static long sizeClass(long value) {
+      long highest = Long.highestOneBit(value);
+      return value & (highest | highest >> 1);
+    }
+
     /** The total of global and local sessions on these servers; empty if none reports sessions. */
     public static OptionalLong totalSessions(List<Load> servers) {
       long local = servers.stream().mapToLong(Load::localSessions).sum();
@@ -175,6 +202,20 @@ public sealed interface ServerFacts {
           .map(global -> global + local)
           .max();
     }
+  }
+
+  /**
+   * How long the server needs for its data, and how long it lets other servers take. All values are
+   * in milliseconds, and empty if the server does not report them.
+   *
+   * @param snapshotMillis the average time to write a snapshot since the process started
+   * @param loadMillis the average time to load the data from disk
+   * @param initLimitMillis the effective {@code initLimit} × {@code tickTime}
+   */
+  record Timings(
+      OptionalDouble snapshotMillis, OptionalDouble loadMillis, OptionalDouble initLimitMillis) {
+    public static final Timings NONE =
+        new Timings(OptionalDouble.empty(), OptionalDouble.empty(), OptionalDouble.empty());
   }
 
   /**

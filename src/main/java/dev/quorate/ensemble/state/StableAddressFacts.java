@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.state;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -16,6 +17,9 @@ import java.util.Optional;
  */
 public record StableAddressFacts(
     boolean enabled, boolean confirmedByDns, Optional<Instant> activeSince) {
+  /** How long a JVM caches an address, and so how long clients may use a pod's previous IP. */
+  public static final Duration DNS_CACHE_TTL = Duration.ofSeconds(30);
+
   public static final StableAddressFacts DISABLED =
       new StableAddressFacts(false, false, Optional.empty());
   public static final StableAddressFacts UNCONFIRMED =

@@ -44,6 +44,7 @@ final class BlockerEvents {
           Reason.VOLUME_CLASS_DIFFERS,
           Reason.VOLUME_NEEDS_RESTART,
           Reason.VOLUME_RESIZE_ERROR,
+          Reason.TIMEOUT_TOO_SHORT,
           Reason.WAITING_FOR_WINDOW);
 
   /** Reasons of the UpToDate condition that mean that no volume is still being expanded. */

@@ -96,7 +96,9 @@ public final class StatusComputer {
         input.blockers().map(b -> blockedStatus(b, before, now)).toList(),
         problems,
         advisories(summary, before).orElse(null),
-        previous == null ? null : previous.operator());
+        previous == null ? null : previous.operator(),
+        Estimates.of(input, Optional.ofNullable(previous).map(ZookeeperClusterStatus::estimates))
+            .orElse(null));
   }
 
   /** Computes the status of an ensemble that has not been diagnosed yet. */

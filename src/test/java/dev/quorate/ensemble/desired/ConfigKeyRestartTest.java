@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -39,6 +40,16 @@ class ConfigKeyRestartTest {
   private static String[] numbers(Bounds bounds) {
     long first = Math.clamp(6, bounds.min(), bounds.max());
     return new String[] {Long.toString(first), Long.toString(first + 1)};
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 30", "300, 30", "860, 86"})
+  void longInitLimitExtendsTheStartupProbe(String initLimit, int attempts) {
+    var pod =
+        desired(Ensembles.of(3).config("initLimit", initLimit)).voters().getSpec().getTemplate();
+
+    assertThat(pod.getSpec().getContainers().getFirst().getStartupProbe().getFailureThreshold())
+        .isEqualTo(attempts);
   }
 
   @ParameterizedTest(name = "{0}")

@@ -51,7 +51,7 @@ class DiagnosticRulesTest {
   @MethodSource("rules")
   void suggestedCommandIsReadOnly(DiagnosticRule rule) {
     assertThat(rule.advice().command())
-        .matches("kubectl (get|describe|logs|zk (status|top|tree|clients)) [^;|&>]*");
+        .matches("kubectl (get|describe|logs|zk (status|top|tree|clients|sizing)) [^;|&>]*");
   }
 
   @ParameterizedTest

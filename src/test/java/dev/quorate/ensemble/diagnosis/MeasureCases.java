@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.diagnosis;
 
 import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
+import dev.quorate.model.DataSize;
 import dev.quorate.model.PerformanceProbeResult;
 import dev.quorate.testing.ObservedStates;
 import java.time.Duration;
@@ -60,6 +61,14 @@ final class MeasureCases {
             currentValue(s ->
                 s.withMetric(DiagnosticMetric.OLD_HEAP_USED, x)
                     .withMetric(DiagnosticMetric.OLD_HEAP_LARGEST, 100)));
+    long emptyServer = new DataSize(0, 0, 0).heapBytes();
+    cases.put(
+        "HeapFilling",
+        x ->
+            currentValue(s ->
+                s.withMetric(DiagnosticMetric.ZNODES, 0)
+                    .withMetric(DiagnosticMetric.DATA_BYTES, x * 10 * MEBIBYTE - emptyServer)
+                    .withMetric(DiagnosticMetric.OLD_HEAP_LARGEST, 1000 * MEBIBYTE)));
     cases.put(
         "FileDescriptors",
         x ->

@@ -61,6 +61,7 @@ final class EventReasons {
           Reason.RESTARTING_MEMBERS,
           Reason.OUTAGE_AHEAD,
           Reason.ROLLOUT_PAUSED,
+          Reason.TIMEOUT_TOO_SHORT,
           Reason.WAITING_FOR_WINDOW,
           Reason.PLAN_PUBLISHED,
           Reason.PLAN_APPROVED,

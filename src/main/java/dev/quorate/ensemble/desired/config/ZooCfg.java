@@ -10,6 +10,7 @@ import dev.quorate.model.TlsStage;
 import dev.quorate.model.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -73,6 +74,17 @@ public final class ZooCfg {
     keys.putAll(versionDefaults(ensemble));
     keys.putAll(ensemble.config());
     return keys;
+  }
+
+  /** Returns the desired length of a tick. */
+  public static Duration tickTime(Ensemble ensemble) {
+    return Duration.ofMillis(Long.parseLong(userSettingsWithDefaults(ensemble).get("tickTime")));
+  }
+
+  /** Returns the desired time that a member has to connect to the leader and to sync with it. */
+  public static Duration initLimit(Ensemble ensemble) {
+    return tickTime(ensemble)
+        .multipliedBy(Long.parseLong(userSettingsWithDefaults(ensemble).get("initLimit")));
   }
 
   static String of(Ensemble ensemble, TlsStage stage) {

@@ -56,7 +56,7 @@ public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
         withOverlay(
             ensemble,
             HostAliasesTemplate.applyTo(
-                ServerProbes.applyTo(podTemplate), resourceNames, topology.addresses()));
+                ServerProbes.applyTo(podTemplate, ensemble), resourceNames, topology.addresses()));
     PodPlacement.fillMissingSelectors(tree, ensemble, role);
     var annotations = tree.withObject("/metadata/annotations");
     annotations.put(Labels.REVISION, revision);

@@ -1,11 +1,14 @@
 package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.ensemble.desired.config.MemberScripts;
+import dev.quorate.ensemble.desired.config.ZooCfg;
+import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberMount;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
+import java.time.Duration;
 
 /**
  * Sets the startup, liveness and readiness probes of the ZooKeeper container. They are exec probes,
@@ -16,14 +19,25 @@ import io.fabric8.kubernetes.api.model.ProbeBuilder;
  * <p>The probes are not part of the revision (the hash whose change restarts members): members get
  * them with their next pod.
  */
-final class ServerProbes {
+public final class ServerProbes {
+  /** How long probe-loop.sh waits for the server in one attempt of the startup probe. */
+  private static final Duration STARTUP_ATTEMPT = Duration.ofSeconds(20);
+
+  private static final Duration MIN_STARTUP_TIME = Duration.ofMinutes(10);
+
   private ServerProbes() {}
 
-  static PodTemplateSpec applyTo(PodTemplateSpec template) {
+  /** Returns how long a server may load its data: ten minutes, or {@code initLimit} if longer. */
+  public static Duration startupTime(Ensemble ensemble) {
+    var initLimit = ZooCfg.initLimit(ensemble);
+    return initLimit.compareTo(MIN_STARTUP_TIME) > 0 ? initLimit : MIN_STARTUP_TIME;
+  }
+
+  static PodTemplateSpec applyTo(PodTemplateSpec template, Ensemble ensemble) {
     return new PodTemplateSpecBuilder(template)
         .editSpec()
         .editMatchingContainer(ServerContainer::isServer)
-        .withStartupProbe(startup())
+        .withStartupProbe(startup(startupTime(ensemble)))
         .withLivenessProbe(liveness())
         .withReadinessProbe(readiness())
         .endContainer()
@@ -31,9 +45,11 @@ final class ServerProbes {
         .build();
   }
 
-  /** Allows ten minutes to load the data, in attempts of 20 s. */
-  private static Probe startup() {
-    return probe("started", 30).withPeriodSeconds(1).withFailureThreshold(30).build();
+  private static Probe startup(Duration time) {
+    int attempts =
+        Math.clamp(
+            Math.ceilDiv(time.toSeconds(), STARTUP_ATTEMPT.toSeconds()), 1, Integer.MAX_VALUE);
+    return probe("started", 30).withPeriodSeconds(1).withFailureThreshold(attempts).build();
   }
 
   /**

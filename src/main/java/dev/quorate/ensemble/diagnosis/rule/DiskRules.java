@@ -6,9 +6,11 @@ import dev.quorate.ensemble.diagnosis.rule.RuleCheck.PerMember;
 import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
+import dev.quorate.ensemble.state.DataTimes;
 import dev.quorate.ensemble.state.health.CrashCause;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
@@ -127,18 +129,19 @@ public final class DiskRules {
           rule("D23", "SlowSync", ProblemArea.DISK, Severity.WARNING)
               .withAdvice(
                   "needs most of the time that initLimit allows to sync with the leader",
-                  "If the data grows, the sync times out, and a restarted member cannot rejoin"
-                      + " the ensemble",
+                  "If the data grows, syncs and leader elections time out repeatedly, and a new or"
+                      + " restarted member cannot join the ensemble",
                   "Increase spec.config.initLimit while all members are synced",
                   SuggestedCommands.STATUS)
               .firesWhen(
                   ConsecutiveSamples.FIRST_SAMPLE,
                   ThresholdMeasure.perMember(
-                          "average sync time relative to initLimit",
+                          "sync time relative to initLimit",
                           "%",
                           DiskRules::syncTimePercentOfInitLimit)
                       .above(50)
-                      .criticalAbove(80),
+                      .criticalAbove(80)
+                      .withDetail(DiskRules::recommendInitLimit),
                   "SyncLoops",
                   "MemberMissing"),
           rule("D24", "SlowSnapshots", ProblemArea.DISK, Severity.WARNING)
@@ -188,8 +191,23 @@ public final class DiskRules {
       return OptionalDouble.empty();
     }
     double limit = ticks.getAsDouble() * tick.getAsDouble();
+    // The past syncs may have copied only a few transactions, or much less data.
+    double fullSync =
+        dataTimes(member).map(times -> times.fullSync().toMillis()).orElse(0L).doubleValue();
     return limit > 0
-        ? OptionalDouble.of(PERCENT * time.getAsDouble() / limit)
+        ? OptionalDouble.of(PERCENT * Math.max(time.getAsDouble(), fullSync) / limit)
         : OptionalDouble.empty();
+  }
+
+  private static Optional<DataTimes> dataTimes(MemberSample member) {
+    return DataTimes.of(member.serving().stream().toList());
+  }
+
+  private static Optional<String> recommendInitLimit(MemberSample member) {
+    long tickMillis = (long) member.setting("tickTime").orElseThrow();
+    long doubled = 2 * (long) member.setting("initLimit").orElseThrow();
+    return dataTimes(member)
+        .map(times -> Math.max(doubled, times.recommendedInitLimit(tickMillis)))
+        .map(ticks -> "recommended initLimit: " + ticks);
   }
 }

@@ -71,6 +71,26 @@ public final class ProcessRules {
                   "SlowWrites",
                   "ProbeSlow",
                   "RequestQueue"),
+          rule("D58", "HeapFilling", ProblemArea.PROCESS, Severity.WARNING)
+              .withAdvice(
+                  "will soon have too little JVM heap for its znodes and watches",
+                  "All members hold the same znodes, so they run out of memory at about the same"
+                      + " time, and the ensemble stops",
+                  "Set the recommended memory request and limit in spec.pod.resources. If you have"
+                      + " set spec.jvm.heap, remove or increase it",
+                  SuggestedCommands.SIZING)
+              .firesWhen(
+                  ConsecutiveSamples.of(4),
+                  ThresholdMeasure.perMember(
+                          "heap that the data will need in 30 minutes",
+                          "%",
+                          HeapForecast::percentOfHeap)
+                      .above(65)
+                      .criticalAbove(90)
+                      .withDetail(HeapForecast::recommendMemory),
+                  "HeapPressure",
+                  "LongPauses",
+                  "KilledForMemory"),
           rule("D17", "LongPauses", ProblemArea.PROCESS, Severity.WARNING)
               .withAdvice(
                   "had long pauses, caused by garbage collection (GC) or by its node",

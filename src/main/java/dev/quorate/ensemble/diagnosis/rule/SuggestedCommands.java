@@ -10,6 +10,7 @@ final class SuggestedCommands {
 
   static final String STATUS = "kubectl describe zkc {cluster} -n {namespace}";
   static final String TOP = "kubectl zk top {cluster} -n {namespace}";
+  static final String SIZING = "kubectl zk sizing {cluster} -n {namespace}";
   static final String CLIENTS = "kubectl zk clients {cluster} -n {namespace}";
   static final String TREE = "kubectl zk tree {cluster} -n {namespace}";
   static final String QUOTAS =

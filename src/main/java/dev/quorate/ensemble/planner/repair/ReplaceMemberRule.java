@@ -1,10 +1,12 @@
 package dev.quorate.ensemble.planner.repair;
 
+import dev.quorate.ensemble.desired.config.ZooCfg;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.planner.membership.ContactPoints;
+import dev.quorate.ensemble.state.DataTimes;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.StatefulSetFacts;
@@ -43,7 +45,28 @@ public final class ReplaceMemberRule implements PlanningRule {
     boolean anotherJoins =
         MembershipDiff.of(member.id().role(), input.committedConfig(), input.ensemble())
             .isJoinInProgress(input.state());
-    return anotherJoins ? Optional.empty() : leave(input, member);
+    return anotherJoins || (areAllSynced(input) && waitsForLongerInitLimit(input))
+        ? Optional.empty()
+        : leave(input, member);
+  }
+
+  /** Otherwise no rolling restart can start, and the replacement may be what repairs the member. */
+  private static boolean areAllSynced(PlanInput input) {
+    return input.health().keySet().stream().allMatch(input::isServing);
+  }
+
+  /**
+   * The leader's {@code initLimit} applies to the member's sync. If that is too short and the spec
+   * has a longer one, the rolling restart goes first.
+   */
+  private static boolean waitsForLongerInitLimit(PlanInput input) {
+    long required =
+        DataTimes.of(input.state()).map(t -> t.requiredInitLimit().toMillis()).orElse(0L);
+    return ZooCfg.initLimit(input.ensemble()).toMillis() >= required
+        && input.state().quorum().knownLeader().stream()
+            .flatMap(leader -> input.state().member(leader).serving().stream())
+            .flatMapToDouble(leader -> leader.timings().initLimitMillis().stream())
+            .anyMatch(running -> running < required);
   }
 
   private static Optional<RuleResult> leave(PlanInput input, ObservedMember member) {

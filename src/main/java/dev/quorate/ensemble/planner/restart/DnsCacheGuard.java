@@ -1,5 +1,7 @@
 package dev.quorate.ensemble.planner.restart;
 
+import static dev.quorate.ensemble.state.StableAddressFacts.DNS_CACHE_TTL;
+
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedMember;
@@ -7,7 +9,6 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.PodDnsMode;
 import dev.quorate.model.Reason;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -17,8 +18,6 @@ import java.util.Optional;
  * and lose its session. The operator cannot see which names clients use.
  */
 public final class DnsCacheGuard {
-  private static final Duration DNS_CACHE_TTL = Duration.ofSeconds(30);
-
   private DnsCacheGuard() {}
 
   public static Optional<Blocker> findBlocker(PlanInput input, MemberId next) {

@@ -4,6 +4,7 @@ import dev.quorate.api.PodSettingsSpec;
 import dev.quorate.ensemble.validation.context.QuantityParser;
 import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
+import dev.quorate.model.DataSize;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
@@ -19,7 +20,7 @@ import java.util.Optional;
  * and buffers.
  */
 public record MemorySizing(ValidationInput input) {
-  private static final BigDecimal HEAP_RATIO = new BigDecimal("0.6");
+  private static final BigDecimal HEAP_RATIO = BigDecimal.valueOf(DataSize.DEFAULT_HEAP_SHARE);
   private static final String MEMORY = "memory";
   private static final String CPU = "cpu";
 

@@ -1,0 +1,146 @@
+package dev.quorate.cli.screen;
+
+import dev.quorate.api.EstimatesStatus;
+import dev.quorate.api.PlanStatus;
+import dev.quorate.api.StepStatus;
+import dev.quorate.api.ZookeeperClusterStatus;
+import dev.quorate.cli.cluster.ClusterFacts;
+import dev.quorate.cli.text.HumanFormat;
+import dev.quorate.ensemble.state.Probed;
+import dev.quorate.zookeeper.ClientConnection;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * How long a change is expected to take and to pause writes, from {@code status.estimates}. The
+ * factory methods return empty if the status has no estimates.
+ *
+ * @param writePauseMillis the longest pause; 0 if the leader is not affected
+ */
+public record ExpectedImpact(long durationSeconds, long writePauseMillis) {
+  private static final String RESTART = "Restart";
+  private static final String REPLACE = "Replace";
+  private static final double MILLIS_PER_SECOND = 1000;
+
+  /** The time to remove a member from the configuration and to delete its pod. */
+  private static final int DEPARTURE_SECONDS = 5;
+
+  private record Step(String action, String pod) {}
+
+  public static Optional<ExpectedImpact> ofRollingRestart(ClusterFacts facts) {
+    return estimates(facts)
+        .map(all -> new ExpectedImpact(all.rollingRestartSeconds(), all.writePauseMillis()));
+  }
+
+  public static Optional<ExpectedImpact> ofRestart(ClusterFacts facts, String pod) {
+    return of(facts, List.of(new Step(RESTART, pod)));
+  }
+
+  public static Optional<ExpectedImpact> ofReplacement(ClusterFacts facts, String pod) {
+    return of(facts, List.of(new Step(REPLACE, pod)));
+  }
+
+  /** Covers the steps that the plan lists, except volume expansions, which the storage paces. */
+  public static Optional<ExpectedImpact> ofPlan(ClusterFacts facts, PlanStatus plan) {
+    List<StepStatus> steps = Objects.requireNonNullElse(plan.steps(), List.of());
+    return of(facts, steps.stream().map(step -> new Step(step.action(), step.subject())).toList())
+        .filter(impact -> impact.durationSeconds() > 0);
+  }
+
+  private static Optional<ExpectedImpact> of(ClusterFacts facts, List<Step> steps) {
+    var members = new MemberResolver(facts);
+    boolean affectsLeader = steps.stream().map(Step::pod).anyMatch(members::isLeader);
+    return estimates(facts)
+        .map(all ->
+            new ExpectedImpact(
+                totalSeconds(all, steps, Math.max(1, existingMembers(facts))),
+                affectsLeader ? all.writePauseMillis() : 0));
+  }
+
+  /** The status also lists members that are yet to be added, and have no revision. */
+  private static int existingMembers(ClusterFacts facts) {
+    return (int) facts.members().stream().filter(member -> member.revision() != null).count();
+  }
+
+  private static long totalSeconds(EstimatesStatus estimates, List<Step> steps, int members) {
+    long restarts = count(steps, RESTART);
+    long joins = count(steps, "Add") + count(steps, REPLACE);
+    long departures = count(steps, "Remove") + count(steps, REPLACE);
+    return restarts / members * estimates.rollingRestartSeconds()
+        + restarts % members * estimates.memberRestartSeconds()
+        + joins * estimates.memberJoinSeconds()
+        + departures * DEPARTURE_SECONDS;
+  }
+
+  private static long count(List<Step> steps, String action) {
+    return steps.stream().filter(step -> action.equals(step.action())).count();
+  }
+
+  private static Optional<EstimatesStatus> estimates(ClusterFacts facts) {
+    return facts
+        .status()
+        .map(ZookeeperClusterStatus::estimates)
+        .filter(all ->
+            Stream.of(
+                    all.writePauseMillis(),
+                    all.memberRestartSeconds(),
+                    all.memberJoinSeconds(),
+                    all.rollingRestartSeconds())
+                .allMatch(Objects::nonNull));
+  }
+
+  /** Returns one or two sentences about the change that {@code subject} names. */
+  public String describe(String subject) {
+    return "%s takes about %s. %s"
+        .formatted(
+            subject,
+            HumanFormat.duration(Duration.ofSeconds(durationSeconds)),
+            writePauseMillis == 0
+                ? "Writes do not pause."
+                : "Writes pause for about %s.".formatted(seconds(writePauseMillis)));
+  }
+
+  /**
+   * Warns about sessions whose timeout is shorter than the write pause.
+   *
+   * @param clients the client connections of each member
+   */
+  public Optional<String> checkSessionTimeouts(
+      Map<String, Probed<List<ClientConnection>>> clients) {
+    var atRisk =
+        clients.values().stream()
+            .flatMap(probed -> probed.ifKnown().stream().flatMap(List::stream))
+            .filter(client -> client.sessionTimeoutMillis() > 0)
+            .filter(client -> client.sessionTimeoutMillis() <= writePauseMillis)
+            .toList();
+    return atRisk.stream()
+        .min(Comparator.comparingLong(ClientConnection::sessionTimeoutMillis))
+        .map(shortest ->
+            ("Warning: the pause exceeds the timeout of %d session(s). The shortest is %s, of the"
+                    + " client %s. These clients may give up their sessions and lose their locks."
+                    + " Increase their session timeout first.")
+                .formatted(
+                    atRisk.size(), seconds(shortest.sessionTimeoutMillis()), shortest.host()))
+        .or(() -> describeUnknownClients(clients));
+  }
+
+  private static Optional<String> describeUnknownClients(
+      Map<String, Probed<List<ClientConnection>>> clients) {
+    var unknown =
+        clients.keySet().stream().filter(pod -> clients.get(pod).ifKnown().isEmpty()).toList();
+    return clients.isEmpty() || !unknown.isEmpty()
+        ? Optional.of(
+            "The session timeouts could not be read from %s. Check that they exceed the pause."
+                .formatted(unknown.isEmpty() ? "the members" : String.join(", ", unknown)))
+        : Optional.empty();
+  }
+
+  private static String seconds(long millis) {
+    return HumanFormat.number(millis / MILLIS_PER_SECOND) + "s";
+  }
+}

@@ -1,0 +1,70 @@
+package dev.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.cli.cluster.ClusterFacts;
+import dev.quorate.cli.screen.ExpectedImpact;
+import dev.quorate.ensemble.state.Probed;
+import dev.quorate.zookeeper.ClientConnection;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ExpectedImpactTest {
+  private static final ExpectedImpact ROLLING_RESTART = new ExpectedImpact(70, 6500);
+
+  private static ClusterFacts facts(String situation) {
+    return ClusterFactsFixture.of(situation)
+        .withStatusField(
+            "estimates",
+            "{writePauseMillis: 6500, memberRestartSeconds: 20, memberJoinSeconds: 30,"
+                + " rollingRestartSeconds: 70}")
+        .facts();
+  }
+
+  private static Probed<List<ClientConnection>> client(String address, int timeoutMillis) {
+    return Probed.known(
+        List.of(new ClientConnection(address, "0x1", "PING", 1, 0, 0, 0, timeoutMillis)));
+  }
+
+  @Test
+  void writesPauseOnlyIfTheLeaderIsAffected() {
+    assertThat(ExpectedImpact.ofRestart(facts("ready"), "zk-1").orElseThrow().describe("It"))
+        .isEqualTo("It takes about 20s. Writes pause for about 6.5s.");
+    assertThat(ExpectedImpact.ofReplacement(facts("ready"), "zk-2").orElseThrow().describe("It"))
+        .isEqualTo("It takes about 35s. Writes do not pause.");
+  }
+
+  @Test
+  void planTakesAsLongAsItsRollingRestartAndItsTwoJoins() {
+    var facts = facts("waiting-for-approval");
+    assertThat(ExpectedImpact.ofPlan(facts, facts.plan().orElseThrow()))
+        .contains(new ExpectedImpact(70 + 2 * 30, 6500));
+  }
+
+  @Test
+  void statusOfAnOlderOperatorGivesNoEstimate() {
+    var facts = ClusterFactsFixture.of("ready").withStatusField("estimates", "{}").facts();
+    assertThat(ExpectedImpact.ofRollingRestart(facts)).isEmpty();
+  }
+
+  @Test
+  void sessionsWithAShorterTimeoutThanThePauseAreReported() {
+    var patient = client("10.0.0.1:4000", 30_000);
+    assertThat(ROLLING_RESTART.checkSessionTimeouts(Map.of("zk-0", patient))).isEmpty();
+    assertThat(
+            ROLLING_RESTART.checkSessionTimeouts(
+                Map.of("zk-0", patient, "zk-1", client("10.0.0.2:4000", 4000))))
+        .get()
+        .asString()
+        .contains("1 session(s)", "The shortest is 4s, of the client 10.0.0.2.");
+  }
+
+  @Test
+  void unreadableTimeoutsAreNotAssumedToBeLongEnough() {
+    assertThat(ROLLING_RESTART.checkSessionTimeouts(Map.of("zk-0", Probed.unknown("forbidden"))))
+        .get()
+        .asString()
+        .startsWith("The session timeouts could not be read from zk-0.");
+  }
+}
