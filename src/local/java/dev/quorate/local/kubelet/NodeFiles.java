@@ -129,11 +129,19 @@ public record NodeFiles(Path workDirectory) {
     Map<String, String> environment = new HashMap<>(HostSignalGuard.environment());
     environment.put("PATH", path);
     environment.put("JAVA_HOME", java);
-    environment.put("JDK_JAVA_OPTIONS", javaOptions());
+    var extraOptions = Files.exists(extraJavaOptionsFile()) ? " @" + extraJavaOptionsFile() : "";
+    environment.put("JDK_JAVA_OPTIONS", javaOptions() + extraOptions);
     environment.put("HOSTNAME", hostname);
     environment.put("HOME", home.toString());
     environment.put("LANG", "C.UTF-8");
     return environment;
+  }
+
+  /**
+   * Returns a file that a test may create, with more JVM options for containers that start later.
+   */
+  public Path extraJavaOptionsFile() {
+    return workDirectory.resolve("java-options");
   }
 
   /**
