@@ -977,6 +977,9 @@
         <bench.overhead>3</bench.overhead>
         <bench.rolls>20</bench.rolls>
         <bench.members>3,5</bench.members>
+        <bench.sizes>10000,100000,1000000</bench.sizes>
+        <bench.operations>restart,crash,replace,scale,backup</bench.operations>
+        <bench.runs>3</bench.runs>
         <bench.options/>
         <bench.java>${java.home}</bench.java>
         <bench.namespaces>quorate-bench</bench.namespaces>
@@ -1025,6 +1028,9 @@
                     <argument>-Dquorate.bench.overhead=${bench.overhead}</argument>
                     <argument>-Dquorate.bench.rolls=${bench.rolls}</argument>
                     <argument>-Dquorate.bench.members=${bench.members}</argument>
+                    <argument>-Dquorate.bench.sizes=${bench.sizes}</argument>
+                    <argument>-Dquorate.bench.operations=${bench.operations}</argument>
+                    <argument>-Dquorate.bench.runs=${bench.runs}</argument>
                     <argument>-Dquorate.bench.options=${bench.options}</argument>
                     <argument>-Dquorate.bench.java=${bench.java}</argument>
                     <argument>-Dquorate.bench.namespaces=${bench.namespaces}</argument>

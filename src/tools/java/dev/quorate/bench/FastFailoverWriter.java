@@ -31,6 +31,7 @@ final class FastFailoverWriter implements AutoCloseable {
   private static final int PAUSE_MILLIS = 30;
   private static final int CONNECT_TIMEOUT_MILLIS = 50;
   private static final int SESSION_TIMEOUT_MILLIS = 10_000;
+  private static final Duration SHORTEST_PAUSE = Duration.ofMillis(300);
 
   private final WriteGaps gaps = new WriteGaps();
   private volatile boolean closed;
@@ -42,6 +43,16 @@ final class FastFailoverWriter implements AutoCloseable {
 
   Duration longestGap(Instant since) {
     return gaps.longest(since);
+  }
+
+  /** Returns the sum of all gaps that are too long for an ordinary write. */
+  Duration totalPause(Instant since) {
+    return gaps.total(since, SHORTEST_PAUSE);
+  }
+
+  void awaitWrite() {
+    var now = Instant.now();
+    BenchAwait.until("a write", () -> gaps.hasWriteAfter(now));
   }
 
   private void writeLoop(List<String> addresses) {
@@ -84,7 +95,7 @@ final class FastFailoverWriter implements AutoCloseable {
     }
   }
 
-  private static void send(Socket socket, Record... parts) throws IOException {
+  static void send(Socket socket, Record... parts) throws IOException {
     var body = new ByteArrayOutputStream();
     for (var part : parts) {
       part.serialize(BinaryOutputArchive.getArchive(body), "");
@@ -93,7 +104,7 @@ final class FastFailoverWriter implements AutoCloseable {
     socket.getOutputStream().write(packet.putInt(body.size()).put(body.toByteArray()).array());
   }
 
-  private static <T extends Record> T receive(Socket socket, T response) throws IOException {
+  static <T extends Record> T receive(Socket socket, T response) throws IOException {
     var stream = new DataInputStream(socket.getInputStream());
     var body = new ByteArrayInputStream(stream.readNBytes(stream.readInt()));
     response.deserialize(BinaryInputArchive.getArchive(body), "");

@@ -146,12 +146,24 @@ final class InstalledCluster implements AutoCloseable {
   }
 
   void apply(String name) {
-    kubectl.runOrFail(QuickstartManifest.withName(name), "-n", namespace, "apply", "-f", "-");
+    applyManifest(QuickstartManifest.withName(name));
   }
 
-  private void runKubectl(String... command) {
-    kubectl.runOrFail(
-        "", Stream.concat(Stream.of("-n", namespace), Stream.of(command)).toArray(String[]::new));
+  void applyManifest(String yaml) {
+    kubectl.runOrFail(yaml, inNamespace("apply", "-f", "-"));
+  }
+
+  void runKubectl(String... command) {
+    kubectl.runOrFail("", inNamespace(command));
+  }
+
+  /** Runs a command that may fail although it has had its effect. */
+  void tryKubectl(String... command) {
+    kubectl.run(inNamespace(command));
+  }
+
+  private String[] inNamespace(String... command) {
+    return Stream.concat(Stream.of("-n", namespace), Stream.of(command)).toArray(String[]::new);
   }
 
   FilterWatchListDeletable<Pod, PodList, PodResource> pods(String name) {
@@ -180,7 +192,7 @@ final class InstalledCluster implements AutoCloseable {
     return new ResourceNames(namespace, name, "cluster.local");
   }
 
-  private String serviceAddress(String service) {
+  String serviceAddress(String service) {
     return client
         .services()
         .inNamespace(namespace)
@@ -268,7 +280,7 @@ final class InstalledCluster implements AutoCloseable {
         .count();
   }
 
-  private Resource<ZookeeperCluster> resource(String name) {
+  Resource<ZookeeperCluster> resource(String name) {
     return client.resources(ZookeeperCluster.class).inNamespace(namespace).withName(name);
   }
 

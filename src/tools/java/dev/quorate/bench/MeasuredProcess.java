@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.OptionalDouble;
 
 /** A process whose CPU time and memory use a benchmark reads from Linux's {@code /proc}. */
 final class MeasuredProcess implements AutoCloseable {
@@ -40,7 +41,7 @@ final class MeasuredProcess implements AutoCloseable {
 
   /** Returns the CPU time that all threads of the process have used. */
   Duration cpuTime() {
-    String stat = readProcFile("stat");
+    String stat = readProcFile(process.pid(), "stat");
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     return TICK.multipliedBy(
         Long.parseLong(fields[USER_TICKS_FIELD]) + Long.parseLong(fields[SYSTEM_TICKS_FIELD]));
@@ -48,16 +49,24 @@ final class MeasuredProcess implements AutoCloseable {
 
   /** Returns the resident memory in MB, including pages of shared files. */
   double residentMegabytes() {
-    return readMegabytes("VmRSS:");
+    return readMegabytes(process.pid(), "VmRSS:");
   }
 
   /** Returns the resident memory in MB that is private and not backed by a file. */
   double anonymousMegabytes() {
-    return readMegabytes("RssAnon:");
+    return readMegabytes(process.pid(), "RssAnon:");
   }
 
-  private double readMegabytes(String field) {
-    return readProcFile("status")
+  /** Returns the resident memory in MB of the largest operator pod on this machine, if any. */
+  static OptionalDouble operatorPodMegabytes() {
+    return ProcessHandle.allProcesses()
+        .filter(other -> other.info().commandLine().orElse("").endsWith("@/app/quorate.args"))
+        .mapToDouble(other -> readMegabytes(other.pid(), "VmRSS:"))
+        .max();
+  }
+
+  private static double readMegabytes(long pid, String field) {
+    return readProcFile(pid, "status")
             .lines()
             .filter(line -> line.startsWith(field))
             .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
@@ -66,9 +75,9 @@ final class MeasuredProcess implements AutoCloseable {
         / 1024.0;
   }
 
-  private String readProcFile(String file) {
+  private static String readProcFile(long pid, String file) {
     try {
-      return Files.readString(Path.of("/proc", Long.toString(process.pid()), file));
+      return Files.readString(Path.of("/proc", Long.toString(pid), file));
     } catch (IOException e) {
       throw new UncheckedIOException(
           "cannot read /proc; this needs Linux and a running process", e);

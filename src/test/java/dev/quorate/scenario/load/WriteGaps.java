@@ -30,12 +30,25 @@ public final class WriteGaps {
     return longest(since, Stream.concat(times.stream(), Stream.of(Instant.now())));
   }
 
+  /** Returns the sum of the gaps since the given time that are longer than the minimum. */
+  public Duration total(Instant since, Duration minimum) {
+    return gaps(since, times.stream())
+        .filter(gap -> gap.compareTo(minimum) > 0)
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+
+  public boolean hasWriteAfter(Instant time) {
+    return times.stream().anyMatch(time::isBefore);
+  }
+
   private static Duration longest(Instant since, Stream<Instant> ends) {
+    return gaps(since, ends).max(Comparator.naturalOrder()).orElseThrow();
+  }
+
+  private static Stream<Duration> gaps(Instant since, Stream<Instant> ends) {
     return Stream.concat(Stream.of(since), ends.filter(since::isBefore))
         .sorted()
         .gather(Gatherers.windowSliding(2))
-        .map(pair -> Duration.between(pair.getFirst(), pair.getLast()))
-        .max(Comparator.naturalOrder())
-        .orElseThrow();
+        .map(pair -> Duration.between(pair.getFirst(), pair.getLast()));
   }
 }

@@ -1,0 +1,104 @@
+package dev.quorate.bench;
+
+import dev.quorate.api.EstimatesStatus;
+import dev.quorate.model.Labels;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** A ZookeeperCluster for {@link DataSizeBench}, with default settings apart from its size. */
+record QuorateEnsemble(InstalledCluster cluster, String name) implements SizedEnsemble {
+  private static final String STORAGE = "{\"claimName\": \"backups\"}";
+
+  @Override
+  public void create(int memoryMebibytes, int initLimit) {
+    cluster.applyManifest(
+        """
+        apiVersion: zookeeper.quorate.dev/v1beta1
+        kind: ZookeeperCluster
+        metadata: {name: %s}
+        spec:
+          replicas: 3
+          config: {initLimit: %d}
+          pod: {resources: {requests: {cpu: 50m, memory: 256Mi}, limits: {memory: %dMi}}}
+          storage: {data: {size: 20Gi}}
+        ---
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: {name: backups}
+        spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 20Gi}}}
+        """
+            .formatted(name, initLimit, memoryMebibytes));
+    awaitHealthy();
+  }
+
+  @Override
+  public List<String> addresses() {
+    return List.copyOf(new TreeMap<>(cluster.memberAddresses(name)).values());
+  }
+
+  @Override
+  public void awaitHealthy() {
+    cluster.awaitReady(name, members -> members.size() == 3);
+  }
+
+  @Override
+  public void rollingRestart() {
+    cluster.restart(name);
+  }
+
+  @Override
+  public void replace(String pod) {
+    var before = podUids();
+    cluster.runKubectl("annotate", "pod", pod, Labels.REPLACE + "=true");
+    BenchAwait.untilWithSlowPolling("a new pod", () -> !before.containsAll(podUids()));
+    awaitHealthy();
+  }
+
+  @Override
+  public void scale(int members) {
+    cluster.timeCommand(
+        name, all -> all.size() == members, "scale", "zkc/" + name, "--replicas=" + members);
+  }
+
+  void backUp(String backup) {
+    cluster.applyManifest(
+        """
+        apiVersion: zookeeper.quorate.dev/v1beta1
+        kind: ZookeeperBackup
+        metadata: {name: %s}
+        spec: {clusterRef: {name: %s}, storage: %s}
+        """
+            .formatted(backup, name, STORAGE));
+    cluster.runKubectl("wait", "--for=condition=Ready", "zkbackup/" + backup, "--timeout=15m");
+  }
+
+  void restore(String backup) {
+    var before = podUids();
+    var patch =
+        "{\"metadata\": {\"annotations\": {\"%s\": \"%s\"}}, \"spec\": {\"restoreFrom\": {\"storage\": %s}}}"
+            .formatted(Labels.RESTORE, backup, STORAGE);
+    cluster.runKubectl("patch", "zkc/" + name, "--type=merge", "-p", patch);
+    BenchAwait.untilWithSlowPolling("new pods", () -> Collections.disjoint(before, podUids()));
+    awaitHealthy();
+  }
+
+  EstimatesStatus estimates() {
+    return cluster.resource(name).get().getStatus().estimates();
+  }
+
+  private Set<String> podUids() {
+    return cluster.pods(name).withLabel(Labels.ROLE).list().getItems().stream()
+        .map(pod -> pod.getMetadata().getUid())
+        .collect(Collectors.toSet());
+  }
+
+  @Override
+  public void delete() {
+    cluster.runKubectl("delete", "zkbackup", "--all");
+    cluster.runKubectl("delete", "zkc/" + name, "--cascade=foreground");
+    cluster.runKubectl("delete", "pvc", "-l", Labels.CLUSTER + "=" + name);
+  }
+}

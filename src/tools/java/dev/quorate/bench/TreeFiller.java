@@ -1,0 +1,122 @@
+package dev.quorate.bench;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+
+/** Creates many znodes with 300 bytes of random data each, and sets many watches, quickly. */
+final class TreeFiller {
+  static final int VALUE_BYTES = 300;
+
+  private static final int GROUP_SIZE = 1000;
+  private static final int BATCH_SIZE = 100;
+  private static final int MAX_IN_FLIGHT = 500;
+
+  /** A batch counts as this many requests in flight. */
+  private static final int BATCH_WEIGHT = 25;
+
+  private static final int SESSION_TIMEOUT_MILLIS = 40_000;
+
+  /** Every server writes a snapshot within this many transactions ({@code snapCount}). */
+  private static final int SNAP_COUNT = 100_000;
+
+  private final ZooKeeper client;
+  private final Random random = new Random(1);
+  private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
+  private final AtomicInteger failure = new AtomicInteger();
+
+  TreeFiller(ZooKeeper client) {
+    this.client = client;
+  }
+
+  static ZooKeeper connect(String address) throws IOException {
+    var client = new ZooKeeper(address, SESSION_TIMEOUT_MILLIS, _ -> {});
+    BenchAwait.until("a session", () -> client.getState().isConnected());
+    return client;
+  }
+
+  /** Returns the path of a znode in a tree that has a root, and groups of 1,000 znodes below it. */
+  static String path(int number) {
+    if (number == 0) {
+      return "/data";
+    }
+    var group = "/data/table-" + (number - 1) / GROUP_SIZE;
+    return (number - 1) % GROUP_SIZE == 0 ? group : "%s/block-%012d".formatted(group, number);
+  }
+
+  /** Afterwards the data is in a snapshot, as in an ensemble that has been running for a while. */
+  static void fill(String address, int znodes)
+      throws IOException, InterruptedException, KeeperException {
+    var client = connect(address);
+    try {
+      var filler = new TreeFiller(client);
+      filler.create(znodes, TreeFiller::path);
+      filler.writeUntilSnapshot();
+    } finally {
+      client.close();
+    }
+  }
+
+  /** The count must be a multiple of 100. */
+  void create(int count, IntFunction<String> path) throws InterruptedException, KeeperException {
+    for (int first = 0; first < count; first += BATCH_SIZE) {
+      inFlight.acquire(BATCH_WEIGHT);
+      client.multi(batch(first, path), (code, _, _, _) -> finish(code, BATCH_WEIGHT), null);
+    }
+    awaitAll();
+  }
+
+  /** Sets a watch on each path, whether or not its znode exists. */
+  void watch(int count, IntFunction<String> path) throws InterruptedException, KeeperException {
+    for (int i = 0; i < count; i++) {
+      inFlight.acquire();
+      client.exists(path.apply(i), true, (code, _, _, _) -> finish(ignoreNoNode(code), 1), null);
+    }
+    awaitAll();
+  }
+
+  private static int ignoreNoNode(int code) {
+    return code == KeeperException.Code.NONODE.intValue() ? 0 : code;
+  }
+
+  private void writeUntilSnapshot() throws InterruptedException, KeeperException {
+    for (int i = 0; i < SNAP_COUNT; i++) {
+      inFlight.acquire();
+      client.setData(path(0), new byte[0], -1, (code, _, _, _) -> finish(code, 1), null);
+    }
+    awaitAll();
+  }
+
+  private List<Op> batch(int first, IntFunction<String> path) {
+    List<Op> operations = new ArrayList<>();
+    for (int number = first; number < first + BATCH_SIZE; number++) {
+      byte[] value = new byte[VALUE_BYTES];
+      random.nextBytes(value);
+      operations.add(
+          Op.create(path.apply(number), value, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+    }
+    return operations;
+  }
+
+  private void finish(int code, int permits) {
+    failure.compareAndSet(0, code);
+    inFlight.release(permits);
+  }
+
+  private void awaitAll() throws InterruptedException, KeeperException {
+    inFlight.acquire(MAX_IN_FLIGHT);
+    inFlight.release(MAX_IN_FLIGHT);
+    if (failure.get() != 0) {
+      throw KeeperException.create(KeeperException.Code.get(failure.get()));
+    }
+  }
+}
