@@ -35,6 +35,7 @@ final class TreeWalk {
   private final SortedMap<String, UserIdentity> aclUsers = new TreeMap<>();
   private TreeWalkResult.OpenZnodes worldWritable = TreeWalkResult.OpenZnodes.NONE;
   private TreeWalkResult.OpenZnodes worldReadable = TreeWalkResult.OpenZnodes.NONE;
+  private int descendants;
   private boolean hasMixedLogins;
   private boolean complete = true;
 
@@ -58,6 +59,7 @@ final class TreeWalk {
     return new TreeWalkResult(
         tree,
         walk.aclUsers,
+        walk.descendants,
         walk.worldWritable,
         walk.worldReadable,
         walk.hasMixedLogins,
@@ -111,6 +113,7 @@ final class TreeWalk {
             .map(child -> path + "/" + child)
             .filter(child -> !tree.nestedPaths().contains(child))
             .toList();
+    descendants += children.size();
     for (int from = 0; from < children.size(); from += BATCH_SIZE) {
       var batch = children.subList(from, Math.min(from + BATCH_SIZE, children.size()));
       var nodes = session.readAcl(batch);

@@ -5,6 +5,7 @@ import dev.quorate.runtime.resource.ConditionValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,6 +15,7 @@ import java.util.TreeMap;
  * also determines when the next walk is due.
  *
  * @param aclUsers the users in the ACLs, with the logins that the ACLs contain
+ * @param descendants the number of znodes below the subtree's root
  * @param worldWritable the znodes that every client may change
  * @param worldReadable the znodes that every client may read but not change
  * @param hasMixedLogins whether a user has several logins, so that znodes created with one login
@@ -23,6 +25,7 @@ import java.util.TreeMap;
 public record TreeWalkResult(
     DesiredSubtree tree,
     SortedMap<String, UserIdentity> aclUsers,
+    int descendants,
     OpenZnodes worldWritable,
     OpenZnodes worldReadable,
     boolean hasMixedLogins,
@@ -39,8 +42,10 @@ public record TreeWalkResult(
   /** Limits walking to about one tenth of the time while ACL updates are urgent. */
   private static final int URGENT_PAUSE_FACTOR = 10;
 
-  private static final ConditionValue PROTECTED =
-      ConditionValue.ofTrue(Reason.AS_EXPECTED, "no ACL grants access to world:anyone");
+  /** An empty subtree is walked again after a quarter of the time for which it has been known. */
+  private static final int EMPTY_BACKOFF_DIVISOR = 4;
+
+  private static final Duration MIN_EMPTY_INTERVAL = Duration.ofSeconds(10);
 
   public TreeWalkResult {
     aclUsers = Collections.unmodifiableSortedMap(new TreeMap<>(aclUsers));
@@ -89,7 +94,15 @@ public record TreeWalkResult(
   /** Returns a copy that forces a new walk, because the data has been replaced. */
   TreeWalkResult markIncomplete() {
     return new TreeWalkResult(
-        tree, aclUsers, worldWritable, worldReadable, hasMixedLogins, false, finishedAt, duration);
+        tree,
+        aclUsers,
+        descendants,
+        worldWritable,
+        worldReadable,
+        hasMixedLogins,
+        false,
+        finishedAt,
+        duration);
   }
 
   /**
@@ -102,9 +115,18 @@ public record TreeWalkResult(
 
   /**
    * Returns when the next periodic walk is due. Walks repeat because applications keep creating
-   * znodes.
+   * znodes. An application often starts soon after its path was created, so a new, empty subtree is
+   * walked more often.
+   *
+   * @param firstWalk when the first walk of this subtree ended
    */
-  Instant nextWalkTime() {
+  Instant nextWalkTime(Instant firstWalk) {
+    var backoff = Duration.between(firstWalk, finishedAt).dividedBy(EMPTY_BACKOFF_DIVISOR);
+    var early = finishedAt.plus(Collections.max(List.of(MIN_EMPTY_INTERVAL, backoff)));
+    return descendants == 0 && early.isBefore(regularWalkTime()) ? early : regularWalkTime();
+  }
+
+  private Instant regularWalkTime() {
     boolean isUrgent = hasMixedLogins || tree.aclPolicy().protectsAll();
     var minimum =
         hasMixedLogins
@@ -122,7 +144,12 @@ public record TreeWalkResult(
               .formatted(worldWritable.describeCount(), worldWritable.example()));
     }
     return worldReadable.count() == 0
-        ? PROTECTED
+        ? ConditionValue.ofTrue(
+            Reason.AS_EXPECTED,
+            (descendants == 0
+                    ? "at the last check, the path had no children, and its ACL granted nothing to world:anyone"
+                    : "at the last check, no ACL granted access to world:anyone")
+                + "; znodes that clients have created since then may be open")
         : ConditionValue.ofTrue(
             Reason.AS_EXPECTED,
             ("%s readable by any client (world:anyone), for example %s; no znode is writable by"

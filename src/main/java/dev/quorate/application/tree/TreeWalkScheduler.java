@@ -34,6 +34,7 @@ public final class TreeWalkScheduler implements AutoCloseable {
   private final InstantSource clock;
   private final Consumer<ResourceID> onFinished;
   private final Map<ResourceID, TreeWalkResult> results = new ConcurrentHashMap<>();
+  private final Map<ResourceID, Instant> firstWalks = new ConcurrentHashMap<>();
   private final Map<ResourceID, Failure> failures = new ConcurrentHashMap<>();
   private final Map<ResourceID, NewZnodeAclUpdater> updaters = new ConcurrentHashMap<>();
   private final Set<ResourceID> running = ConcurrentHashMap.newKeySet();
@@ -103,12 +104,17 @@ public final class TreeWalkScheduler implements AutoCloseable {
         failure
             .map(f -> f.at().plus(RETRY_DELAY))
             .or(() ->
-                last.map(result -> isCurrent ? result.nextWalkTime() : result.earliestRetryTime()))
+                last.map(
+                    result -> isCurrent ? nextWalkTime(znode, result) : result.earliestRetryTime()))
             .orElse(Instant.EPOCH);
     if (!clock.instant().isBefore(due) && running.add(znode)) {
       executor.execute(() -> walk(znode, tree, userIdentities, sessionFactory));
     }
     return new WalkStatus(last, isCurrent, failure.map(Failure::message), due);
+  }
+
+  private Instant nextWalkTime(ResourceID znode, TreeWalkResult result) {
+    return result.nextWalkTime(firstWalks.computeIfAbsent(znode, _ -> result.finishedAt()));
   }
 
   private void watchNewZnodes(
@@ -163,6 +169,7 @@ public final class TreeWalkScheduler implements AutoCloseable {
 
   public void stop(ResourceID znode) {
     results.remove(znode);
+    firstWalks.remove(znode);
     failures.remove(znode);
     stopWatching(znode);
   }
