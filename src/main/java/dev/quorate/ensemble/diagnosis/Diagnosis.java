@@ -11,7 +11,6 @@ import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.MemberId;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,7 +74,7 @@ public record Diagnosis(
       for (RuleCheck.Result result :
           rule.check().evaluate(recent, rule.severityLimits(thresholds))) {
         var subject = new Subject(rule.name(), result.member());
-        var state = nextState(subject, result.evaluation(), sample.at(), rule.consecutiveSamples());
+        var state = nextState(subject, result.evaluation(), sample, rule.consecutiveSamples());
         if (!state.isInactive()) {
           next.put(subject, state);
         }
@@ -85,10 +84,18 @@ public record Diagnosis(
   }
 
   private RuleState nextState(
-      Subject subject, Evaluation evaluation, Instant at, ConsecutiveSamples consecutiveSamples) {
-    return states
-        .getOrDefault(subject, RuleState.INACTIVE)
-        .next(evaluation, at, consecutiveSamples);
+      Subject subject, Evaluation evaluation, EnsembleSample sample, ConsecutiveSamples required) {
+    var previous =
+        required.endsWithPod()
+                && subject.member().filter(id -> hasLostItsPod(id, sample)).isPresent()
+            ? RuleState.INACTIVE
+            : states.getOrDefault(subject, RuleState.INACTIVE);
+    return previous.next(evaluation, sample.at(), required);
+  }
+
+  private boolean hasLostItsPod(MemberId id, EnsembleSample sample) {
+    var before = samples.map(recent -> recent.latest().members().get(id)).map(MemberSample::podUid);
+    return !before.equals(Optional.ofNullable(sample.members().get(id)).map(MemberSample::podUid));
   }
 
   /**

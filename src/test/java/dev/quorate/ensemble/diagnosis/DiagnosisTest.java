@@ -57,6 +57,22 @@ class DiagnosisTest {
   }
 
   @Test
+  void crashesOfAPodEndWithThatPod() {
+    var exit = new Exit(137, "OOMKilled", "INFO Reading snapshot");
+    var driver = new DiagnosisDriver().addSamples(1, EnsembleSampleBuilder::healthy);
+    driver.addSamples(
+        9, () -> EnsembleSampleBuilder.healthy().withMember(3, m -> m.setCrashLooping(exit, 2)));
+    assertThat(driver.diagnosis().problems().toString())
+        .contains("OOMKilled", "ContainerRestarted")
+        .doesNotContain("Reading snapshot");
+
+    driver.addSamples(1, () -> EnsembleSampleBuilder.healthy().withState(s -> s.podMissing(3)));
+
+    assertThat(driver.diagnosis().problems().toString())
+        .doesNotContain("KilledForMemory", "ContainerRestarted");
+  }
+
+  @Test
   void resultIsUnknownBeforeFourSamples() {
     assertThat(Diagnosis.empty().isClear()).isInstanceOf(Probed.Unknown.class);
     assertThat(

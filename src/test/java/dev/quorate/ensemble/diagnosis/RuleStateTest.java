@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Tests when a rule fires, when it clears, and which evidence is reported in between. */
 class RuleStateTest {
   private static final ConsecutiveSamples THREE_TO_FIRE_TWO_TO_CLEAR =
-      new ConsecutiveSamples(3, 2, 0, Duration.ZERO);
+      new ConsecutiveSamples(3, 2, 0, Duration.ZERO, false);
   private static final Evaluation MATCH = Evaluation.match(Severity.WARNING, "slow", "slow: 7 ms");
 
   private RuleState state = RuleState.INACTIVE;
@@ -92,14 +92,14 @@ class RuleStateTest {
 
   @Test
   void oneGoodSampleDoesNotResetTheEscalation() {
-    required = new ConsecutiveSamples(1, 2, 4, Duration.ZERO);
+    required = new ConsecutiveSamples(1, 2, 4, Duration.ZERO, false);
     evaluate(MATCH, MATCH, MATCH, Evaluation.noMatch(), MATCH);
     assertThat(state.reported().orElseThrow().severity()).isEqualTo(Severity.CRITICAL);
   }
 
   @Test
   void persistentProblemEscalatesToCritical() {
-    required = new ConsecutiveSamples(1, 2, 4, Duration.ZERO);
+    required = new ConsecutiveSamples(1, 2, 4, Duration.ZERO, false);
     evaluate(MATCH, MATCH, MATCH);
     assertThat(state.reported().orElseThrow().severity()).isEqualTo(Severity.WARNING);
     evaluate(MATCH);

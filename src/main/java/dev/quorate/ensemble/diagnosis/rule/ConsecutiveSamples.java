@@ -12,8 +12,10 @@ import java.time.Duration;
  * @param toEscalate the matching samples until the problem becomes critical, or 0 for never
  * @param window the time span that each evaluation covers; an operator that has just started has no
  *     samples for it
+ * @param endsWithPod whether the problem is cleared as soon as the member's pod is gone
  */
-public record ConsecutiveSamples(int toFire, int toClear, int toEscalate, Duration window) {
+public record ConsecutiveSamples(
+    int toFire, int toClear, int toEscalate, Duration window, boolean endsWithPod) {
   private static final int DEFAULT_TO_CLEAR = 4;
   private static final int SAMPLES_PER_MINUTE = 4;
 
@@ -28,12 +30,12 @@ public record ConsecutiveSamples(int toFire, int toClear, int toEscalate, Durati
   static final ConsecutiveSamples FIRST_SAMPLE = of(1);
 
   static ConsecutiveSamples of(int samples) {
-    return new ConsecutiveSamples(samples, DEFAULT_TO_CLEAR, 0, Duration.ZERO);
+    return new ConsecutiveSamples(samples, DEFAULT_TO_CLEAR, 0, Duration.ZERO, false);
   }
 
   /** Returns a copy that makes the problem critical after the given number of samples. */
   ConsecutiveSamples criticalAfter(int samples) {
-    return new ConsecutiveSamples(toFire, toClear, samples, window);
+    return new ConsecutiveSamples(toFire, toClear, samples, window, endsWithPod);
   }
 
   /**
@@ -41,12 +43,17 @@ public record ConsecutiveSamples(int toFire, int toClear, int toEscalate, Durati
    * should show immediately.
    */
   ConsecutiveSamples clearingImmediately() {
-    return new ConsecutiveSamples(toFire, 1, toEscalate, window);
+    return new ConsecutiveSamples(toFire, 1, toEscalate, window, endsWithPod);
   }
 
   /** Returns a copy for a value that is computed over a window of some minutes. */
   ConsecutiveSamples withWindow(Duration newWindow) {
-    return new ConsecutiveSamples(toFire, toClear, toEscalate, newWindow);
+    return new ConsecutiveSamples(toFire, toClear, toEscalate, newWindow, endsWithPod);
+  }
+
+  /** Returns a copy for a problem of one pod, which says nothing about the member's next pod. */
+  ConsecutiveSamples endingWithPod() {
+    return new ConsecutiveSamples(toFire, toClear, toEscalate, window, true);
   }
 
   /** Returns how many samples are needed before the absence of a problem is meaningful. */

@@ -50,7 +50,7 @@ public final class PodProblemRules {
                       + " memory limit in spec.pod.resources",
                   SuggestedCommands.PREVIOUS_LOG)
               .firesWhen(
-                  ConsecutiveSamples.FIRST_SAMPLE.withWindow(WINDOW),
+                  ConsecutiveSamples.FIRST_SAMPLE.withWindow(WINDOW).endingWithPod(),
                   ThresholdMeasure.perMember(
                           "restarts in 10 minutes", "", PodProblemRules::recentRestarts)
                       .above(0)
@@ -68,7 +68,7 @@ public final class PodProblemRules {
                       + " you have set spec.jvm.heap, increase that too",
                   SuggestedCommands.POD)
               .firesWhen(
-                  ConsecutiveSamples.FIRST_SAMPLE,
+                  ConsecutiveSamples.FIRST_SAMPLE.endingWithPod(),
                   new PerMember(PodProblemRules::checkOutOfMemory),
                   "ContainerRestarted",
                   "MemberMissing",

@@ -289,7 +289,9 @@ public final class MemberHealthCheck {
   }
 
   private static String describe(Exit exit) {
-    String summary = TerminationSummary.of(exit.message());
+    // The kernel kills without warning, so the last log line is unrelated.
+    boolean isLogUnrelated = exit.isOutOfMemory() && CrashCause.of(exit.message()).isEmpty();
+    String summary = isLogUnrelated ? "" : TerminationSummary.of(exit.message());
     // Callers continue the sentence.
     String suffix = summary.isEmpty() ? "" : "; log: " + summary.replaceFirst("\\.$", "");
     return "exit code %d (%s%s)%s".formatted(exit.code(), exit.reason(), explainExit(exit), suffix);
