@@ -6,10 +6,12 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Role;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,7 +33,7 @@ final class LastChangeReader {
     this.client = apiConnection.client();
   }
 
-  /** Returns empty if the members run with the current spec. */
+  /** Returns empty if the members run with the current spec, or the change is making progress. */
   Optional<LastChange> find(ClusterFacts facts) {
     var ready = facts.condition(ConditionType.READY.text());
     if (ready.filter(c -> "True".equals(c.status())).isPresent()) {
@@ -67,7 +69,34 @@ final class LastChangeReader {
         .flatMap(List::stream)
         .findFirst()
         .filter(newest -> isOutdated && newest.changed() != null)
+        .filter(newest -> isStalled(facts) || hasBrokenMember(facts, newest))
         .map(newest -> findAppliedChange(facts, newest));
+  }
+
+  private static boolean isStalled(ClusterFacts facts) {
+    return facts
+        .condition(ConditionType.STALLED.text())
+        .filter(c -> "True".equals(c.status()))
+        .isPresent();
+  }
+
+  /** A change that every voter already has is an old one, and not the cause. */
+  private boolean hasBrokenMember(ClusterFacts facts, ConfigurationChangeStatus change) {
+    var pods = pods(facts.resource()).toList();
+    return pods.stream().anyMatch(pod -> isVoter(pod) && !hasChange(pod, change))
+        && pods.stream().anyMatch(pod -> hasChange(pod, change) && PodSummaries.cannotRun(pod));
+  }
+
+  /** The history lists only the voters' revisions. Observers have others, and restart first. */
+  private static boolean hasChange(Pod pod, ConfigurationChangeStatus change) {
+    return isVoter(pod)
+        ? Objects.equals(revisionOf(pod), change.revision())
+        : !Instant.parse(pod.getMetadata().getCreationTimestamp())
+            .isBefore(Instant.parse(change.time()));
+  }
+
+  private static boolean isVoter(Pod pod) {
+    return Role.VOTER.label().equals(pod.getMetadata().getLabels().get(Labels.ROLE));
   }
 
   private LastChange findAppliedChange(ClusterFacts facts, ConfigurationChangeStatus newest) {

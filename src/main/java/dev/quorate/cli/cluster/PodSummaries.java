@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Converts a member's pod to a {@link PodSummary}, with its state in the terms that {@code kubectl
@@ -17,6 +19,9 @@ import java.util.Optional;
  */
 public final class PodSummaries {
   private static final String REQUESTED = "true";
+
+  /** The reasons with which a container waits during a normal start. */
+  private static final Set<String> STARTING = Set.of("", "ContainerCreating", "PodInitializing");
 
   private PodSummaries() {}
 
@@ -37,6 +42,29 @@ public final class PodSummaries {
         Objects.toString(pod.getSpec().getNodeName(), ""),
         requestedAction(annotations),
         Labels.REFUSED.equals(annotations.get(Labels.PLAINTEXT)));
+  }
+
+  /** Whether the pod cannot be scheduled, or one of its containers cannot start or has crashed. */
+  static boolean cannotRun(Pod pod) {
+    var status = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
+    return status.getConditions().stream().anyMatch(c -> "Unschedulable".equals(c.getReason()))
+        || (pod.getMetadata().getDeletionTimestamp() == null
+            && Stream.concat(
+                    status.getInitContainerStatuses().stream(),
+                    status.getContainerStatuses().stream())
+                .anyMatch(PodSummaries::hasFailed));
+  }
+
+  private static boolean hasFailed(ContainerStatus container) {
+    var state = Objects.requireNonNullElseGet(container.getState(), ContainerState::new);
+    if (state.getTerminated() != null) {
+      return !Objects.equals(state.getTerminated().getExitCode(), 0);
+    }
+    if (state.getWaiting() != null) {
+      return !STARTING.contains(Objects.toString(state.getWaiting().getReason(), ""));
+    }
+    return !Boolean.TRUE.equals(container.getReady())
+        && Objects.requireNonNullElse(container.getRestartCount(), 0) > 0;
   }
 
   private static Optional<String> requestedAction(Map<String, String> annotations) {

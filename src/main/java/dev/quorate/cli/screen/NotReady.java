@@ -53,11 +53,7 @@ public record NotReady(
         .isPresent();
   }
 
-  /**
-   * Adds the change only if the cluster is stalled. A cluster that is making progress needs no
-   * rollback.
-   */
   NotReady withLastChange(LastChange change) {
-    return stalled ? new NotReady(reason, message, since, true, change) : this;
+    return new NotReady(reason, message, since, stalled, change);
   }
 }
