@@ -124,6 +124,9 @@ final class ShellCommand implements Callable<Integer> {
     }
     var result = shell.run(words);
     context.err().print(result.stderr());
+    if (result.stderr().contains("Insufficient permission") && !superuser) {
+      context.err().println("The znode's ACL denies access. To bypass ACLs, add --superuser.");
+    }
     context.err().flush();
     return result.hasSucceeded();
   }
@@ -163,6 +166,9 @@ final class ShellCommand implements Callable<Integer> {
           .writer()
           .printf(
               "ZooKeeper shell for %s. Type help to list the commands, or quit to exit.%n", name);
+      if (!superuser) {
+        terminal.writer().println("ACLs may hide znodes. To bypass them, start with --superuser.");
+      }
       while (true) {
         shell.execute(reader.readLine(name + "> ").strip());
       }

@@ -100,6 +100,9 @@ final class TreeCommand implements Callable<Integer> {
           new MemberTreeReader(context, apiConnection, access, children)
               .read(name, podsToQuery(facts), path, depth);
       Lines.print(context.out(), TreeScreen.of(tree, options.colorMode(context)));
+      if (tree.hasDeniedZnode() && !superuser) {
+        Lines.print(context.err(), List.of("ACLs hide some znodes. To see them, add --superuser."));
+      }
       return tree.lookup() instanceof ZnodeLookup.NotFound ? ExitCode.ERROR : ExitCode.OK;
     }
   }

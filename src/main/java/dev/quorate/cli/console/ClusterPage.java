@@ -20,6 +20,7 @@ import dev.quorate.api.QuorumStatus;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.screen.ClusterCheckup;
+import dev.quorate.cli.screen.ClusterScreen;
 import dev.quorate.cli.screen.MemberTable;
 import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.ConditionTone;
@@ -41,7 +42,23 @@ record ClusterPage(ClusterFacts facts, ClusterCheckup examination, RequestHistor
 
   String html(Map<String, String> breadcrumbs) {
     return Html.page(
-        facts.name(), breadcrumbs, headline(), problems(), conditions(), members(), loadPlots());
+        facts.name(),
+        breadcrumbs,
+        headline(),
+        problems(),
+        conditions(),
+        members(),
+        applications(),
+        loadPlots());
+  }
+
+  private DomContent applications() {
+    var table = ClusterScreen.applicationTable(facts.applications());
+    return iff(
+        !facts.applications().isEmpty(),
+        section(
+            h2("Users and znodes"),
+            div(Html.of(table, cell -> text(cell.text()))).withClass("wide")));
   }
 
   private DomContent loadPlots() {

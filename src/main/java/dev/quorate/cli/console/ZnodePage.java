@@ -57,6 +57,12 @@ record ZnodePage(CommandHints commandHints, String path, Subtree subtree) {
                     text("The console does not show znode data. To read the data, run: "),
                     code(getCommand()))
                 .withClass("faint")),
+        iff(
+            subtree.hasDeniedZnode(),
+            p(
+                    text("The console does not bypass ACLs. To list the hidden znodes, run: "),
+                    code("%s %s --superuser".formatted(commandHints.command("tree"), quotedPath())))
+                .withClass("faint")),
         iff(!subtree.children().isEmpty(), Html.of(table, this::childLink)),
         each(
             subtree.omittedChildren() == 0
@@ -68,6 +74,12 @@ record ZnodePage(CommandHints commandHints, String path, Subtree subtree) {
   private String getCommand() {
     var quoted = NEEDS_NO_QUOTES.matcher(path).matches() ? path : "'\"%s\"'".formatted(path);
     return commandHints.command("shell") + " get " + quoted;
+  }
+
+  private String quotedPath() {
+    return NEEDS_NO_QUOTES.matcher(path).matches()
+        ? path
+        : "'%s'".formatted(path.replace("'", "'\\''"));
   }
 
   private DomContent childLink(Cell name) {

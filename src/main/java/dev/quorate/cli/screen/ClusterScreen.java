@@ -285,10 +285,7 @@ public final class ClusterScreen {
       return;
     }
     textPage.blankLine();
-    var table = new Table("APPLICATIONS", "NAMESPACE", "IDENTITY OR PATH", "STATE");
-    applications.stream()
-        .limit(MAX_APPLICATION_ROWS)
-        .forEach(application -> table.addRow(applicationRow(application)));
+    var table = applicationTable(applications.stream().limit(MAX_APPLICATION_ROWS).toList());
     textPage.lines(table.lines(textPage.colorMode()));
     applications.stream()
         .limit(MAX_APPLICATION_ROWS)
@@ -300,6 +297,13 @@ public final class ClusterScreen {
           "%d more: kubectl get zkuser,zkznode -A"
               .formatted(applications.size() - MAX_APPLICATION_ROWS));
     }
+  }
+
+  /** Returns a table of ZookeeperUsers and ZookeeperZnodes. The web console shows it too. */
+  public static Table applicationTable(List<ApplicationSummary> applications) {
+    var table = new Table("APPLICATIONS", "NAMESPACE", "IDENTITY OR PATH", "STATE");
+    applications.forEach(application -> table.addRow(applicationRow(application)));
+    return table;
   }
 
   private static List<Cell> applicationRow(ApplicationSummary application) {

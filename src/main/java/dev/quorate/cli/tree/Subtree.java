@@ -15,4 +15,10 @@ public record Subtree(
   public Subtree {
     children = List.copyOf(children);
   }
+
+  /** Whether the ACL of this znode or of one below it has denied access. */
+  public boolean hasDeniedZnode() {
+    return lookup instanceof ZnodeLookup.Denied
+        || children.stream().anyMatch(Subtree::hasDeniedZnode);
+  }
 }
