@@ -39,7 +39,7 @@ final class TimeoutGate {
     return limit.compareTo(times.requiredInitLimit()) >= 0
         ? Optional.empty()
         : Optional.of(
-            ("loading and storing the data takes more than half of the %d s that a member has for it, so"
+            ("loading and storing the data takes more than half of the %d s allowed, so"
                     + " a start, an election or a sync could time out repeatedly; set spec.config.initLimit to %d")
                 .formatted(
                     limit.toSeconds(),
