@@ -49,6 +49,7 @@ nav:
           - "Scale": docs/how-to/scale.md
           - "Upgrade ZooKeeper": docs/how-to/upgrade-zookeeper.md
           - "Rolling restart": docs/how-to/rolling-restart.md
+          - "Wait for a change in a script": docs/how-to/wait.md
           - "Storage: resize a PVC": docs/how-to/storage.md
           - "Replace a member": docs/how-to/replace-member.md
           - "Drain a node": docs/how-to/node-maintenance.md

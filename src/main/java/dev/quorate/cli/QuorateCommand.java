@@ -58,6 +58,7 @@ final class QuorateCommand {
             .addSubcommand(new PlanCommand(context))
             .addSubcommand(new RestartCommand(context))
             .addSubcommand(new ReplaceCommand(context))
+            .addSubcommand(new WaitCommand(context))
             .addSubcommand(new BackupCommand(context))
             .addSubcommand(new BackupsCommand(context))
             .addSubcommand(new RestoreCommand(context))

@@ -13,6 +13,7 @@ import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.Lines;
 import dev.quorate.model.Labels;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,6 +54,11 @@ final class ReplaceCommand implements Callable<Integer> {
       description = "Request the replacement. Without --yes, the command only shows a preview.")
   private boolean sure;
 
+  @Option(names = "--wait", description = "With --yes: wait until the replacement is finished.")
+  private boolean wait;
+
+  @Mixin private TimeoutOption timeout;
+
   @Mixin private ClusterOptions options;
 
   private final CommandContext context;
@@ -62,7 +68,8 @@ final class ReplaceCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
+    var limit = timeout.parse();
     try (var apiConnection = ApiConnection.open(options, context)) {
       var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
       var pod = new MemberResolver(facts).resolvePod(member);
@@ -78,7 +85,15 @@ final class ReplaceCommand implements Callable<Integer> {
             "Nothing was changed. To replace the member: %s --member %s --yes"
                 .formatted(commandHints.command("replace"), pod));
       }
+      var waiter =
+          wait
+              ? Optional.of(
+                  new ChangeWaiter(apiConnection, context, name).expectingNewPodAndVolume(pod))
+              : Optional.<ChangeWaiter>empty();
       new AnnotationWriter(apiConnection).annotatePod(pod, Labels.REPLACE, "true");
+      if (waiter.isPresent()) {
+        return waiter.get().await(limit);
+      }
       Lines.print(context.out(), List.of(commandHints.requestedMessage()));
       return ExitCode.OK;
     }

@@ -13,6 +13,7 @@ import dev.quorate.cli.text.Lines;
 import dev.quorate.model.Labels;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Parameters;
           + " as soon as that is safe. The command does not ask for confirmation."
     },
     footerHeading = "%nExamples:%n",
-    footer = {"  kubectl zk restart zk", "  kubectl zk restart zk --member zk-1"})
+    footer = {"  kubectl zk restart zk --wait", "  kubectl zk restart zk --member zk-1"})
 final class RestartCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
   private String name;
@@ -44,6 +45,11 @@ final class RestartCommand implements Callable<Integer> {
           "Restart only this member: a pod name such as zk-1, or a voter's ordinal such as 1.")
   private String member;
 
+  @Option(names = "--wait", description = "Wait until the restart is finished.")
+  private boolean wait;
+
+  @Mixin private TimeoutOption timeout;
+
   @Mixin private ClusterOptions options;
 
   private final CommandContext context;
@@ -53,23 +59,33 @@ final class RestartCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
+    var limit = timeout.parse();
     try (var apiConnection = ApiConnection.open(options, context)) {
       var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
       var screen = new DisruptionPreview(facts, options.colorMode(context));
       var writer = new AnnotationWriter(apiConnection);
       var printer = new ImpactPrinter(context, apiConnection, facts);
+      var waiter =
+          wait
+              ? Optional.of(new ChangeWaiter(apiConnection, context, name))
+              : Optional.<ChangeWaiter>empty();
       if (member == null) {
         Lines.print(context.out(), screen.describeRollingRestart());
         ExpectedImpact.ofRollingRestart(facts)
             .ifPresent(impact -> printer.print("The restart", impact));
+        waiter = waiter.map(ChangeWaiter::expectingNewPods);
         writer.annotateCluster(name, Labels.RESTART_AT, now());
       } else {
         var pod = new MemberResolver(facts).resolvePod(member);
         Lines.print(context.out(), screen.describeRestart(pod));
         ExpectedImpact.ofRestart(facts, pod)
             .ifPresent(impact -> printer.print("The restart", impact));
+        waiter = waiter.map(any -> any.expectingNewPod(pod));
         writer.annotatePod(pod, Labels.RESTART, "true");
+      }
+      if (waiter.isPresent()) {
+        return waiter.get().await(limit);
       }
       Lines.print(
           context.out(), List.of(new CommandHints(facts.namespace(), name).requestedMessage()));

@@ -18,7 +18,6 @@ import dev.quorate.zookeeper.ZnodeLookup;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -80,11 +79,12 @@ final class RestoreCommand implements Callable<Integer> {
   private boolean noWait;
 
   @Option(
-      names = "--timeout",
-      paramLabel = "TIME",
-      defaultValue = "15m",
-      description = "With --yes: how long to wait for the trial pod (default: ${DEFAULT-VALUE}).")
-  private String timeout;
+      names = "--wait",
+      description =
+          "With --yes: wait until the restore is finished, and not only for the trial pod.")
+  private boolean wait;
+
+  @Mixin private TimeoutOption timeout;
 
   @Option(
       names = "--replace",
@@ -102,15 +102,18 @@ final class RestoreCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     if ((file == null) == (backup == null)) {
       throw new CommandException("Specify exactly one of FILE and --backup BACKUP.");
+    }
+    if (wait && noWait) {
+      throw new CommandException("Specify only one of --wait and --no-wait.");
     }
     return backup == null ? restoreFromFile() : restoreFromBackup();
   }
 
-  private Integer restoreFromBackup() {
-    var trialTimeout = parseTimeout();
+  private Integer restoreFromBackup() throws InterruptedException {
+    var trialTimeout = timeout.parse();
     try (var apiConnection = ApiConnection.open(options, context)) {
       var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
       var backupResource =
@@ -158,6 +161,13 @@ final class RestoreCommand implements Callable<Integer> {
         return exitCode;
       }
       var request = new RestoreRequest(apiConnection, context, facts, backup);
+      if (wait && delayReason.isPresent()) {
+        throw new CommandException(
+            "Nothing was changed, because --wait cannot wait for a paused or stopped ensemble. Run the command without --wait.");
+      }
+      if (wait) {
+        return sendAndAwait(apiConnection, request);
+      }
       request.send();
       if (noWait || delayReason.isPresent()) {
         context.out().println(commandHints.requestedMessage());
@@ -167,15 +177,16 @@ final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  /** Parses {@code --timeout}. Accepts the same format as kubectl, such as 90s, 10m or 1h30m. */
-  private Duration parseTimeout() {
-    var text = timeout.strip();
-    if (text.isEmpty() || !text.matches("(?i)(\\d{1,5}h)?(\\d{1,5}m)?(\\d{1,6}s)?")) {
-      throw new CommandException(
-          "--timeout: \"%s\" is not a duration. Use a value such as 90s, 10m or 1h30m."
-              .formatted(timeout));
-    }
-    return Duration.parse("PT" + text);
+  /** Waits for the trial and then for the restore. The timeout covers both phases. */
+  private int sendAndAwait(ApiConnection apiConnection, RestoreRequest request)
+      throws InterruptedException {
+    var waiter = new ChangeWaiter(apiConnection, context, name).expectingNewPods();
+    long start = System.nanoTime();
+    request.send();
+    int exitCode = request.awaitTrial(timeout.parse());
+    return exitCode == ExitCode.OK
+        ? waiter.await(timeout.parse().minusNanos(System.nanoTime() - start))
+        : exitCode;
   }
 
   private static List<String> predictRejections(

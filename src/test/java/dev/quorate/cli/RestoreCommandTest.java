@@ -247,5 +247,7 @@ class RestoreCommandTest {
     assertThat(restore("stopped").out())
         .contains("No trial pod checks the backup", "The restore is expected to fail")
         .doesNotContain("A trial pod", "The trial pod", "run the trial");
+    assertThat(restore("stopped", "--yes", "--wait").exitCode()).isEqualTo(ExitCode.ERROR);
+    assertThat(annotations("stopped")).isEmpty();
   }
 }

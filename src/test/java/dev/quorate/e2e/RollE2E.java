@@ -2,6 +2,7 @@ package dev.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.cli.CliRunner;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -59,6 +60,24 @@ class RollE2E extends NodeTestBase {
   void configurationChangeRestartsEveryMember(TestReporter reporter) {
     assertRollingRestart(
         "configuration", () -> zk.patchSpec("{\"config\":{\"tickTime\":\"1900\"}}"), reporter);
+  }
+
+  @Test
+  @Order(1)
+  void cliWaitsUntilEachKindOfRequestIsFinished() {
+    var cliRunner = CliRunner.using(cluster.kubeconfig());
+    var before = zk.uids();
+    kubectl("rollout", "restart", "statefulset/zk");
+    assertThat(cliRunner.run("wait", "zk", "-n", NAMESPACE).exitCode()).isZero();
+    assertThat(zk.uids()).hasSize(3).doesNotContainAnyElementsOf(before);
+
+    var pvcs = kubectl("get", "pvc/data-zk-0", "-o", "jsonpath={.metadata.uid}");
+    var replace =
+        cliRunner.run("replace", "zk", "-n", NAMESPACE, "--member", "zk-0", "--yes", "--wait");
+    assertThat(replace.exitCode()).as(replace.out() + replace.err()).isZero();
+    assertThat(kubectl("get", "pvc/data-zk-0", "-o", "jsonpath={.metadata.uid}"))
+        .isNotEqualTo(pvcs);
+    assertThat(zk.resource().get().getStatus().quorum().synced()).isEqualTo(3);
   }
 
   @Test

@@ -169,11 +169,11 @@ class CommandLineIT extends EnsembleTestBase {
     user.annotate(ZK, Labels.PLAN, "false");
     var follower = liveMembers.followers().getLast();
     var start = Instant.now();
-    assertThat(cliRunner.run("restart", ZK, "--member", follower).exitCode()).isZero();
-    cluster.await(
-        "its eviction", () -> cluster.operatorRequests().evictedSince(start).contains(follower));
-    user.awaitReady(ZK);
+    var restart = cliRunner.run("restart", ZK, "--member", follower, "--wait");
+
+    assertThat(restart.exitCode()).as(restart.out() + restart.err()).isZero();
     assertThat(cluster.operatorRequests().evictedSince(start)).containsExactly(follower);
+    assertThat(liveMembers.followers()).contains(follower);
   }
 
   @Test
@@ -194,6 +194,8 @@ class CommandLineIT extends EnsembleTestBase {
       var all = cliRunner.run("tree", ZK, "--member", "zk-1");
       assertThat(all.out()).contains("├── secret", "access denied by its ACL");
       assertThat(all.out()).doesNotContain("plan");
+      assertThat(all.err()).contains("add --superuser");
+      assertThat(cliRunner.run("shell", ZK, "ls", "/secret").err()).contains("add --superuser");
     } finally {
       client.close();
     }
