@@ -24,10 +24,6 @@ final class DataSizeBench implements Benchmark {
   private static final int RUNS = Integer.getInteger("quorate.bench.runs", 3);
   private static final List<String> OPERATIONS = listProperty("quorate.bench.operations");
   private static final int MILLION = 1_000_000;
-
-  /** Two larger ensembles do not fit into 24 GB of memory, so they run one after the other. */
-  private static final int MAX_ZNODES_SIDE_BY_SIDE = MILLION;
-
   private static final int MEBIBYTES_PER_MILLION = 2500;
   private static final int DEFAULT_MEBIBYTES = 1024;
   private static final int DEFAULT_INIT_LIMIT = 10;
@@ -66,20 +62,14 @@ final class DataSizeBench implements Benchmark {
   }
 
   private void measureSize(ResultTable resultTable) throws Exception {
-    var quorate = new QuorateEnsemble(cluster, "quorate");
-    var plain = new PlainStatefulSet(cluster, "plain");
-    if (znodes <= MAX_ZNODES_SIDE_BY_SIDE) {
-      measureInTurns(List.of(quorate, plain));
-    } else {
-      measureInTurns(List.of(plain));
-      measureInTurns(List.of(quorate));
-    }
+    measureInTurns(new QuorateEnsemble(cluster, "quorate"), new PlainStatefulSet(cluster, "plain"));
     var label = String.format(Locale.ROOT, "%,d znodes: operator's resident memory", znodes);
     MeasuredProcess.operatorPodMegabytes()
         .ifPresent(megabytes -> resultTable.addRow(label, Samples.of("MB", megabytes)));
   }
 
-  private void measureInTurns(List<SizedEnsemble> ensembles) throws Exception {
+  private void measureInTurns(QuorateEnsemble quorate, PlainStatefulSet plain) throws Exception {
+    List<SizedEnsemble> ensembles = List.of(quorate, plain);
     double millions = (double) znodes / MILLION;
     for (var ensemble : ensembles) {
       ensemble.create(
@@ -87,9 +77,7 @@ final class DataSizeBench implements Benchmark {
           (int) Math.max(DEFAULT_INIT_LIMIT, 3 * DEFAULT_INIT_LIMIT * millions));
       TreeFiller.fill(ensemble.addresses().getFirst(), znodes);
     }
-    if (ensembles.getLast() instanceof PlainStatefulSet plain) {
-      recordWarmSnapshots(plain);
-    }
+    recordWarmSnapshots(plain);
     for (var operation : OPERATIONS) {
       for (int run = 0; run < RUNS; run++) {
         for (var ensemble : ensembles) {
