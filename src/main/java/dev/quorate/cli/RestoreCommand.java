@@ -161,12 +161,8 @@ final class RestoreCommand implements Callable<Integer> {
         return exitCode;
       }
       var request = new RestoreRequest(apiConnection, context, facts, backup);
-      if (wait && delayReason.isPresent()) {
-        throw new CommandException(
-            "Nothing was changed, because --wait cannot wait for a paused or stopped ensemble. Run the command without --wait.");
-      }
       if (wait) {
-        return sendAndAwait(apiConnection, request);
+        return sendAndAwait(apiConnection, request, delayReason.isPresent());
       }
       request.send();
       if (noWait || delayReason.isPresent()) {
@@ -178,8 +174,12 @@ final class RestoreCommand implements Callable<Integer> {
   }
 
   /** Waits for the trial and then for the restore. The timeout covers both phases. */
-  private int sendAndAwait(ApiConnection apiConnection, RestoreRequest request)
+  private int sendAndAwait(ApiConnection apiConnection, RestoreRequest request, boolean isDelayed)
       throws InterruptedException {
+    if (isDelayed) {
+      throw new CommandException(
+          "Nothing was changed, because --wait cannot wait for a paused or stopped ensemble. Run the command without --wait.");
+    }
     var waiter = new ChangeWaiter(apiConnection, context, name).expectingNewPods();
     long start = System.nanoTime();
     request.send();
