@@ -57,7 +57,8 @@ public record DataTimes(Duration snapshot, Duration load, boolean isMeasured) {
   public static Optional<DataTimes> of(List<Serving> servers) {
     return servers.stream()
         .flatMap(server -> server.load().ifKnown().stream())
-        .map(load -> new DataSize(load.znodes(), load.dataSize().orElse(0), 0))
+        .map(load ->
+            new DataSize(Math.max(0, load.znodes()), Math.max(0, load.dataSize().orElse(0)), 0))
         .max(Comparator.comparingLong(DataSize::snapshotBytes))
         .map(size -> of(size, servers));
   }

@@ -78,10 +78,20 @@ final class RandomReconcileSummaries {
       change(states, 1 + random.nextInt(voters));
     }
     long load = random.nextInt();
+    // A large tree is more than load: it can hold a change (TimeoutGateTest).
+    long znodes = load % 50_000;
     return states.load(
         1,
         new Load(
-            load, load, load, OptionalLong.of(load), load, load, load, load, OptionalLong.empty()));
+            load,
+            load,
+            load,
+            OptionalLong.of(load),
+            load,
+            znodes,
+            load,
+            load,
+            OptionalLong.empty()));
   }
 
   private void change(ObservedStates states, int id) {

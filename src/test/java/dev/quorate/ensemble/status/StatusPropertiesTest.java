@@ -111,7 +111,8 @@ class StatusPropertiesTest {
 
   /**
    * This allows the operator to skip a reconciliation if only these values changed. One that closes
-   * the PDB is never skipped.
+   * the PDB is never skipped. The estimates follow the data size, and may lag until it has changed
+   * enough to cause a reconciliation.
    */
   @Test
   void zxidsAndLoadAffectNeitherPlanNorStatus() {
@@ -127,10 +128,11 @@ class StatusPropertiesTest {
                 .isEqualTo(ReconcileSummaries.plan(validated.ensemble(), state));
             assertThat(
                     compute(
-                        run.previous(),
-                        new ReconcileSummary.Planned(validated, steady, plan, executionResult),
-                        NOW))
-                .isEqualTo(run.status());
+                            run.previous(),
+                            new ReconcileSummary.Planned(validated, steady, plan, executionResult),
+                            NOW)
+                        .withoutEstimates())
+                .isEqualTo(run.status().withoutEstimates());
           }
         });
   }
