@@ -116,7 +116,8 @@ enum Invariant {
   },
   /**
    * Without a leader, no running member is stopped until the previously stopped one runs again. A
-   * new template that does not start then costs only one member.
+   * new template that does not start then costs only one member. A template on which a member has
+   * just been the leader is known to start.
    */
   ONE_RESTART_WITHOUT_LEADER {
     @Override
@@ -125,6 +126,7 @@ enum Invariant {
       MemberBitSet down = before.inMode(Mode.DOWN).and(voters);
       return actor == Actor.OPERATOR
           && before.leader().isEmpty()
+          && before.inMode(Mode.DEPOSED).isSubsetOf(before.outdated())
           && !after.inMode(Mode.DOWN).and(voters).minus(down).isEmpty()
           && !down.minus(before.outdated()).isEmpty();
     }

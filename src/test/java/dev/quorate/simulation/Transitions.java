@@ -404,14 +404,15 @@ final class Transitions {
         simState
             .membership()
             .map(MembershipRecord::voters)
-            .orElse(MemberBitSet.first(simState.desiredVoters()));
+            .orElse(MemberBitSet.first(simState.replicas().orElse(simState.desiredVoters())));
     return recorded.minus(wiped).without(i).isMajorityOf(recorded);
   }
 
+  /** The empty database of a member that has never synced is not trusted after a restart. */
   private static MemberBitSet votersWithData(SimState simState) {
     return new MemberBitSet(
         simState
-            .membersWhere(m -> m.disk().hasDatabase())
+            .membersWhere(m -> m.disk().hasDatabase() && m.disk().epoch() > 0)
             .ordinals()
             .filter(i -> simState.member(i).disk().config().voters().contains(i))
             .map(i -> 1 << i)

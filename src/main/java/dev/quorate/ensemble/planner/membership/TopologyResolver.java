@@ -5,6 +5,7 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.ensemble.state.RecordedMembership;
+import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.TlsFacts.TrustStore;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.ensemble.state.health.MembershipDiff;
@@ -95,7 +96,7 @@ public final class TopologyResolver {
       Ensemble ensemble, ObservedState state, FormationState formationState) {
     SortedSet<MemberId> voters =
         formationState.recordedVoters().isEmpty()
-            ? initialVoters(ensemble, formationState)
+            ? initialVoters(ensemble, state, formationState)
             : formationState.recordedVoters();
     return voters.stream()
         .map(id -> ensemble.names().serverLine(id, initialRole(state, formationState, id)))
@@ -117,12 +118,23 @@ public final class TopologyResolver {
   /**
    * A restore starts with a single voter. Other voters could win the election with empty data,
    * which the restored member would then copy.
+   *
+   * <p>If the membership ConfigMap is lost before the first quorum, pods may already run with the
+   * lost list. That list had one voter for each replica of the StatefulSet, whatever the spec says
+   * now. Two different lists could each form a quorum.
    */
   private static SortedSet<MemberId> initialVoters(
-      Ensemble ensemble, FormationState formationState) {
-    return ensemble.restore().isPresent() && !formationState.isFormed()
-        ? new TreeSet<>(Set.of(ensemble.voterIds().first()))
-        : ensemble.voterIds();
+      Ensemble ensemble, ObservedState state, FormationState formationState) {
+    if (formationState.isFormed()) {
+      return ensemble.voterIds();
+    }
+    if (ensemble.restore().isPresent()) {
+      return new TreeSet<>(Set.of(ensemble.voterIds().first()));
+    }
+    int replicas = state.statefulSet(Role.VOTER).map(StatefulSetFacts::replicas).orElse(0);
+    return replicas == 0
+        ? ensemble.voterIds()
+        : new TreeSet<>(state.numbering().idsOfOrdinalRange(Role.VOTER, 0, replicas));
   }
 
   /**

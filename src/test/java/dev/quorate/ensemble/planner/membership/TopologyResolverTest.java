@@ -90,6 +90,18 @@ class TopologyResolverTest {
         .containsExactly(Role.VOTER, Role.VOTER, Role.VOTER, Role.OBSERVER);
   }
 
+  /** Otherwise zk-0 could form a quorum alone, and the other two a second one. */
+  @Test
+  void lostMembershipOfAStartingEnsembleIgnoresANewReplicaCount() {
+    var state = ObservedStates.starting(3).membership(Probed.known(Optional.empty())).build();
+
+    assertThat(
+            TopologyResolver.resolve(Ensembles.of(1).build(), state, FormationState.of(state))
+                .orElseThrow()
+                .servers())
+        .hasSize(3);
+  }
+
   /** The clients of a formed ensemble may know no other port. */
   @ParameterizedTest
   @CsvSource({
