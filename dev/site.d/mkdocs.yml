@@ -239,3 +239,4 @@ nav:
           - docs/decisions/0057-deletion-protection.md
           - docs/decisions/0058-startup-and-election-tuning.md
           - docs/decisions/0059-write-pause-of-large-ensembles.md
+          - docs/decisions/0060-localhost-relay.md

@@ -95,6 +95,8 @@ spec:
           value: "-Xms2457m -XX:+UseG1GC -XX:+ExitOnOutOfMemoryError -XX:HeapDumpPath=/logs\
             \ -XX:+PerfDisableSharedMem -Dfile.encoding=UTF-8 -Djava.security.properties=/quorate/config/java.security\
             \ -Dznode.container.maxNeverUsedIntervalMs=300000"
+        - name: "ZOOCFGDIR"
+          value: "/tmp/quorate-tools"
         image: "registry.example.org/zookeeper@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
         livenessProbe:
           exec:

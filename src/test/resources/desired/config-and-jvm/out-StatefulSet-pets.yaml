@@ -96,6 +96,8 @@ spec:
             \ -Dfile.encoding=UTF-8 -Djava.security.properties=/quorate/config/java.security\
             \ -Djute.maxbuffer=4194304 -Dznode.container.maxNeverUsedIntervalMs=300000\
             \ -XX:+UseZGC -Dcom.example.flag=a/b:c"
+        - name: "ZOOCFGDIR"
+          value: "/tmp/quorate-tools"
         image: "docker.io/library/zookeeper:3.9.5"
         livenessProbe:
           exec:

@@ -95,6 +95,8 @@ spec:
           value: "-Xms614m -XX:+UseG1GC -XX:+ExitOnOutOfMemoryError -XX:HeapDumpPath=/logs\
             \ -XX:+PerfDisableSharedMem -Dfile.encoding=UTF-8 -Djava.security.properties=/quorate/config/java.security\
             \ -Dznode.container.maxNeverUsedIntervalMs=300000"
+        - name: "ZOOCFGDIR"
+          value: "/tmp/quorate-tools"
         image: "docker.io/library/zookeeper:3.9.5"
         livenessProbe:
           exec:

@@ -97,6 +97,8 @@ spec:
             \ -Dznode.container.maxNeverUsedIntervalMs=300000"
         - name: "QUORATE_BOOTSTRAP"
           value: "true"
+        - name: "ZOOCFGDIR"
+          value: "/tmp/quorate-tools"
         - name: "QUORATE_BOOTSTRAP_DIR"
           value: "/quorate/bootstrap"
         image: "docker.io/library/zookeeper:3.9.5"
@@ -224,6 +226,8 @@ spec:
             \ -Dznode.container.maxNeverUsedIntervalMs=300000"
         - name: "QUORATE_BOOTSTRAP"
           value: "true"
+        - name: "ZOOCFGDIR"
+          value: "/tmp/quorate-tools"
         image: "docker.io/library/zookeeper:3.9.5"
         name: "quorate-volumes"
         resources:

@@ -99,6 +99,8 @@ spec:
             \ -Dznode.container.maxNeverUsedIntervalMs=300000"
         - name: "QUORATE_TLS_DIR"
           value: "/quorate/tls"
+        - name: "ZOOCFGDIR"
+          value: "/tmp/quorate-tools"
         image: "docker.io/library/zookeeper:3.9.5"
         livenessProbe:
           exec:

@@ -500,6 +500,8 @@ main() {
   # default.
   [[ $address != *:* ]] || export SERVER_JVMFLAGS="-Djava.net.preferIPv6Addresses=true ${SERVER_JVMFLAGS:-}"
   if [[ -n ${QUORATE_ADMIN_ADDRESS:-} ]]; then tell_clients & fi
+  prepare_tool_configuration || say "zkServer.sh status will not work, because $QUORATE_RUN_DIR cannot be written"
+  relay_from_localhost
   say "starting ZooKeeper as server.$id"
   export ZOOCFGDIR=$conf
   run_server
@@ -511,6 +513,8 @@ source "${BASH_SOURCE[0]%/*}/client-port.sh"
 source "${BASH_SOURCE[0]%/*}/bootstrap.sh"
 # shellcheck source-path=SCRIPTDIR
 source "${BASH_SOURCE[0]%/*}/server.sh"
+# shellcheck source-path=SCRIPTDIR
+source "${BASH_SOURCE[0]%/*}/tools.sh"
 # shellcheck source-path=SCRIPTDIR
 [[ -z ${QUORATE_ADMIN_ADDRESS:-} ]] || source "${BASH_SOURCE[0]%/*}/clients.sh"
 main

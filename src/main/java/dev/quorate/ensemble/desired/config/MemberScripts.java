@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * The shell scripts that run in a member's containers, by file name. {@code start.sh} prepares the
- * volume and runs the server, and {@code probe-loop.sh} answers the kubelet's probes.
+ * The scripts that run in a member's containers, by file name. {@code start.sh} prepares the volume
+ * and runs the server, and {@code probe-loop.sh} answers the kubelet's probes.
  *
  * @param files the current scripts, which each member gets with its next pod
  * @param revisionInputs a frozen copy of the first release's scripts, which enters the revision
@@ -34,7 +34,9 @@ public record MemberScripts(
             "certificates.sh",
             "client-port.sh",
             "clients.sh",
+            "relay.pl",
             "server.sh",
+            "tools.sh",
             PROBE,
             PROBE_LOOP);
     return new MemberScripts(

@@ -20,8 +20,8 @@ import java.util.Optional;
  *
  * @param revision a hash of the template and the files that it mounts. It omits what must not
  *     restart members: the additions for the first bootstrap, host aliases and DNS options, the
- *     probes, the default selectors of placement rules, the default AdminServer address, and some
- *     of the scripts
+ *     probes, the configuration folder of the image's tools, the default selectors of placement
+ *     rules, the default AdminServer address, and some of the scripts
  */
 public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
   /**
@@ -56,7 +56,10 @@ public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
         withOverlay(
             ensemble,
             HostAliasesTemplate.applyTo(
-                ServerProbes.applyTo(podTemplate, ensemble), resourceNames, topology.addresses()));
+                ServerProbes.applyTo(
+                    ServerEnvironment.withToolConfiguration(podTemplate), ensemble),
+                resourceNames,
+                topology.addresses()));
     PodPlacement.fillMissingSelectors(tree, ensemble, role);
     var annotations = tree.withObject("/metadata/annotations");
     annotations.put(Labels.REVISION, revision);

@@ -6,6 +6,8 @@ import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -51,6 +53,20 @@ final class ServerEnvironment {
       env.add(envVar(BOOTSTRAP, "true"));
     }
     return env;
+  }
+
+  /**
+   * Points {@code zkServer.sh} and {@code zkCli.sh}, when a user runs them in the container, at the
+   * folder that {@code tools.sh} prepares. The variable does not enter the revision hash.
+   */
+  static PodTemplateSpec withToolConfiguration(PodTemplateSpec template) {
+    return new PodTemplateSpecBuilder(template)
+        .editSpec()
+        .editMatchingContainer(ServerContainer::isServer)
+        .addToEnv(envVar("ZOOCFGDIR", MemberMount.TMP.path() + "/quorate-tools"))
+        .endContainer()
+        .endSpec()
+        .build();
   }
 
   private static EnvVar envVar(String name, String value) {
