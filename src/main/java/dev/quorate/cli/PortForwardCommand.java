@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description = {
       "Forward a local port to an ensemble.",
-      "Each connection is routed to a ready member. Runs until you press Ctrl-C. Use this command"
-          + " instead of kubectl port-forward, which cannot reach the client port of a member."
+      "Each connection is routed to a ready member. Runs until you press Ctrl-C. Unlike kubectl"
+          + " port-forward, it keeps working when a member restarts."
     },
     footerHeading = "%nExample:%n",
     footer = "  kubectl zk port-forward zk --port 12181")

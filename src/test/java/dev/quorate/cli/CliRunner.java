@@ -1,8 +1,8 @@
 package dev.quorate.cli;
 
 import dev.quorate.cli.cluster.CommandContext;
-import dev.quorate.cli.cluster.ExecTunnelRoutes;
 import dev.quorate.cli.cluster.MemberRoutes;
+import dev.quorate.cli.cluster.TunnelRoutes;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ public final class CliRunner {
 
   /** Returns a runner that reaches members through exec tunnels, like the real CLI. */
   public static CliRunner using(Path kubeconfig) {
-    return new CliRunner(kubeconfig, Clock.systemUTC(), new ExecTunnelRoutes());
+    return new CliRunner(kubeconfig, Clock.systemUTC(), new TunnelRoutes());
   }
 
   /** Returns a runner with the given clock and routes to members. */

@@ -194,7 +194,7 @@ public final class BenchScreen {
             + " request, so it includes waiting for a free client.");
     textPage.paragraph(
         "",
-        "Latency includes the tunnel through the Kubernetes API (exec)."
+        "Latency includes the tunnel through the Kubernetes API."
             + " Clients inside the Kubernetes cluster see lower latency.");
     if (report.hasBacklog()) {
       addBacklogNote();

@@ -3,8 +3,8 @@ package dev.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.quorate.cli.cluster.ExecTunnel;
-import dev.quorate.cli.cluster.ExecTunnelRoutes;
+import dev.quorate.cli.cluster.ExecTransport;
+import dev.quorate.cli.cluster.Tunnel;
 import dev.quorate.testing.RequiresLinux;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.ExecWatch;
@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
  * container.
  */
 @RequiresLinux
-class ExecTunnelTest {
+class TunnelTest {
   private static final byte[] EVERY_BYTE = everyByte();
 
   private final List<Process> commands = new CopyOnWriteArrayList<>();
@@ -56,15 +57,19 @@ class ExecTunnelTest {
     commands.forEach(Process::destroyForcibly);
   }
 
-  private ExecTunnel tunnel() throws IOException {
+  private Tunnel tunnel() throws IOException {
     return tunnel(Process::getOutputStream);
   }
 
-  private ExecTunnel tunnel(Function<Process, OutputStream> input) throws IOException {
-    return new ExecTunnel(() -> {
+  private Tunnel tunnel(Function<Process, OutputStream> input) throws IOException {
+    return new Tunnel(List.of(exec(input)));
+  }
+
+  private ExecTransport exec(Function<Process, OutputStream> input) {
+    return new ExecTransport(() -> {
       try {
         var command =
-            new ProcessBuilder(ExecTunnelRoutes.relayCommand("127.0.0.1", member.getLocalPort()))
+            new ProcessBuilder(ExecTransport.relayCommand("127.0.0.1", member.getLocalPort()))
                 .start();
         commands.add(command);
         return new LocalExecWatch(command, input.apply(command));
@@ -74,7 +79,7 @@ class ExecTunnelTest {
     });
   }
 
-  private static Socket connect(ExecTunnel tunnel) throws IOException {
+  private static Socket connect(Tunnel tunnel) throws IOException {
     return new Socket(tunnel.host(), tunnel.port());
   }
 
@@ -147,14 +152,44 @@ class ExecTunnelTest {
 
   @Test
   void tunnelReportsTheRootCauseOfAnApiServerError() throws IOException {
-    try (var tunnel =
-            new ExecTunnel(() -> {
-              throw new KubernetesClientException("outer", new IOException("403 Forbidden"));
-            });
+    var forbidden =
+        new ExecTransport(() -> {
+          throw new KubernetesClientException("outer", new IOException("403 Forbidden"));
+        });
+    try (var tunnel = new Tunnel(List.of((_, _) -> Optional.of("no relay"), forbidden));
         var client = connect(tunnel)) {
       assertThat(client.getInputStream().readAllBytes()).isEmpty();
       await().until(() -> tunnel.failure().isPresent());
-      assertThat(tunnel.failure()).contains("exec failed: 403 Forbidden");
+      assertThat(tunnel.failure()).contains("no relay; exec failed: 403 Forbidden");
+    }
+  }
+
+  /** A transport may read the request before it learns that it cannot reach the member. */
+  @Test
+  void nextTransportGetsTheBytesThatAFailedTransportHasRead() throws IOException {
+    List<byte[]> swallowed = new CopyOnWriteArrayList<>();
+    Tunnel.Transport refused =
+        (fromClient, _) -> {
+          try {
+            swallowed.add(fromClient.readNBytes(EVERY_BYTE.length));
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+          return Optional.of("connection refused");
+        };
+    try (var tunnel = new Tunnel(List.of(refused, exec(Process::getOutputStream)))) {
+      for (int connection = 0; connection < 2; connection++) {
+        try (var client = connect(tunnel)) {
+          client.getOutputStream().write(EVERY_BYTE);
+          try (var server = member.accept()) {
+            assertThat(server.getInputStream().readNBytes(EVERY_BYTE.length)).isEqualTo(EVERY_BYTE);
+            server.getOutputStream().write(EVERY_BYTE);
+          }
+          assertThat(client.getInputStream().readAllBytes()).isEqualTo(EVERY_BYTE);
+        }
+      }
+      assertThat(swallowed).as("the transport that worked is tried first afterwards").hasSize(1);
+      assertThat(tunnel.failure()).isEmpty();
     }
   }
 

@@ -1,0 +1,105 @@
+package dev.quorate.cli.cluster;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+
+/**
+ * A loopback port that tunnels to a member. If a transport fails before the member has responded,
+ * the next transport gets the same connection from its first byte.
+ */
+public final class Tunnel implements MemberRoutes.Route {
+  private final List<Transport> transports;
+  private final ServerSocket server;
+  private final AtomicReference<Transport> lastWorking;
+  private final AtomicReference<String> failure = new AtomicReference<>();
+
+  /** One way to carry a connection to a member through the Kubernetes API. */
+  @FunctionalInterface
+  public interface Transport {
+    /** Carries one connection until it ends, and returns the error that ended it, if any. */
+    Optional<String> carry(InputStream fromClient, OutputStream toClient);
+
+    /** Returns the message of the innermost cause, which is the API server's own. */
+    static String rootCauseMessage(Throwable throwable) {
+      Throwable inner = throwable;
+      while (inner.getCause() != null) {
+        inner = inner.getCause();
+      }
+      return Objects.requireNonNullElse(inner.getMessage(), inner.toString());
+    }
+  }
+
+  /** Opens the port. The transports are listed in the order of preference. */
+  public Tunnel(List<Transport> transports) throws IOException {
+    this.transports = List.copyOf(transports);
+    this.lastWorking = new AtomicReference<>(transports.getFirst());
+    this.server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+    Thread.startVirtualThread(this::accept);
+  }
+
+  @Override
+  public String host() {
+    return server.getInetAddress().getHostAddress();
+  }
+
+  @Override
+  public int port() {
+    return server.getLocalPort();
+  }
+
+  @Override
+  public Optional<String> failure() {
+    return Optional.ofNullable(failure.get());
+  }
+
+  private void accept() {
+    while (!server.isClosed()) {
+      try {
+        var connection = server.accept();
+        Thread.startVirtualThread(() -> serve(connection));
+      } catch (IOException _) {
+        // The server socket was closed, which ends the loop.
+      }
+    }
+  }
+
+  private void serve(Socket socket) {
+    try (socket) {
+      var connection = new ReplayableConnection(socket);
+      var errors = new ArrayList<String>();
+      for (var transport :
+          Stream.concat(Stream.of(lastWorking.get()), transports.stream()).distinct().toList()) {
+        var error = connection.replayTo(transport);
+        if (connection.hasResponse()) {
+          lastWorking.set(transport);
+        }
+        if (connection.hasResponse() || error.isEmpty()) {
+          return;
+        }
+        errors.add(error.get());
+      }
+      failure.set(String.join("; ", errors));
+    } catch (IOException _) {
+      // The local client has disconnected, and gets its own error.
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      server.close();
+    } catch (IOException _) {
+      // The port accepts no more connections, which is all that matters here.
+    }
+  }
+}
