@@ -28,7 +28,7 @@ conditions:
 - type: "UpToDate"
   status: "Unknown"
   reason: "PodMissing"
-  message: "no member has a pod yet"
+  message: "no member has a pod"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
 - type: "Reconciling"

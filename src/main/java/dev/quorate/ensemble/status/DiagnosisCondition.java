@@ -17,6 +17,10 @@ final class DiagnosisCondition {
   private static final String REASON_CLEAR = "NoProblemFound";
   private static final String REASON_NOT_EXAMINED = "NotExamined";
 
+  /** The value while no member runs that could be examined. */
+  static final ConditionValue STOPPED =
+      new ConditionValue(ConditionStatus.UNKNOWN, REASON_NOT_EXAMINED, "spec.stopped is true");
+
   private DiagnosisCondition() {}
 
   /**

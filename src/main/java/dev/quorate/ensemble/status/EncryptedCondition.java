@@ -2,6 +2,7 @@ package dev.quorate.ensemble.status;
 
 import dev.quorate.api.TlsStatus;
 import dev.quorate.ensemble.state.CaFacts.RotationStep;
+import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
@@ -47,11 +48,16 @@ final class EncryptedCondition {
 
   /**
    * Returns the TLS stage of each pod or, while there is no pod, the stage of the pods that will be
-   * created.
+   * created, also when a stopped ensemble starts again.
    */
   private static List<TlsStage> memberStages(ConditionInput input) {
     var podStages = input.state().pods().map(PodFacts::tls).toList();
-    return podStages.isEmpty() ? input.state().templateTlsStages().toList() : podStages;
+    return podStages.isEmpty()
+        ? input.state().statefulSets().values().stream()
+            .flatMap(set -> set.template().stream())
+            .map(ObservedPodTemplate::tlsStage)
+            .toList()
+        : podStages;
   }
 
   private static ConditionResult evaluateEncrypted(ConditionInput input, int members) {
@@ -112,7 +118,14 @@ final class EncryptedCondition {
   private static ConditionResult evaluateSwitching(
       ConditionInput input, List<TlsStage> stages, TlsStage target) {
     if (stages.isEmpty()) {
-      return ConditionResult.ofFalse(Reason.SWITCHING_TLS, "no member has a pod yet");
+      return ConditionResult.ofFalse(
+          input.isStopped() ? Reason.STOPPED : Reason.POD_MISSING, "no member has a pod");
+    }
+    if (input.isPaused() || input.isStopped()) {
+      return ConditionResult.ofFalse(
+          Reason.SWITCHING_TLS,
+          "the change to the TLS stage %s waits because spec.%s is true"
+              .formatted(target.text(), input.isStopped() ? "stopped" : "paused"));
     }
     var unmanaged = input.quorum().external();
     if (!unmanaged.isEmpty()) {

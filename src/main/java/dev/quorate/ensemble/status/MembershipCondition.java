@@ -30,7 +30,8 @@ final class MembershipCondition {
     }
     return switch (input.quorum().config()) {
       case Probed.Unknown<QuorumConfig>(String cause) ->
-          ConditionResult.ofUnknown(Reason.MEMBERSHIP_UNKNOWN, cause);
+          ConditionResult.ofUnknown(
+              Reason.MEMBERSHIP_UNKNOWN, input.isStopped() ? "spec.stopped is true" : cause);
       case Probed.Known<QuorumConfig>(QuorumConfig committed) ->
           compare(input.ensemble().get(), committed, input.quorum());
     };

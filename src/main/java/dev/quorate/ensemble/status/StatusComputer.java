@@ -72,7 +72,10 @@ public final class StatusComputer {
         input.isStopped()
             ? List.<ProblemStatus>of()
             : ProblemStatuses.of(diagnosisResult, before, runbookLocation);
-    var diagnosis = DiagnosisCondition.evaluate(diagnosisResult, problems, before);
+    var diagnosis =
+        input.isStopped()
+            ? DiagnosisCondition.STOPPED
+            : DiagnosisCondition.evaluate(diagnosisResult, problems, before);
     var voters = input.voters();
     int ready = (int) voters.stream().filter(input::isReady).count();
     return new ZookeeperClusterStatus(

@@ -112,6 +112,6 @@ final class UpToDateCondition {
         input.state().members().values().stream().anyMatch(m -> m.pod().isPresent());
     return anyPodExists
         ? ConditionResult.ofTrue(Reason.UP_TO_DATE, "")
-        : ConditionResult.ofUnknown(Reason.POD_MISSING, "no member has a pod yet");
+        : ConditionResult.ofUnknown(Reason.POD_MISSING, "no member has a pod");
   }
 }
