@@ -20,6 +20,7 @@ public final class MemoryRules {
   private static final BigDecimal MIN_HEAP = QuantityParser.parseOrThrow("48Mi");
   private static final BigDecimal MAX_HEAP = QuantityParser.parseOrThrow("1Ti");
   private static final BigDecimal MIN_MEMORY_LIMIT = QuantityParser.parseOrThrow("128Mi");
+  private static final BigDecimal LOW_MEMORY_LIMIT = QuantityParser.parseOrThrow("256Mi");
   private static final BigDecimal LOW_CPU_LIMIT = QuantityParser.parseOrThrow("50m");
   private static final BigDecimal HIGH_HEAP_RATIO = new BigDecimal("0.8");
   private static final int MAX_QUANTITY_LENGTH = 20;
@@ -64,6 +65,14 @@ public final class MemoryRules {
                       field + ".resources.limits.memory",
                       "is less than 128Mi, which is too little for ZooKeeper to start",
                       "use a value such as 1Gi"));
+          limit(pod, "memory")
+              .filter(limit ->
+                  limit.compareTo(MIN_MEMORY_LIMIT) >= 0 && limit.compareTo(LOW_MEMORY_LIMIT) < 0)
+              .ifPresent(_ ->
+                  report.warn(
+                      field + ".resources.limits.memory",
+                      "is less than 256Mi, so members may be OOMKilled even with little data; use a"
+                          + " value such as 1Gi"));
           limit(pod, "cpu")
               .filter(limit -> limit.compareTo(LOW_CPU_LIMIT) < 0)
               .ifPresent(_ ->
