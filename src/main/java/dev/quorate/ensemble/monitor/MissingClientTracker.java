@@ -187,16 +187,19 @@ final class MissingClientTracker {
 
   /**
    * The operator does not know the pod CIDR. An address counts as a pod IP if it has the same
-   * prefix as a member's IP.
+   * prefix as a member's IP. The first two addresses of a node's range are not pod IPs: they belong
+   * to the node's tunnel and bridge, from which processes on the node connect.
    */
   private static boolean isInPodNetwork(String address, EnsembleSample sample) {
     byte[] bytes = InetAddress.ofLiteral(address).getAddress();
     int prefix = bytes.length == Integer.BYTES ? 2 : 6;
-    return sample.members().values().stream()
-        .flatMap(member -> member.observed().pod().flatMap(PodFacts::ip).stream())
-        .map(ip -> InetAddress.ofLiteral(ip).getAddress())
-        .anyMatch(other ->
-            other.length == bytes.length && Arrays.equals(bytes, 0, prefix, other, 0, prefix));
+    boolean belongsToNode = Byte.toUnsignedInt(bytes[bytes.length - 1]) <= 1;
+    return !belongsToNode
+        && sample.members().values().stream()
+            .flatMap(member -> member.observed().pod().flatMap(PodFacts::ip).stream())
+            .map(ip -> InetAddress.ofLiteral(ip).getAddress())
+            .anyMatch(other ->
+                other.length == bytes.length && Arrays.equals(bytes, 0, prefix, other, 0, prefix));
   }
 
   /**

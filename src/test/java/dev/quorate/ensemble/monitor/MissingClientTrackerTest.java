@@ -25,8 +25,7 @@ import org.junit.jupiter.api.Test;
  * election.
  */
 class MissingClientTrackerTest {
-  private static final String ADDRESS = "10.0.7.7";
-
+  private String address = "10.0.7.7";
   private Optional<ClientPod> pod = Optional.empty();
   private boolean localSessions;
   private final MissingClientTracker tracker =
@@ -35,7 +34,7 @@ class MissingClientTrackerTest {
               _ -> Map.of(),
               (_, _) -> Probed.known(""),
               _ -> Map.of(),
-              (_, _) -> Optional.of(Map.of(ADDRESS, 1)),
+              (_, _) -> Optional.of(Map.of(address, 1)),
               _ -> Probed.known(pod)));
 
   private void givenPodAtTheAddress(int startedSecond, boolean hostNetwork) {
@@ -50,7 +49,7 @@ class MissingClientTrackerTest {
 
   private List<MissingClient> sample(int second, long epoch, int clients) {
     var states = ObservedStates.healthy(3).epoch(epoch).at(NOW.plusSeconds(second));
-    states.change(1, member -> member.ip = Optional.of("10.0.1.1"));
+    states.change(1, member -> member.ip = Optional.of("10.0.1.5"));
     var global = OptionalLong.of(localSessions ? 0 : clients);
     for (int id = 1; id <= 3; id++) {
       int connections = id == 1 ? clients : 0;
@@ -89,6 +88,13 @@ class MissingClientTrackerTest {
   @Test
   void clientWhosePodWasDeletedIsNotMissing() {
     assertThat(missingAfterElection()).isEmpty();
+  }
+
+  @Test
+  void clientThatConnectsFromTheNodesBridgeIsMissing() {
+    address = "10.0.1.1";
+
+    assertThat(missingAfterElection()).containsExactly("10.0.1.1: 0 of 1 session");
   }
 
   @Test
