@@ -38,6 +38,13 @@ public final class TreeWalkScheduler implements AutoCloseable {
   private final Map<ResourceID, Failure> failures = new ConcurrentHashMap<>();
   private final Map<ResourceID, NewZnodeAclUpdater> updaters = new ConcurrentHashMap<>();
   private final Set<ResourceID> running = ConcurrentHashMap.newKeySet();
+
+  /** Subtrees whose data was replaced after their latest walk started. */
+  private final Set<ResourceID> invalidated = ConcurrentHashMap.newKeySet();
+
+  /** Subtrees whose latest walk was started because of {@link #invalidate}. */
+  private final Set<ResourceID> forced = ConcurrentHashMap.newKeySet();
+
   private final ExecutorService executor =
       Executors.newFixedThreadPool(
           MAX_CONCURRENT_WALKS, Thread.ofVirtual().name("tree-", 0).factory());
@@ -90,7 +97,9 @@ public final class TreeWalkScheduler implements AutoCloseable {
       DesiredSubtree tree,
       UserIdentities userIdentities,
       Supplier<TreeSession> sessionFactory) {
-    var last = Optional.ofNullable(results.get(znode));
+    var last =
+        Optional.ofNullable(results.get(znode))
+            .map(result -> invalidated.contains(znode) ? result.markIncomplete() : result);
     var failure = Optional.ofNullable(failures.get(znode));
     boolean isCurrent =
         last.filter(result -> result.isCurrentFor(tree, userIdentities)).isPresent();
@@ -108,6 +117,11 @@ public final class TreeWalkScheduler implements AutoCloseable {
                     result -> isCurrent ? nextWalkTime(znode, result) : result.earliestRetryTime()))
             .orElse(Instant.EPOCH);
     if (!clock.instant().isBefore(due) && running.add(znode)) {
+      forced.remove(znode);
+      if (invalidated.remove(znode)) {
+        forced.add(znode);
+        results.computeIfPresent(znode, (_, result) -> result.markIncomplete());
+      }
       executor.execute(() -> walk(znode, tree, userIdentities, sessionFactory));
     }
     return new WalkStatus(last, isCurrent, failure.map(Failure::message), due);
@@ -156,20 +170,28 @@ public final class TreeWalkScheduler implements AutoCloseable {
   }
 
   /**
-   * Forces a new walk because the data may have been replaced. A very recent result is kept: if
-   * servers store an ACL in a different form than it was sent, walks would otherwise repeat
-   * endlessly.
+   * Forces a new walk because the data may have been replaced, also if a walk is running or has
+   * just ended. One forced walk never follows directly on another: if servers store an ACL in a
+   * different form than it was sent, walks would otherwise repeat endlessly.
    */
   public void invalidate(ResourceID znode) {
-    var earliest = clock.instant().minus(RETRY_DELAY);
-    results.computeIfPresent(
-        znode,
-        (_, result) -> result.finishedAt().isBefore(earliest) ? result.markIncomplete() : result);
+    boolean isRunning = running.contains(znode);
+    var last = Optional.ofNullable(results.get(znode));
+    var recently = clock.instant().minus(RETRY_DELAY);
+    boolean wasJustForced =
+        forced.contains(znode)
+            && (isRunning
+                || last.filter(result -> result.finishedAt().isAfter(recently)).isPresent());
+    if (!wasJustForced && (isRunning || last.isPresent())) {
+      invalidated.add(znode);
+    }
   }
 
   public void stop(ResourceID znode) {
     results.remove(znode);
     firstWalks.remove(znode);
+    invalidated.remove(znode);
+    forced.remove(znode);
     failures.remove(znode);
     stopWatching(znode);
   }
