@@ -6755,6 +6755,10 @@ spec:
                 description: 'Identity of the user in ACLs: scheme and ID. For a Password
                   user, the password hash is omitted.'
                 type: string
+              notAfter:
+                description: When the client certificate in the Secret expires (RFC
+                  3339). Absent for a Password user.
+                type: string
               observedGeneration:
                 description: The metadata.generation that this status describes.
                 type: integer
@@ -6868,6 +6872,8 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               identity:
+                type: string
+              notAfter:
                 type: string
               observedGeneration:
                 type: integer

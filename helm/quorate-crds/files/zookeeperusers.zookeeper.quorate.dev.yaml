@@ -97,6 +97,9 @@ spec:
               identity:
                 description: "Identity of the user in ACLs: scheme and ID. For a Password user, the password hash is omitted."
                 type: string
+              notAfter:
+                description: When the client certificate in the Secret expires (RFC 3339). Absent for a Password user.
+                type: string
               observedGeneration:
                 description: The metadata.generation that this status describes.
                 type: integer
@@ -207,6 +210,8 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
               identity:
+                type: string
+              notAfter:
                 type: string
               observedGeneration:
                 type: integer

@@ -28,7 +28,21 @@ public record ZookeeperUserStatus(
                 + " specification.")
         BindingStatus binding,
     @JsonPropertyDescription("The conditions Ready and Stalled (manual action is required).")
-        List<Condition> conditions) {
+        List<Condition> conditions,
+    @JsonPropertyDescription(
+            "When the client certificate in the Secret expires (RFC 3339). Absent for a Password"
+                + " user.")
+        String notAfter) {
+  /** Creates the status of a user without a certificate. */
+  public ZookeeperUserStatus(
+      Long observedGeneration,
+      String identity,
+      String secretName,
+      BindingStatus binding,
+      List<Condition> conditions) {
+    this(observedGeneration, identity, secretName, binding, conditions, null);
+  }
+
   /** Treats a status that cannot be read as absent. */
   static final class Reader extends StatusReader<ZookeeperUserStatus> {
     Reader() {

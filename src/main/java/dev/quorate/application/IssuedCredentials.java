@@ -1,10 +1,17 @@
 package dev.quorate.application;
 
 import dev.quorate.application.tree.UserIdentity;
+import dev.quorate.ensemble.certificate.CertificateReader;
+import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.SecretData;
 import dev.quorate.runtime.resource.ConditionValue;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,5 +38,37 @@ record IssuedCredentials(
   IssuedCredentials {
     data = Collections.unmodifiableSortedMap(new TreeMap<>(data));
     annotations = Collections.unmodifiableSortedMap(new TreeMap<>(annotations));
+  }
+
+  /** Returns when the client certificate expires; empty if the user logs in with a password. */
+  Optional<Instant> certificateExpiry() {
+    return SecretData.decode(data, ResourceKeys.TLS_CERTIFICATE)
+        .filter(_ -> isCertificate())
+        .map(pem -> CertificateReader.read(pem).expiresAt());
+  }
+
+  /** Returns whether these credentials replace different ones in the given data of a Secret. */
+  boolean replaces(Map<String, String> previousData) {
+    var key = isCertificate() ? ResourceKeys.TLS_CERTIFICATE : ResourceKeys.PASSWORD;
+    return !previousData.isEmpty() && !Objects.equals(previousData.get(key), data.get(key));
+  }
+
+  /** Returns the event that reports these credentials as new. */
+  ClusterEvent rotationEvent(String secretName) {
+    return ClusterEvent.of(
+        Reason.CREDENTIALS_ROTATED,
+        "Secret %s has a new %s; restart the applications that use it%s"
+            .formatted(
+                secretName,
+                certificateExpiry()
+                    .map(end -> "certificate, which expires at " + end)
+                    .orElse("password"),
+                previousValidUntil
+                    .map(end -> " before " + end.truncatedTo(ChronoUnit.SECONDS))
+                    .orElse("")));
+  }
+
+  private boolean isCertificate() {
+    return UserIdentity.isCertificate(userIdentity.currentLogin());
   }
 }

@@ -16,6 +16,7 @@ import dev.quorate.runtime.resource.SpecTypeErrors;
 import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.runtime.resource.StatusReporter;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -25,6 +26,7 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -128,13 +130,20 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
               UserIdentity userIdentity,
               Optional<ConditionValue> blocker) -> {
         recordIdentity(user, Optional.of(userIdentity));
-        blocker.ifPresent(condition -> updateStatus(user, Optional.empty(), condition, context));
+        blocker.ifPresent(condition ->
+            updateStatus(user, Optional.empty(), Optional.empty(), condition, context));
         yield UpdateControl.<ZookeeperUser>noUpdate().rescheduleAfter(ResourceRequeueDelays.SOON);
       }
       case UserSecretWriter.Result.Written(
               IssuedCredentials credentials,
-              ConditionValue condition) -> {
+              ConditionValue condition,
+              boolean isRotated) -> {
         recordIdentity(user, Optional.of(credentials.userIdentity()));
+        if (isRotated) {
+          statusReporter
+              .events()
+              .publish(user, List.of(credentials.rotationEvent(OwnedObjectMetadata.name(user))));
+        }
         yield report(user, Optional.of(credentials), condition, context);
       }
     };
@@ -188,7 +197,11 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
       // Existing credentials stay valid even if the resource has a problem.
       recordIdentity(user, identity);
     }
-    updateStatus(user, identity, condition, context);
+    var notAfter =
+        credentials.isPresent()
+            ? credentials.get().certificateExpiry().map(Instant::toString)
+            : identity.map(_ -> user.getStatus()).map(ZookeeperUserStatus::notAfter);
+    updateStatus(user, identity, notAfter, condition, context);
     return UpdateControl.<ZookeeperUser>noUpdate()
         .rescheduleAfter(ResourceRequeueDelays.forCondition(condition));
   }
@@ -209,10 +222,12 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
    * Updates the status and publishes an event.
    *
    * @param identity the identity in the user's Secret; empty if there is none
+   * @param notAfter when the certificate in that Secret expires
    */
   private void updateStatus(
       ZookeeperUser user,
       Optional<UserIdentity> identity,
+      Optional<String> notAfter,
       ConditionValue condition,
       Context<ZookeeperUser> context) {
     var previous = user.getStatus() == null ? null : user.getStatus().conditions();
@@ -228,9 +243,17 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
             Stream.concat(
                     Stream.of(conditions.toCondition(StatusConditions.READY, condition)),
                     conditions.stalled(condition).stream())
-                .toList());
-    statusReporter.updateStatus(user, new ZookeeperUser(), status, context);
-    statusReporter.publishEventIfChanged(user, previous, condition);
+                .toList(),
+            notAfter.orElse(null));
+    try {
+      statusReporter.updateStatus(user, new ZookeeperUser(), status, context);
+      statusReporter.publishEventIfChanged(user, previous, condition);
+    } catch (KubernetesClientException e) {
+      if (notAfter.isEmpty() || !StatusReporter.isMissingFromCrd("notAfter", e)) {
+        throw e;
+      }
+      updateStatus(user, identity, Optional.empty(), condition, context);
+    }
   }
 
   /** Watches the Secrets, so that a deleted or edited Secret is rewritten immediately. */

@@ -67,8 +67,13 @@ final class UserSecretWriter {
 
   /** The result of providing a Secret. */
   sealed interface Result {
-    /** The Secret contains the credentials. */
-    record Written(IssuedCredentials credentials, ConditionValue condition) implements Result {}
+    /**
+     * The Secret contains the credentials.
+     *
+     * @param isRotated whether they have just replaced other credentials
+     */
+    record Written(IssuedCredentials credentials, ConditionValue condition, boolean isRotated)
+        implements Result {}
 
     /** The Secret will be written when the chroot path is known and the ACLs contain the login. */
     record Deferred(UserIdentity userIdentity, Optional<ConditionValue> condition)
@@ -127,7 +132,8 @@ final class UserSecretWriter {
         data.putAll(trustData(ensemble, existing));
       }
       write(user, existing, data, credentials.annotations());
-      return new Result.Written(credentials, readyCondition(credentials, id, data));
+      return new Result.Written(
+          credentials, readyCondition(credentials, id, data), credentials.replaces(data(existing)));
     } catch (GeneralSecurityException e) {
       return new Result.Rejected(
           ConditionValue.ofFalse(

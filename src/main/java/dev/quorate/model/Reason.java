@@ -141,6 +141,7 @@ public enum Reason {
   PATH_TAKEN("PathTaken", Severity.WARNING),
   OPEN_NODES("OpenNodes", Severity.WARNING),
   CHANGING_PASSWORD("ChangingPassword"),
+  CREDENTIALS_ROTATED("CredentialsRotated"),
   WAITING_FOR_PATH("WaitingForPath"),
   DELETION_WAITS("DeletionWaits", Severity.WARNING),
   UP_TO_DATE("UpToDate"),

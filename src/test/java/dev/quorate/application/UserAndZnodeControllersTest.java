@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.ensemble.certificate.CertificateAuthority;
+import dev.quorate.ensemble.certificate.CertificateReader;
 import dev.quorate.model.SecretData;
 import dev.quorate.zookeeper.AclEntry;
 import dev.quorate.zookeeper.Permission;
@@ -211,6 +212,24 @@ class UserAndZnodeControllersTest extends UserZnodeTestBase {
     }
   }
 
+  @Test
+  void rotatedCertificateLeavesAnEventAndAnExpiryDate() {
+    fixture.user("shop", "dated", "Certificate");
+    fixture.await(() -> assertThat(fixture.userReadyText("shop", "dated")).startsWith("True"));
+    fixture.rotate("shop", "dated", "today");
+    fixture.await(() -> {
+      var pem = SecretData.decodeAll(fixture.secret("shop", "dated").getData()).get("tls.crt");
+      var expiry = CertificateReader.read(pem).expiresAt().toString();
+      assertThat(fixture.user("shop", "dated").getStatus().notAfter()).isEqualTo(expiry);
+      assertThat(fixture.client().v1().events().inNamespace("shop").list().getItems())
+          .extracting(event -> event.getReason() + ": " + event.getMessage())
+          .containsOnlyOnce(
+              "CredentialsRotated: Secret dated-zookeeper has a new certificate, which expires at "
+                  + expiry
+                  + "; restart the applications that use it");
+    });
+  }
+
   /** The user's pods cannot mount a Secret from the ensemble's namespace. */
   @Test
   void passwordUserSecretContainsTheTlsTrustSettings() throws Exception {
@@ -246,8 +265,12 @@ class UserAndZnodeControllersTest extends UserZnodeTestBase {
         var session = fixture.server().superuserSession()) {
       fixture.await(() ->
           assertThat(fixture.conditionText("shop", "rewound", "Protected")).startsWith("True"));
-      // The first ACL scan has finished, and the next periodic one is not due for four minutes.
+      // An ACL scan that has just seen the child must not delay the scan after the restore. The
+      // next periodic one is not due for five minutes.
       fixture.advanceClock(Duration.ofMinutes(1));
+      fixture.await(() ->
+          assertThat(fixture.conditionText("shop", "rewound", "Protected"))
+              .contains("no ACL granted access"));
       var oldAcl = List.of(new AclEntry("digest", "rewound.shop:old", Permission.ALL));
       var child = "/shop/rewound/own";
       session.setAcl(child, session.readAcl(child).orElseThrow(), oldAcl);

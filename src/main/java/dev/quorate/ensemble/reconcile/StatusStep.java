@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.status.DiagnosisResult;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.ensemble.status.StatusEvents;
+import dev.quorate.runtime.resource.StatusReporter;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StatusStep {
   private static final Logger LOG = LoggerFactory.getLogger(StatusStep.class);
-  private static final String ESTIMATES_UNKNOWN = ".status.estimates: field not declared in schema";
+
   private static final Duration ESTIMATES_RETRY_DELAY = Duration.ofHours(1);
 
   private final ReconcilerComponents components;
@@ -82,8 +83,7 @@ final class StatusStep {
               statusPatch(cluster, status.withoutOperator()),
               ResourceOperations.Options.cacheOnly());
     } catch (KubernetesClientException e) {
-      if (status.estimates() == null
-          || !String.valueOf(e.getMessage()).contains(ESTIMATES_UNKNOWN)) {
+      if (status.estimates() == null || !StatusReporter.isMissingFromCrd("estimates", e)) {
         throw e;
       }
       LOG.warn("the ZookeeperCluster CRD has no status.estimates; upgrade the CRDs");

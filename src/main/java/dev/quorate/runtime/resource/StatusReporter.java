@@ -6,6 +6,7 @@ import dev.quorate.runtime.write.EventPublisher;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ResourceOperations;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -41,6 +42,15 @@ public record StatusReporter(EventPublisher events) {
     context
         .resourceOperations()
         .serverSideApplyPrimaryStatus(patch, ResourceOperations.Options.cacheOnly());
+  }
+
+  /**
+   * Returns whether a status was rejected because the CRD is from an earlier release that lacks the
+   * field. The API server then rejects the whole apply.
+   */
+  public static boolean isMissingFromCrd(String statusField, KubernetesClientException error) {
+    return String.valueOf(error.getMessage())
+        .contains(".status.%s: field not declared in schema".formatted(statusField));
   }
 
   /**

@@ -99,6 +99,7 @@ final class EventReasons {
           Reason.USER_MISSING,
           Reason.PATH_TAKEN,
           Reason.CHANGING_PASSWORD,
+          Reason.CREDENTIALS_ROTATED,
           Reason.WAITING_FOR_PATH,
           Reason.DELETION_WAITS);
 
