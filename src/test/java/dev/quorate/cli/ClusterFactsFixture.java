@@ -44,6 +44,7 @@ final class ClusterFactsFixture {
   private final Map<String, Probed<LiveMember>> live = new LinkedHashMap<>();
   private final Map<String, VolumeSizes> volumes = new TreeMap<>();
   private final List<ApplicationSummary> applications = new ArrayList<>();
+  private final List<ApplicationSummary> backups = new ArrayList<>();
   private Optional<String> podsUnknownReason = Optional.empty();
 
   private ClusterFactsFixture() {
@@ -232,8 +233,11 @@ final class ClusterFactsFixture {
     return this;
   }
 
-  /** Adds two applications that are ready, and one that is not. */
+  /** Adds two applications that are ready, one that is not, and a backup. */
   ClusterFactsFixture withApplications() {
+    backups.add(
+        new ApplicationSummary(
+            "ns", "zkbackup/nightly-1", "2026-01-01T02:00:00Z", true, "BackupCompleted", null));
     applications.add(
         new ApplicationSummary(
             "shop",
@@ -260,6 +264,7 @@ final class ClusterFactsFixture {
           live,
           volumes,
           applications,
+          backups,
           NOW);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

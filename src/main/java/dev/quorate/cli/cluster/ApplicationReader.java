@@ -1,6 +1,9 @@
 package dev.quorate.cli.cluster;
 
+import dev.quorate.api.ClusterReferenceSpec;
 import dev.quorate.api.Condition;
+import dev.quorate.api.ZookeeperBackup;
+import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperZnode;
@@ -11,18 +14,58 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds the ZookeeperUsers and ZookeeperZnodes that refer to a ZookeeperCluster. Searches all
- * namespaces, or only the ZookeeperCluster's namespace if that is not permitted.
+ * namespaces, or only the ZookeeperCluster's namespace if that is not permitted. Also finds its
+ * backups, which are always in its namespace.
  */
 record ApplicationReader(KubernetesClient client) {
+  private static final int NEWEST_BACKUPS = 3;
+
+  /** Returns the backup schedules, followed by the newest backups. */
+  List<ApplicationSummary> readBackups(ZookeeperCluster cluster) {
+    var namespace = cluster.getMetadata().getNamespace();
+    var schedules =
+        listIn(namespace, ZookeeperBackupSchedule.class).stream()
+            .filter(s -> s.getSpec() != null && refersTo(s.getSpec().clusterRef(), cluster, s))
+            .map(schedule -> {
+              var status = Optional.ofNullable(schedule.getStatus());
+              return toSummary(
+                  schedule,
+                  "zkschedule/",
+                  status.map(s -> s.lastTaken()).orElse(null),
+                  status.map(s -> s.conditions()).orElse(List.of()));
+            });
+    var backups =
+        listIn(namespace, ZookeeperBackup.class).stream()
+            .filter(b -> b.getSpec() != null && refersTo(b.getSpec().clusterRef(), cluster, b))
+            .sorted(
+                Comparator.comparing((ZookeeperBackup b) -> b.getMetadata().getCreationTimestamp())
+                    .reversed())
+            .limit(NEWEST_BACKUPS)
+            .map(backup -> {
+              var status = Optional.ofNullable(backup.getStatus());
+              return toSummary(
+                  backup,
+                  "zkbackup/",
+                  status.map(s -> s.taken()).orElse(null),
+                  status.map(s -> s.conditions()).orElse(List.of()));
+            });
+    return Stream.concat(schedules, backups).toList();
+  }
+
+  private static boolean refersTo(
+      ClusterReferenceSpec reference, ZookeeperCluster cluster, HasMetadata from) {
+    return reference != null && reference.isTo(cluster, from);
+  }
 
   List<ApplicationSummary> read(ZookeeperCluster cluster) {
     var applications = new ArrayList<ApplicationSummary>();
     for (var user : list(ZookeeperUser.class, cluster)) {
       var spec = user.getSpec();
-      if (spec != null && spec.clusterRef() != null && spec.clusterRef().isTo(cluster, user)) {
+      if (spec != null && refersTo(spec.clusterRef(), cluster, user)) {
         var status = Optional.ofNullable(user.getStatus());
         applications.add(
             toSummary(
@@ -34,7 +77,7 @@ record ApplicationReader(KubernetesClient client) {
     }
     for (var znode : list(ZookeeperZnode.class, cluster)) {
       var spec = znode.getSpec();
-      if (spec != null && spec.clusterRef() != null && spec.clusterRef().isTo(cluster, znode)) {
+      if (spec != null && refersTo(spec.clusterRef(), cluster, znode)) {
         var status = Optional.ofNullable(znode.getStatus());
         applications.add(
             toSummary(

@@ -10,6 +10,7 @@ import dev.quorate.api.RolloutStatus;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.ConditionType;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.function.Function;
  * @param live what each member reported, by pod name
  * @param volumes the volume sizes, by pod name
  * @param applications the ZookeeperUsers and ZookeeperZnodes, those that are not ready first
+ * @param backups the ZookeeperBackupSchedules and the newest ZookeeperBackups
  * @param now when the facts were read
  */
 public record ClusterFacts(
@@ -35,6 +37,7 @@ public record ClusterFacts(
     Map<String, Probed<LiveMember>> live,
     Map<String, VolumeSizes> volumes,
     List<ApplicationSummary> applications,
+    List<ApplicationSummary> backups,
     Instant now) {
 
   public String name() {
@@ -59,6 +62,13 @@ public record ClusterFacts(
 
   public Optional<Condition> condition(String type) {
     return conditions().stream().filter(c -> type.equals(c.type())).findFirst();
+  }
+
+  /** Returns whether the operator cannot continue without manual action. */
+  public boolean isStalled() {
+    return condition(ConditionType.STALLED.text())
+        .filter(c -> "True".equals(c.status()))
+        .isPresent();
   }
 
   public List<MemberStatus> members() {

@@ -41,16 +41,22 @@ public final class ClusterReader {
     var pods = readPods(resource);
     Map<String, Probed<LiveMember>> live =
         pods.ifKnown().map(all -> queryMembers(resource, all.values())).orElse(Map.of());
-    var applications = new ApplicationReader(apiConnection.client()).read(resource);
+    var applications = new ApplicationReader(apiConnection.client());
     return new ClusterFacts(
-        resource, pods, live, readVolumeSizes(resource), applications, clock.instant());
+        resource,
+        pods,
+        live,
+        readVolumeSizes(resource),
+        applications.read(resource),
+        applications.readBackups(resource),
+        clock.instant());
   }
 
   /** Reads only the resource and its pods, without querying the members. */
   public ClusterFacts readWithoutMembers(String name) {
     var resource = new ClusterFinder(apiConnection).require(name);
     return new ClusterFacts(
-        resource, readPods(resource), Map.of(), Map.of(), List.of(), clock.instant());
+        resource, readPods(resource), Map.of(), Map.of(), List.of(), List.of(), clock.instant());
   }
 
   private Map<String, Probed<LiveMember>> queryMembers(

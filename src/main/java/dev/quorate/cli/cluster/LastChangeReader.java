@@ -2,6 +2,7 @@ package dev.quorate.cli.cluster;
 
 import dev.quorate.api.Condition;
 import dev.quorate.api.ConfigurationChangeStatus;
+import dev.quorate.api.RolloutStatus;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Labels;
@@ -64,26 +65,28 @@ final class LastChangeReader {
             .condition(ConditionType.UP_TO_DATE.text())
             .filter(c -> "False".equals(c.status()))
             .isPresent();
+    var pods = pods(facts.resource()).toList();
     return facts.status().stream()
         .flatMap(status -> Stream.ofNullable(status.configurationHistory()))
         .flatMap(List::stream)
         .findFirst()
-        .filter(newest -> isOutdated && newest.changed() != null)
-        .filter(newest -> isStalled(facts) || hasBrokenMember(facts, newest))
-        .map(newest -> findAppliedChange(facts, newest));
+        .filter(newest -> newest.changed() != null)
+        .filter(newest -> (isOutdated && facts.isStalled()) || hasBrokenMember(facts, pods, newest))
+        .map(newest -> toLastChange(facts, pods, newest));
   }
 
-  private static boolean isStalled(ClusterFacts facts) {
-    return facts
-        .condition(ConditionType.STALLED.text())
-        .filter(c -> "True".equals(c.status()))
-        .isPresent();
-  }
-
-  /** A change that every voter already has is an old one, and not the cause. */
-  private boolean hasBrokenMember(ClusterFacts facts, ConfigurationChangeStatus change) {
-    var pods = pods(facts.resource()).toList();
-    return pods.stream().anyMatch(pod -> isVoter(pod) && !hasChange(pod, change))
+  /** A change that was rolled out completely is an old one, and not the cause. */
+  private static boolean hasBrokenMember(
+      ClusterFacts facts, List<Pod> pods, ConfigurationChangeStatus change) {
+    boolean isRollingOut =
+        pods.stream().anyMatch(pod -> isVoter(pod) && !hasChange(pod, change))
+            || facts
+                .status()
+                .map(status -> status.rollout())
+                .map(RolloutStatus::startedAt)
+                .filter(start -> start.equals(change.time()))
+                .isPresent();
+    return isRollingOut
         && pods.stream().anyMatch(pod -> hasChange(pod, change) && PodSummaries.cannotRun(pod));
   }
 
@@ -99,9 +102,10 @@ final class LastChangeReader {
     return Role.VOTER.label().equals(pod.getMetadata().getLabels().get(Labels.ROLE));
   }
 
-  private LastChange findAppliedChange(ClusterFacts facts, ConfigurationChangeStatus newest) {
+  private LastChange toLastChange(
+      ClusterFacts facts, List<Pod> pods, ConfigurationChangeStatus newest) {
     var outdatedPod =
-        pods(facts.resource())
+        pods.stream()
             .filter(pod -> !Objects.equals(revisionOf(pod), newest.revision()))
             .findFirst();
     var fields = PreviousSettings.toSpecFields(newest.changed(), facts.resource());

@@ -39,6 +39,7 @@ record PreviousSettings(ZookeeperCluster cluster, Pod pod, Optional<ConfigMap> c
   private static final String VERSION = "spec.version";
   private static final String TLS_CLIENTS = "spec.tls.clients";
   private static final String HEAP = "spec.jvm.heap";
+  private static final String NODE_SELECTOR = "spec.pod.nodeSelector";
   private static final String ZOO_CFG = "zoo.cfg";
 
   /** The image that is used if spec.image is not set. */
@@ -51,7 +52,7 @@ record PreviousSettings(ZookeeperCluster cluster, Pod pod, Optional<ConfigMap> c
    * that may have several causes is returned unchanged.
    */
   static List<String> toSpecFields(List<String> changed, ZookeeperCluster cluster) {
-    var fields = changed.stream().map(key -> toSpecField(key, cluster)).toList();
+    var fields = changed.stream().map(key -> toSpecField(key, cluster)).distinct().toList();
     // Other ZooKeeper versions are configured differently, so the remaining keys are side effects
     // of the version change.
     return fields.contains(VERSION)
@@ -68,7 +69,24 @@ record PreviousSettings(ZookeeperCluster cluster, Pod pod, Optional<ConfigMap> c
       var config = cluster.getSpec().config();
       return config != null && config.containsKey(setting) ? CONFIG + setting : key;
     }
+    if (key.startsWith("pod.spec.nodeSelector") && !specNodeSelector(cluster).isEmpty()) {
+      return NODE_SELECTOR;
+    }
     return key.replace(CONTAINER + "resources.", RESOURCES);
+  }
+
+  private static Map<String, String> specNodeSelector(ZookeeperCluster cluster) {
+    return Optional.ofNullable(cluster.getSpec().pod())
+        .map(settings -> settings.nodeSelector())
+        .orElse(Map.of());
+  }
+
+  /** A merge patch removes a label only if it sets the label to null. */
+  private JsonNode previousNodeSelector() {
+    var selector = JsonNodeFactory.instance.objectNode();
+    specNodeSelector(cluster).keySet().forEach(selector::putNull);
+    pod.getSpec().getNodeSelector().forEach(selector::put);
+    return selector;
   }
 
   /** Returns the name of the ConfigMap with the pod's configuration. */
@@ -97,7 +115,7 @@ record PreviousSettings(ZookeeperCluster cluster, Pod pod, Optional<ConfigMap> c
       for (String segment : segments) {
         current = current.path(segment);
       }
-      if (!current.asText().equals(value.get().asText())) {
+      if (value.get().isObject() || !current.asText().equals(value.get().asText())) {
         put(patch, segments, value.get());
       }
     }
@@ -123,6 +141,9 @@ record PreviousSettings(ZookeeperCluster cluster, Pod pod, Optional<ConfigMap> c
   private Optional<JsonNode> previousValue(String field) {
     if (field.equals(IMAGE)) {
       return image().map(this::imageUnlessDefault);
+    }
+    if (field.equals(NODE_SELECTOR)) {
+      return Optional.of(previousNodeSelector());
     }
     if (field.equals(HEAP)) {
       return serverContainer().stream()

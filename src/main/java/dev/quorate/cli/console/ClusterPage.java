@@ -18,6 +18,7 @@ import dev.quorate.api.Condition;
 import dev.quorate.api.ProblemStatus;
 import dev.quorate.api.QuorumStatus;
 import dev.quorate.api.ZookeeperClusterStatus;
+import dev.quorate.cli.cluster.ApplicationSummary;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.screen.ClusterCheckup;
 import dev.quorate.cli.screen.ClusterScreen;
@@ -26,6 +27,7 @@ import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.ConditionTone;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.SeverityTone;
+import dev.quorate.cli.text.Table;
 import dev.quorate.cli.text.Tone;
 import dev.quorate.model.ConditionType;
 import j2html.tags.DomContent;
@@ -34,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,17 +51,20 @@ record ClusterPage(ClusterFacts facts, ClusterCheckup examination, RequestHistor
         problems(),
         conditions(),
         members(),
-        applications(),
+        tableSection("Users and znodes", facts.applications(), ClusterScreen::applicationTable),
+        tableSection("Backups", facts.backups(), ClusterScreen::backupTable),
         loadPlots());
   }
 
-  private DomContent applications() {
-    var table = ClusterScreen.applicationTable(facts.applications());
+  private static DomContent tableSection(
+      String title,
+      List<ApplicationSummary> rows,
+      Function<List<ApplicationSummary>, Table> toTable) {
     return iff(
-        !facts.applications().isEmpty(),
+        !rows.isEmpty(),
         section(
-            h2("Users and znodes"),
-            div(Html.of(table, cell -> text(cell.text()))).withClass("wide")));
+            h2(title),
+            div(Html.of(toTable.apply(rows), cell -> text(cell.text()))).withClass("wide")));
   }
 
   private DomContent loadPlots() {

@@ -57,6 +57,7 @@ public final class ClusterScreen {
     addConditions();
     addMembers();
     addApplications(facts.applications());
+    addBackups();
     addProblems();
     addBlockers();
     addRollout();
@@ -303,6 +304,20 @@ public final class ClusterScreen {
   public static Table applicationTable(List<ApplicationSummary> applications) {
     var table = new Table("APPLICATIONS", "NAMESPACE", "IDENTITY OR PATH", "STATE");
     applications.forEach(application -> table.addRow(applicationRow(application)));
+    return table;
+  }
+
+  private void addBackups() {
+    if (!facts.backups().isEmpty()) {
+      textPage.blankLine();
+      textPage.lines(backupTable(facts.backups()).lines(textPage.colorMode()));
+    }
+  }
+
+  /** Returns a table of backup schedules and backups. The web console shows it too. */
+  public static Table backupTable(List<ApplicationSummary> backups) {
+    var table = new Table("BACKUPS", "NAMESPACE", "TAKEN", "STATE");
+    backups.forEach(backup -> table.addRow(applicationRow(backup)));
     return table;
   }
 

@@ -30,7 +30,11 @@ public record NotReady(
     if (!TRUE.equals(ready.status())) {
       return Optional.of(
           new NotReady(
-              ready.reason(), ready.message(), ready.lastTransitionTime(), isStalled(facts), null));
+              ready.reason(),
+              ready.message(),
+              ready.lastTransitionTime(),
+              facts.isStalled(),
+              null));
     }
     var generation = facts.resource().getMetadata().getGeneration();
     return facts
@@ -44,13 +48,6 @@ public record NotReady(
                 null,
                 false,
                 null));
-  }
-
-  private static boolean isStalled(ClusterFacts facts) {
-    return facts
-        .condition(ConditionType.STALLED.text())
-        .filter(c -> TRUE.equals(c.status()))
-        .isPresent();
   }
 
   NotReady withLastChange(LastChange change) {

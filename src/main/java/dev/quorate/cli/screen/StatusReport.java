@@ -18,7 +18,8 @@ public record StatusReport(
     String name,
     ZookeeperClusterStatus status,
     List<MemberReport> members,
-    List<ApplicationSummary> applications) {
+    List<ApplicationSummary> applications,
+    List<ApplicationSummary> backups) {
 
   /**
    * The state of one member.
@@ -49,7 +50,8 @@ public record StatusReport(
         facts.name(),
         facts.status().orElse(null),
         members,
-        facts.applications());
+        facts.applications(),
+        facts.backups());
   }
 
   private static MemberReport memberReport(ClusterFacts facts, String name) {

@@ -80,6 +80,14 @@ class PreviousSettingsTest {
   }
 
   @Test
+  void addedNodeSelectorLabelsAreRemoved() {
+    assertThat(
+            undoPatch(
+                "{\"pod\": {\"nodeSelector\": {\"disk\": \"ssd\"}}}", "pod.spec.nodeSelector"))
+        .hasValue("{\"spec\":{\"pod\":{\"nodeSelector\":{\"disk\":null}}}}");
+  }
+
+  @Test
   void requiredClientTlsIsRevertedToAccepted() {
     assertThat(undoPatch("{\"tls\": {\"clients\": \"Required\"}}", "spec.tls.clients"))
         .hasValue("{\"spec\":{\"tls\":{\"clients\":\"Accepted\"}}}");
