@@ -4,7 +4,6 @@ import dev.quorate.scenario.load.ClientLoad;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
@@ -60,8 +59,7 @@ abstract class NodeTestBase {
 
   /** Runs kubectl in the test's namespace. Fails if the exit code is not 0. */
   final String kubectl(String... arguments) {
-    return cluster.kubectl(
-        Stream.concat(Stream.of("-n", namespace), Stream.of(arguments)).toArray(String[]::new));
+    return cluster.kubectlIn(namespace, arguments);
   }
 
   static String formatElapsed(Instant start) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 
 /** The Kubernetes cluster that {@code KUBECONFIG} points to, accessed as its administrator. */
@@ -75,6 +76,12 @@ final class RealCluster implements AutoCloseable {
   /** Runs kubectl. Fails if the exit code is not 0. */
   String kubectl(String... arguments) {
     return kubectl.runOrFail("", arguments);
+  }
+
+  /** Runs kubectl in a namespace. Fails if the exit code is not 0. */
+  String kubectlIn(String namespace, String... arguments) {
+    return kubectl(
+        Stream.concat(Stream.of("-n", namespace), Stream.of(arguments)).toArray(String[]::new));
   }
 
   /** Runs kubectl with the given standard input. Fails if the exit code is not 0. */

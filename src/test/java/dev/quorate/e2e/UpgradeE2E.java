@@ -82,6 +82,7 @@ class UpgradeE2E {
         reporter.publishEntry(
             "rolling restart with a slowly terminating pod", load.formatTimings(start));
         load.assertGuaranteesKept(reporter);
+        StandardTools.assertWork(env.cluster(), NAMESPACE);
       }
     }
   }

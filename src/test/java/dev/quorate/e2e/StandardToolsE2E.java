@@ -1,0 +1,110 @@
+package dev.quorate.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.cli.CliRunner;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.apache.curator.framework.CuratorFramework;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the tools and client libraries that people already use, on a real node. */
+@Tag("applications")
+class StandardToolsE2E extends NodeTestBase {
+  private static final String NAMESPACE = "e2e-tools";
+
+  @BeforeAll
+  void startEnsemble() throws IOException {
+    setUpInNamespace(NAMESPACE);
+    zk.apply(TestEnvironment.threeMemberManifest());
+    zk.awaitReady();
+  }
+
+  @Test
+  @Order(1)
+  void standardCommandsAndMetricsWorkOnLocalhost() throws IOException {
+    StandardTools.assertWork(cluster, NAMESPACE);
+    assertThat(
+            StandardTools.exec(
+                cluster,
+                NAMESPACE,
+                "printf 'GET /metrics HTTP/1.0\\r\\n\\r\\n' | nc localhost 7000"))
+        .contains("znode_count");
+  }
+
+  @Test
+  @Order(2)
+  void cliNeedsOnlyOneOfPortForwardAndExec(@TempDir Path folder) throws IOException {
+    for (var subresource : new String[] {"portforward", "exec"}) {
+      kubectl(
+          "create",
+          "role",
+          subresource,
+          "--verb=get,list,create",
+          "--resource=pods,zookeeperclusters.zookeeper.quorate.dev,pods/" + subresource);
+      kubectl(
+          "create", "rolebinding", subresource, "--role=" + subresource, "--user=" + subresource);
+      var kubeconfig = Files.copy(cluster.kubeconfig(), folder.resolve(subresource));
+      var user =
+          cluster.kubectl("config", "view", "--minify", "-o", "jsonpath={.users[0].name}").strip();
+      cluster.kubectl(
+          "--kubeconfig=" + kubeconfig,
+          "config",
+          "set",
+          "users.%s.act-as".formatted(user),
+          subresource);
+
+      var cli = CliRunner.using(kubeconfig);
+      await(() ->
+          assertThat(cli.run("status", "zk", "-n", NAMESPACE, "-o", "json").out())
+              .contains("\"LEADER\"")
+              .doesNotContain("failed"));
+      assertThat(cli.run("tree", "zk", "-n", NAMESPACE, "/").out()).contains("zookeeper");
+    }
+  }
+
+  /** {@code dev/check-all applications} installs kazoo in {@code target/kazoo}. */
+  @Test
+  @Order(3)
+  void curatorAndKazooFollowScaling(@TempDir Path folder) throws Exception {
+    var output = folder.resolve("kazoo.txt");
+    var command =
+        new ProcessBuilder(
+                "python3",
+                "src/test/resources/clients/follow-config.py",
+                "zk-client.%s.svc.cluster.local:2181".formatted(NAMESPACE))
+            .redirectOutput(output.toFile())
+            .redirectError(ProcessBuilder.Redirect.INHERIT);
+    command.environment().put("PYTHONPATH", "target/kazoo");
+    var kazoo = command.start();
+    try (var curator = env.newClient("zk-client")) {
+      curator.setData().forPath("/");
+      long session = sessionOf(curator);
+      for (int voters : new int[] {3, 5, 3}) {
+        zk.patchSpec("{\"replicas\":%d}".formatted(voters));
+        zk.awaitReady();
+        await(() -> {
+          assertThat(curator.getZookeeperClient().getCurrentConnectionString().split(","))
+              .hasSize(voters)
+              .allMatch(address -> address.matches("zk-\\d\\.zk-members\\..*:2181|10\\..*:2181"));
+          assertThat(Files.readAllLines(output))
+              .last()
+              .isEqualTo(voters + " members, same session");
+        });
+        curator.setData().forPath("/");
+        assertThat(sessionOf(curator)).isEqualTo(session);
+      }
+    } finally {
+      kazoo.destroy();
+    }
+  }
+
+  private static long sessionOf(CuratorFramework client) throws Exception {
+    return client.getZookeeperClient().getZooKeeper().getSessionId();
+  }
+}
