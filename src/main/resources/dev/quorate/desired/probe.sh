@@ -41,9 +41,18 @@ check_ready_over_http() {
   [[ $text == *'"read_only" : false'* ]] || fail "not ready: the admin server reports that the member is not serving requests"
 }
 
+# A manual reconfig can tell the server to listen on all addresses. It cannot do so while the relay on localhost has the port,
+# and it does not try again. After a restart, the relay leaves the port to the server.
+has_lost_client_port() {
+  [[ -e ${QUORATE_RUN_DIR:-}/quorate-relays-client-port ]] || return 1
+  grep -qsE "=$POD_NAME\.$QUORATE_DOMAIN:[^;]*;(0\.0\.0\.0|\[[0:]+\]):$QUORATE_CLIENT_PORT(;|$)" \
+    "$(sed -n 's/^dynamicConfigFile=//p' "$QUORATE_DATA_DIR/conf/zoo.cfg")"
+}
+
 check=${1:-}
 case $check in
   alive)
+    ! has_lost_client_port || fail "not alive: a reconfiguration moved the client port to all addresses, which needs a restart"
     ! admin_server_responds ruok 1 || exit 0
     send_four_letter_word ruok
     [[ $answer == imok* ]] || fail "not alive: the response to ruok was '${answer%$'\n'}'"

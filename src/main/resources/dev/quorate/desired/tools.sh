@@ -7,7 +7,7 @@ prepare_tool_configuration() {
   local folder=$QUORATE_RUN_DIR/quorate-tools
   mkdir -p "$folder"
   ln -sf "$conf/zoo.cfg" "$folder/zoo.cfg"
-  printf '%s\n' 'SERVER_JVMFLAGS=' 'ZK_SERVER_HEAP=64' >"$folder/zookeeper-env.sh"
+  printf '%s\n' 'SERVER_JVMFLAGS=' 'ZK_SERVER_HEAP=64' 'ZK_CLIENT_HEAP=64' >"$folder/zookeeper-env.sh"
   printf '%s\n' '<configuration>' \
     '<appender name="stderr" class="ch.qos.logback.core.ConsoleAppender"><target>System.err</target>' \
     '<encoder><pattern>%level %msg%n</pattern></encoder></appender>' \
@@ -17,7 +17,7 @@ prepare_tool_configuration() {
 # The members of an adopted ensemble may listen on all addresses, now or after they have joined. A server cannot do that while
 # the relay has its port.
 may_listen_on_all_addresses() {
-  grep -qE ';((0\.0\.0\.0|\[[0:]+\]):)?[0-9]+(;|$)' "$list" "$membership"
+  grep -qE "\.$QUORATE_DOMAIN:[^;]*;((0\.0\.0\.0|\[[0:]+\]):)?[0-9]+(;|$)" "$list" "$membership"
 }
 
 # Prints the ports that the server opens on the pod's address for clients and monitoring, one per line.
@@ -28,12 +28,14 @@ list_ports_to_relay() {
 }
 
 relay_from_localhost() {
-  local ports
+  local ports marker=$QUORATE_RUN_DIR/quorate-relays-client-port
+  rm -f "$marker"
   [[ -n $address && $address != 127.* ]] || return 0
   if ! command -v perl >/dev/null; then
     say "the image has no perl, so the server is not reachable on localhost or through kubectl port-forward"
     return
   fi
   mapfile -t ports < <(list_ports_to_relay)
+  [[ " ${ports[*]} " != *" $QUORATE_CLIENT_PORT "* ]] || : >"$marker" || true # for probe.sh
   LC_ALL=C perl "${BASH_SOURCE[0]%/*}/relay.pl" "$address" "${ports[@]}" &
 }

@@ -6,6 +6,9 @@ import dev.quorate.cli.CliRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -102,6 +105,24 @@ class StandardToolsE2E extends NodeTestBase {
     } finally {
       kazoo.destroy();
     }
+  }
+
+  /** The relay on localhost keeps a server from opening the wildcard address while it runs. */
+  @Test
+  @Order(4)
+  void ensembleRecoversFromAManualReconfigToWildcardAddresses() {
+    var lines =
+        IntStream.range(0, 3)
+            .mapToObj(i ->
+                "server.%d=zk-%d.zk-members.%s.svc.cluster.local:2888:3888;2181"
+                    .formatted(i + 1, i, NAMESPACE))
+            .collect(Collectors.joining(","));
+    var before = zk.podFingerprints();
+    CliRunner.using(cluster.kubeconfig())
+        .run("shell", "zk", "-n", NAMESPACE, "--superuser", "reconfig", "-members", lines);
+
+    await("every member has restarted", () -> Collections.disjoint(zk.podFingerprints(), before));
+    zk.awaitReady();
   }
 
   private static long sessionOf(CuratorFramework client) throws Exception {

@@ -105,9 +105,7 @@ final class LastChangeReader {
   private LastChange toLastChange(
       ClusterFacts facts, List<Pod> pods, ConfigurationChangeStatus newest) {
     var outdatedPod =
-        pods.stream()
-            .filter(pod -> !Objects.equals(revisionOf(pod), newest.revision()))
-            .findFirst();
+        pods.stream().filter(pod -> isVoter(pod) && !hasChange(pod, newest)).findFirst();
     var fields = PreviousSettings.toSpecFields(newest.changed(), facts.resource());
     return toLastChange(facts, fields, newest.time(), outdatedPod);
   }
