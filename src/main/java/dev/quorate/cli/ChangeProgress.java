@@ -29,7 +29,7 @@ record ChangeProgress(ZookeeperCluster resource, List<Pod> pods, List<StatefulSe
    * Returns the Stalled or Paused condition if it is True. Waiting longer would then not help. A
    * restore continues although the outage that it ends has stalled the ensemble.
    */
-  Optional<Condition> findHalt() {
+  Optional<Condition> findStalledOrPaused() {
     boolean isRestoring =
         condition(ConditionType.READY)
             .filter(ready -> Reason.RECOVERING.text().equals(ready.reason()))

@@ -7,7 +7,6 @@ import dev.quorate.cli.cluster.ClusterFinder;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.text.CommandHints;
-import dev.quorate.cli.text.Lines;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -29,18 +28,19 @@ final class ChangeWaiter {
 
   private final ApiConnection apiConnection;
   private final CommandContext context;
+  private final ProgressPrinter printer;
   private final String name;
   private final ChangeProgress before;
   private Function<ChangeProgress, Stream<? extends HasMetadata>> replacedObjects =
       _ -> Stream.empty();
   private List<String> previousUids = List.of();
   private Optional<Condition> previousStall = Optional.empty();
-  private String lastPrinted = "";
 
   /** Creates a waiter for the changes that have already been requested. */
   ChangeWaiter(ApiConnection apiConnection, CommandContext context, String name) {
     this.apiConnection = apiConnection;
     this.context = context;
+    this.printer = new ProgressPrinter(context.out());
     this.name = name;
     this.before = read();
   }
@@ -117,7 +117,7 @@ final class ChangeWaiter {
     try {
       return check(read());
     } catch (KubernetesClientException e) {
-      printIfChanged("Cannot read the ensemble; retrying. " + apiConnection.explain(e));
+      printer.print("Cannot read the ensemble; retrying. " + apiConnection.explain(e));
       return Optional.empty();
     } catch (CommandException e) {
       return Optional.of(fail(e.getMessage()));
@@ -126,34 +126,39 @@ final class ChangeWaiter {
 
   private Optional<Integer> check(ChangeProgress progress) {
     if (hasFinishedDespitePreviousStall(progress)) {
-      printIfChanged(
+      printer.print(
           "The request is finished. %s is still stalled: %s."
-              .formatted(name, ChangeProgress.describe(progress.findHalt().orElseThrow())));
+              .formatted(
+                  name, ChangeProgress.describe(progress.findStalledOrPaused().orElseThrow())));
       return Optional.of(ExitCode.OK);
     }
-    var halt = progress.findHalt().filter(condition -> !isPreviousStall(condition));
-    if (halt.isPresent()) {
+    var stalledOrPaused =
+        progress.findStalledOrPaused().filter(condition -> !isPreviousStall(condition));
+    if (stalledOrPaused.isPresent()) {
       return Optional.of(
           fail(
               "The change cannot finish, but it is still requested. %s."
-                  .formatted(ChangeProgress.describe(halt.get()))));
+                  .formatted(ChangeProgress.describe(stalledOrPaused.get()))));
     }
     var remainingWork = progress.findRemainingWork();
     if (remainingWork.isPresent()) {
-      printIfChanged("Waiting: " + remainingWork.get());
+      printer.print("Waiting: " + remainingWork.get());
       return Optional.empty();
     }
     if (!Collections.disjoint(previousUids, uids(progress))) {
       return Optional.of(fail("The request was canceled before the operator had finished it."));
     }
-    printIfChanged("%s is ready, and no change is pending.".formatted(name));
+    printer.print("%s is ready, and no change is pending.".formatted(name));
     return Optional.of(ExitCode.OK);
   }
 
   /** For example, a new StorageClass stalls the ensemble until the last member is replaced. */
   private boolean hasFinishedDespitePreviousStall(ChangeProgress progress) {
     return previousStall.isPresent()
-        && progress.findHalt().map(Condition::reason).equals(previousStall.map(Condition::reason))
+        && progress
+            .findStalledOrPaused()
+            .map(Condition::reason)
+            .equals(previousStall.map(Condition::reason))
         && progress.areMembersSettled()
         && Collections.disjoint(previousUids, uids(progress));
   }
@@ -172,12 +177,5 @@ final class ChangeWaiter {
         .println("For details: " + new CommandHints(apiConnection.namespace(), name).doctor());
     context.err().flush();
     return ExitCode.PROBLEMS;
-  }
-
-  private void printIfChanged(String line) {
-    if (!line.equals(lastPrinted)) {
-      lastPrinted = line;
-      Lines.print(context.out(), List.of(line));
-    }
   }
 }

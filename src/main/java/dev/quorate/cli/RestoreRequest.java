@@ -26,11 +26,11 @@ final class RestoreRequest {
 
   private final ApiConnection apiConnection;
   private final CommandContext context;
+  private final ProgressPrinter printer;
   private final ClusterFacts before;
   private final String backup;
   private final String annotationValue;
   private final CommandHints commandHints;
-  private String lastPrinted = "";
 
   /**
    * Prepares the request.
@@ -41,6 +41,7 @@ final class RestoreRequest {
       ApiConnection apiConnection, CommandContext context, ClusterFacts before, String backup) {
     this.apiConnection = apiConnection;
     this.context = context;
+    this.printer = new ProgressPrinter(context.out());
     this.before = before;
     this.backup = backup;
     this.annotationValue = backup + " " + context.clock().instant().truncatedTo(ChronoUnit.SECONDS);
@@ -54,7 +55,7 @@ final class RestoreRequest {
 
   /** Returns the exit code once the trial has passed or failed, or the timeout has expired. */
   int awaitTrial(Duration timeout) {
-    printIfChanged("Restore requested. A trial pod verifies the backup before any member stops.");
+    printer.print("Restore requested. A trial pod verifies the backup before any member stops.");
     long deadline = System.nanoTime() + timeout.toNanos();
     try (var clusterChangeWatch = new ClusterChangeWatch(apiConnection, before.name())) {
       do {
@@ -84,7 +85,7 @@ final class RestoreRequest {
     try {
       current = new ClusterReader(apiConnection, context).readWithoutMembers(before.name());
     } catch (KubernetesClientException e) {
-      printIfChanged(
+      printer.print(
           "Cannot read the status of the ZookeeperCluster; retrying. " + apiConnection.explain(e));
       return Optional.empty();
     }
@@ -94,7 +95,7 @@ final class RestoreRequest {
     }
     if (readyMessage(current, Reason.RECOVERING).isPresent()
         || new RestoreTarget(apiConnection, current.resource()).hasPodFor(annotationValue)) {
-      printIfChanged(
+      printer.print(
           "The operator accepted the backup and started the restore. To watch the progress: "
               + commandHints.watch());
       return Optional.of(ExitCode.OK);
@@ -103,7 +104,7 @@ final class RestoreRequest {
         RestorePreflightCheck.findReportedRejection(current, backup)
             .or(() -> findValidationError(current));
     if (rejection.isEmpty()) {
-      findProgressMessage(current).ifPresent(message -> printIfChanged("Waiting: " + message));
+      findProgressMessage(current).ifPresent(message -> printer.print("Waiting: " + message));
     }
     return rejection.map(this::withdraw);
   }
@@ -152,14 +153,6 @@ final class RestoreRequest {
   private static Optional<String> annotation(ClusterFacts facts, String key) {
     return Optional.ofNullable(facts.resource().getMetadata().getAnnotations())
         .map(annotations -> annotations.get(key));
-  }
-
-  private void printIfChanged(String line) {
-    if (!line.equals(lastPrinted)) {
-      lastPrinted = line;
-      context.out().println(line);
-      context.out().flush();
-    }
   }
 
   private int fail(String message) {

@@ -33,7 +33,7 @@ final class TimeoutGate {
 
   private static Optional<String> checkInitLimit(PlanInput input, DataTimes times) {
     var limit =
-        staysAlone(input)
+        remainsSingleServer(input)
             ? ServerProbes.startupTime(input.ensemble())
             : ZooCfg.initLimit(input.ensemble());
     return limit.compareTo(times.requiredInitLimit()) >= 0
@@ -47,7 +47,7 @@ final class TimeoutGate {
   }
 
   /** A single server syncs with nobody, so only its startup probe limits it. */
-  private static boolean staysAlone(PlanInput input) {
+  private static boolean remainsSingleServer(PlanInput input) {
     return input.topology().servers().size() == 1
         && input.ensemble().voterIds().size() == 1
         && input.ensemble().desiredIds(Role.OBSERVER).isEmpty();
