@@ -44,7 +44,7 @@ record IssuedCredentials(
   Optional<Instant> certificateExpiry() {
     return SecretData.decode(data, ResourceKeys.TLS_CERTIFICATE)
         .filter(_ -> isCertificate())
-        .map(pem -> CertificateReader.read(pem).expiresAt());
+        .flatMap(CertificateReader::findExpiry);
   }
 
   /** Returns whether these credentials replace different ones in the given data of a Secret. */

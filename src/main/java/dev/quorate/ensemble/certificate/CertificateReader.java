@@ -5,9 +5,11 @@ import dev.quorate.model.HostName;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -25,6 +27,13 @@ public final class CertificateReader {
     } catch (GeneralSecurityException _) {
       return CertificateFacts.UNREADABLE;
     }
+  }
+
+  /** Returns when the first certificate expires; empty if the text is invalid. */
+  public static Optional<Instant> findExpiry(String pem) {
+    return Optional.of(read(pem))
+        .filter(facts -> !facts.equals(CertificateFacts.UNREADABLE))
+        .map(CertificateFacts::expiresAt);
   }
 
   /** Returns the subjects of all certificates in the text; empty if the text is invalid. */
