@@ -6,8 +6,10 @@ import dev.quorate.api.BlockedStatus;
 import dev.quorate.api.Condition;
 import dev.quorate.api.MemberStatus;
 import dev.quorate.api.ZookeeperClusterStatus;
+import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.QuorumConfig;
+import dev.quorate.model.Reason;
 import dev.quorate.testing.ObservedStates;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -159,7 +161,10 @@ class StatusPropertiesTest {
               .containsOnly(planned.plan().revisions().orElseThrow().voters());
           assertThat(planned.executionResult().failure()).isEmpty();
           assertThat(planned.validated().ensemble().paused()).isFalse();
-          assertThat(run.status().blocked()).isEmpty();
+          assertThat(planned.plan().blockers())
+              .as("only reminders and write conflicts leave an ensemble Ready")
+              .allMatch(
+                  b -> Stage.isReminder(b.reason()) || b.reason() == Reason.SITUATION_CHANGED);
         });
   }
 
