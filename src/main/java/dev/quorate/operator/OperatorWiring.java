@@ -44,6 +44,7 @@ import dev.quorate.operator.config.ClusterDomainDetector;
 import dev.quorate.operator.config.OperatorConfig;
 import dev.quorate.runtime.resource.ControllerGroup;
 import dev.quorate.runtime.write.EventPublisher;
+import dev.quorate.tables.BundledTables;
 import dev.quorate.zookeeper.ClientProbeSession;
 import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
 import dev.quorate.zookeeper.FourLetterClient;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.apiserver.ControlPlane;
 import dev.quorate.model.Labels;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Kubectl;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.validation.context.VersionTable.ReleaseSeries;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.local.process.ZooKeeperProcess;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.BareEnsemble;
 import java.io.IOException;
 import java.net.URI;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.validation.context.VersionTable.ReleaseSeries;
 import dev.quorate.local.process.ZooKeeperDistribution;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

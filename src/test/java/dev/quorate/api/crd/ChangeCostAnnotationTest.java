@@ -7,7 +7,7 @@ import dev.quorate.api.Change;
 import dev.quorate.api.Cost;
 import dev.quorate.api.ZookeeperClusterSpec;
 import dev.quorate.api.ZookeeperClusterStatus;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

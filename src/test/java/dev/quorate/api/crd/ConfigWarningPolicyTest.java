@@ -1,6 +1,6 @@
 package dev.quorate.api.crd;
 
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.GoldenFile;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.GoldenFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.api.ZookeeperClusterSpec;
 import dev.quorate.api.ZookeeperClusterStatus;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.FieldCase;
 import dev.quorate.testing.FieldCases;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import dev.quorate.api.ZookeeperBackupSpec;
 import dev.quorate.api.ZookeeperUserSpec;
 import dev.quorate.api.ZookeeperZnodeSpec;
 import dev.quorate.model.Labels;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.GeneratedBlock;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import dev.quorate.ensemble.validation.context.ConfigKeys;
 import dev.quorate.ensemble.validation.context.ConfigKeys.Bounds;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.local.process.ZooKeeperProcess;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.BareEnsemble;
 import dev.quorate.testing.Eventually;
 import java.util.Map;

@@ -6,7 +6,7 @@ import dev.quorate.ensemble.desired.config.ZooCfg;
 import dev.quorate.ensemble.validation.context.ConfigKeys;
 import dev.quorate.ensemble.validation.context.ConfigKeys.Bounds;
 import dev.quorate.model.Ensemble;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Topologies;
 import java.util.Map;

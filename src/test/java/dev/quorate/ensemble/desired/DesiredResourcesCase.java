@@ -17,7 +17,7 @@ import dev.quorate.model.ServerLine;
 import dev.quorate.model.TlsSettings;
 import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.GoldenFolder;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -9,7 +9,7 @@ import dev.quorate.ensemble.validation.EnsembleValidator;
 import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.TlsFactsBuilder;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -3,7 +3,7 @@ package dev.quorate.ensemble.validation;
 import static java.util.stream.Collectors.joining;
 
 import dev.quorate.ensemble.validation.context.VersionTable.Advisory;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.GeneratedBlock;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.validation.context.ConfigKeys;
 import dev.quorate.ensemble.validation.context.Violation;
 import dev.quorate.ensemble.validation.rule.ConfigValueRules;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.quorate.ensemble.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,7 +3,7 @@ package dev.quorate.ensemble.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.validation.rule.OfficialImageRules;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -7,7 +7,7 @@ import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.Violation;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ZooKeeperVersion;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Optional;

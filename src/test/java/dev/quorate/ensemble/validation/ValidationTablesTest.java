@@ -9,7 +9,7 @@ import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.ensemble.validation.context.VersionTable;
 import dev.quorate.ensemble.validation.context.VersionTable.Advisory;
 import dev.quorate.model.ZooKeeperVersion;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Role;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Optional;

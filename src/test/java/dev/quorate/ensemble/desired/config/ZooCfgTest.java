@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.desired.pod.JvmFlags;
 import dev.quorate.ensemble.validation.context.ConfigKeys;
 import dev.quorate.model.TlsStage;
-import dev.quorate.operator.BundledTables;
+import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.Ensembles;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package dev.quorate.operator;
+package dev.quorate.tables;
 
 import dev.quorate.ensemble.validation.context.ValidationTables;
 import java.io.IOException;
@@ -6,8 +6,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Loads the table of ZooKeeper versions and the table of zoo.cfg keys from the operator's
- * classpath, for use by validation.
+ * Loads the table of ZooKeeper versions and the table of zoo.cfg keys from the classpath, for use
+ * by validation.
  */
 public final class BundledTables {
   private BundledTables() {}
@@ -21,7 +21,7 @@ public final class BundledTables {
     try (var stream =
         ValidationTables.class.getResourceAsStream("/dev/quorate/validation/" + name)) {
       if (stream == null) {
-        throw new IllegalStateException("the operator's jar is missing the resource " + name);
+        throw new IllegalStateException("the jar is missing the resource " + name);
       }
       return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
