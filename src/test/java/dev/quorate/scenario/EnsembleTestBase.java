@@ -155,7 +155,9 @@ abstract class EnsembleTestBase {
 
     assertThat(cluster.operatorRequests().evictedSince(start)).isEqualTo(order);
     assertThat(liveMembers.epoch() - epoch).as("elections").isEqualTo(1);
-    reporter.publishEntry(description, load.formatTimings(start));
+    if (load != null) {
+      reporter.publishEntry(description, load.formatTimings(start));
+    }
     return versions;
   }
 }

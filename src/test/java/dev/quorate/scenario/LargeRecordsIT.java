@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class LargeRecordsIT extends EnsembleTestBase {
   private static final int BATCHES = 12;
   private static final int PER_BATCH = 1000;
-  private static final String ADVICE = "set jute.maxbuffer to 3145728";
+  private static final String ADVICE = "jute.maxbuffer to 3145728";
 
   /** ZooKeeper's default limit. */
   private static final String LOW_LIMIT = "config: {jute.maxbuffer.extrasize: \"1048575\"}";
