@@ -1,5 +1,6 @@
 package dev.quorate.backup;
 
+import dev.quorate.model.RecordLimit;
 import dev.quorate.model.job.MemberLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -56,7 +57,28 @@ public final class MemberCapacityCheck {
     }
   }
 
-  private List<String> findProblems() {
+  /** Describes the keys of {@code spec.config} whose defaults do not suit the data. */
+  static List<String> describeRequiredConfig(DataTree tree) {
+    var check = new MemberCapacityCheck(tree, MemberLimits.UNKNOWN);
+    check.measureAll();
+    List<String> settings = new ArrayList<>();
+    if (check.largestField + REQUEST_OVERHEAD > RecordLimit.DEFAULT_REQUEST) {
+      settings.add(
+          ("The znode %s has %d bytes. Set jute.maxbuffer: \"%d\" or more in spec.config, and the"
+                  + " same value in the clients, so that they can read and write it.")
+              .formatted(
+                  abbreviate(check.largestFieldPath), check.largestField, check.neededBuffer()));
+    }
+    if (!tree.getTtls().isEmpty()) {
+      settings.add(
+          ("The data has TTL znodes, for example %s. Set extendedTypesEnabled: \"true\" in"
+                  + " spec.config before you restore.")
+              .formatted(abbreviate(Collections.min(tree.getTtls()))));
+    }
+    return settings;
+  }
+
+  private void measureAll() {
     var paths = new ArrayDeque<>(List.of(""));
     while (!paths.isEmpty()) {
       var path = paths.pop();
@@ -66,6 +88,10 @@ public final class MemberCapacityCheck {
         node.getChildren().forEach(child -> paths.push(path + "/" + child));
       }
     }
+  }
+
+  private List<String> findProblems() {
+    measureAll();
     List<String> problems = new ArrayList<>();
     if (largestField > limits.maxFieldBytes()) {
       problems.add(

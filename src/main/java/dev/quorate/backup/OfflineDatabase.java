@@ -47,17 +47,11 @@ public final class OfflineDatabase {
   private static final int SNAPSHOT_VERSION = 2;
   private static final long DEFAULT_DB_ID = -1;
 
-  static {
-    // Without this property, the ephemeral owner field of a TTL znode is read as a session ID.
-    System.setProperty("zookeeper.extendedTypesEnabled", "true");
-  }
-
   private final DataTree tree;
   private final ConcurrentHashMap<Long, Integer> sessions;
   private final long currentEpoch;
 
-  private OfflineDatabase(
-      DataTree tree, ConcurrentHashMap<Long, Integer> sessions, long currentEpoch) {
+  OfflineDatabase(DataTree tree, ConcurrentHashMap<Long, Integer> sessions, long currentEpoch) {
     this.tree = tree;
     this.sessions = sessions;
     this.currentEpoch = currentEpoch;
@@ -106,17 +100,7 @@ public final class OfflineDatabase {
   public static OfflineDatabase loadFromBackup(Path file) throws IOException {
     var tree = new PortableDataTree();
     var sessions = new ConcurrentHashMap<Long, Integer>();
-    try (var stream = new CheckedInputStream(openSnapshot(file), new Adler32())) {
-      var archive = BinaryInputArchive.getArchive(stream);
-      FileSnap.deserialize(tree, sessions, archive);
-      SnapStream.checkSealIntegrity(stream, archive);
-      if (tree.deserializeZxidDigest(archive, 0)) {
-        SnapStream.checkSealIntegrity(stream, archive);
-      }
-      if (tree.deserializeLastProcessedZxid(archive)) {
-        SnapStream.checkSealIntegrity(stream, archive);
-      }
-    }
+    readSnapshot(openSnapshot(file), 0, tree, sessions);
     // Reject a fuzzy snapshot, which a member wrote while it was serving.
     var digest = tree.getDigestFromLoadedSnapshot();
     if (digest == null || digest.getDigest() != tree.getTreeDigest()) {
@@ -125,6 +109,27 @@ public final class OfflineDatabase {
               + " Quorate backup created");
     }
     return new OfflineDatabase(tree, sessions, 0);
+  }
+
+  /**
+   * Reads an uncompressed snapshot into the tree and the sessions, and closes the stream.
+   *
+   * @param startZxid the zxid in the name of a server's snapshot; 0 for a backup
+   */
+  static void readSnapshot(
+      InputStream in, long startZxid, DataTree tree, Map<Long, Integer> sessions)
+      throws IOException {
+    try (var stream = new CheckedInputStream(in, new Adler32())) {
+      var archive = BinaryInputArchive.getArchive(stream);
+      FileSnap.deserialize(tree, sessions, archive);
+      SnapStream.checkSealIntegrity(stream, archive);
+      if (tree.deserializeZxidDigest(archive, startZxid)) {
+        SnapStream.checkSealIntegrity(stream, archive);
+      }
+      if (tree.deserializeLastProcessedZxid(archive)) {
+        SnapStream.checkSealIntegrity(stream, archive);
+      }
+    }
   }
 
   /** Opens the snapshot in a backup file, which may be gzipped or already unpacked. */
@@ -181,7 +186,7 @@ public final class OfflineDatabase {
     trackSession(entry, sessions);
   }
 
-  private static void trackSession(TxnLogEntry entry, Map<Long, Integer> sessions) {
+  static void trackSession(TxnLogEntry entry, Map<Long, Integer> sessions) {
     var header = entry.getHeader();
     if (entry.getTxn() instanceof CreateSessionTxn session) {
       sessions.put(header.getClientId(), session.getTimeOut());

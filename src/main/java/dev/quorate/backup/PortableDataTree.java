@@ -15,10 +15,15 @@ import org.apache.zookeeper.server.DataTree;
  * serializeLastProcessedZxid.enabled} is false. ZooKeeper itself expects the sections that its own
  * settings would write.
  */
-final class PortableDataTree extends DataTree {
+class PortableDataTree extends DataTree {
   static final int DIGEST_VERSION = 2;
 
   private static final int DIGEST_SECTION = Long.BYTES + Integer.BYTES + Long.BYTES;
+
+  static {
+    // Without this property, the ephemeral owner field of a TTL znode is read as a session ID.
+    System.setProperty("zookeeper.extendedTypesEnabled", "true");
+  }
 
   private long lastZxidWithoutDigest;
 

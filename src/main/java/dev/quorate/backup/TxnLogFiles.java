@@ -88,6 +88,13 @@ public final class TxnLogFiles {
     return listByZxid(directory, LOG_PREFIX);
   }
 
+  /** Leaves out the log files, given oldest first, that end before the transaction with a zxid. */
+  static List<Path> logsFrom(List<Path> logs, long zxid) {
+    long started =
+        logs.stream().filter(log -> Long.compareUnsigned(zxidOf(log), zxid) <= 0).count();
+    return logs.subList((int) Math.max(0, started - 1), logs.size());
+  }
+
   /** Returns the files whose names consist of the prefix and a zxid, oldest first. */
   public static List<Path> listByZxid(Path directory, String prefix) throws IOException {
     try (var files = Files.list(directory)) {

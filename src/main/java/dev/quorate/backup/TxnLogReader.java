@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.zip.Adler32;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.zookeeper.ZooDefs;
@@ -28,10 +29,28 @@ import org.apache.zookeeper.txn.TxnHeader;
  */
 final class TxnLogReader implements AutoCloseable {
   private static final int DIGEST_BYTES = Integer.BYTES + Long.BYTES;
-  private static final int END_OF_RECORD = 'B';
+  static final int END_OF_RECORD = 'B';
 
-  private final Deque<Path> files = new ArrayDeque<>();
+  /** The checksum and the length that precede each record. */
+  static final int RECORD_PREFIX_BYTES = Long.BYTES + Integer.BYTES;
+
+  private static final int FILE_HEADER_BYTES = 2 * Integer.BYTES + Long.BYTES;
+
+  /** Is called when the reader finds no further complete record in a file. */
+  interface FileEndListener {
+    /**
+     * Reports where the reader stopped.
+     *
+     * @param offset the position after the last complete record; 0 if the file has no header
+     */
+    void onFileEnd(Path file, long offset) throws IOException;
+  }
+
+  private final Deque<Path> files;
   private final long after;
+  private final FileEndListener listener;
+  private Path currentFile;
+  private long offset;
   private DataInputStream in = new DataInputStream(InputStream.nullInputStream());
 
   /**
@@ -41,13 +60,24 @@ final class TxnLogReader implements AutoCloseable {
    * @param after the zxid of the last transaction to skip
    */
   TxnLogReader(Path directory, long after) throws IOException {
+    this(TxnLogFiles.logsFrom(TxnLogFiles.listLogs(directory), after), after, (_, _) -> {});
+  }
+
+  /**
+   * Opens a log that consists of the given files.
+   *
+   * @param files the log files, oldest first
+   * @param after the zxid of the last transaction to skip
+   */
+  TxnLogReader(List<Path> files, long after, FileEndListener listener) {
+    this.files = new ArrayDeque<>(files);
     this.after = after;
-    for (var file : TxnLogFiles.listLogs(directory)) {
-      if (Long.compareUnsigned(TxnLogFiles.zxidOf(file), after) <= 0) {
-        files.clear();
-      }
-      files.add(file);
-    }
+    this.listener = listener;
+  }
+
+  /** Returns the file that is being read; null before the first file and after the last. */
+  Path currentFile() {
+    return currentFile;
   }
 
   /** Returns the next transaction, or null at the end of the log. */
@@ -55,16 +85,27 @@ final class TxnLogReader implements AutoCloseable {
     while (true) {
       byte[] record = readRecord();
       if (record.length > 0) {
+        offset += RECORD_PREFIX_BYTES + record.length + 1;
         var entry = parse(record);
         if (Long.compareUnsigned(entry.getHeader().getZxid(), after) > 0) {
           return entry;
         }
-      } else if (files.isEmpty()) {
+      } else if (!openNextFile()) {
         return null;
-      } else {
-        open(files.remove());
       }
     }
+  }
+
+  private boolean openNextFile() throws IOException {
+    if (currentFile != null) {
+      listener.onFileEnd(currentFile, offset);
+    }
+    currentFile = files.poll();
+    offset = 0;
+    if (currentFile != null) {
+      open(currentFile);
+    }
+    return currentFile != null;
   }
 
   private void open(Path file) throws IOException {
@@ -82,6 +123,7 @@ final class TxnLogReader implements AutoCloseable {
     if (header.getMagic() != FileTxnLog.TXNLOG_MAGIC) {
       throw new IOException(file.getFileName() + " is not a transaction log");
     }
+    offset = FILE_HEADER_BYTES;
   }
 
   /**

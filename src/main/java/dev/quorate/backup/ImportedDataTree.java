@@ -1,0 +1,158 @@
+package dev.quorate.backup;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import org.apache.zookeeper.KeeperException.NoNodeException;
+import org.apache.zookeeper.KeeperException.NodeExistsException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.server.DataNode;
+
+/**
+ * A data tree that notices transactions that do not fit its znodes. A server ignores them, because
+ * a fuzzy snapshot already contains some later changes. Before ZooKeeper 3.6, a log has no digests,
+ * and such a conflict is the only sign that the end of an epoch is missing.
+ */
+final class ImportedDataTree extends PortableDataTree {
+  private static final List<ACL> UNKNOWN_ACL = List.of(new ACL(0, new Id("unknown", "")));
+
+  private final List<String> pathsWithUnknownAcl = new ArrayList<>();
+
+  /** A fuzzy snapshot may lack a parent only if a later transaction deletes it. */
+  private final SortedSet<String> missingParents = new TreeSet<>();
+
+  private long snapshotEndZxid;
+  private String conflict;
+
+  /** Visits all znodes outside {@code /zookeeper}, parents first. */
+  void forEachApplicationZnode(BiConsumer<String, DataNode> visitor) {
+    forEachZnode((path, node) -> {
+      if (!isSystemPath(path)) {
+        visitor.accept(path, node);
+      }
+    });
+  }
+
+  private void forEachZnode(BiConsumer<String, DataNode> visitor) {
+    var paths = new ArrayDeque<>(List.of(""));
+    while (!paths.isEmpty()) {
+      var path = paths.pop();
+      var node = getNode(path);
+      visitor.accept(path.isEmpty() ? "/" : path, node);
+      node.getChildren().forEach(child -> paths.push(path + "/" + child));
+    }
+  }
+
+  private static boolean isSystemPath(String path) {
+    return (path + "/").startsWith(ZooDefs.ZOOKEEPER_NODE_SUBTREE);
+  }
+
+  /**
+   * Prepares a loaded snapshot for the replay of its log. A snapshot starts with the table of ACLs,
+   * so it lacks those that were first used while it was written. Their numbers would be confused
+   * with those that the replay assigns, so they are replaced with a placeholder.
+   *
+   * @param endZxid the last transaction that the snapshot is known to contain
+   */
+  void prepareReplay(long endZxid) throws NoNodeException {
+    snapshotEndZxid = endZxid;
+    forEachZnode((path, node) -> {
+      if (!hasKnownAcl(node)) {
+        pathsWithUnknownAcl.add(path);
+      }
+    });
+    // All unknown numbers must be released before the placeholder is assigned one of them.
+    replaceUnknownAcls(null);
+    replaceUnknownAcls(UNKNOWN_ACL);
+  }
+
+  private boolean hasKnownAcl(DataNode node) {
+    try {
+      return getACL(node) != null;
+    } catch (RuntimeException _) {
+      return false;
+    }
+  }
+
+  private void replaceUnknownAcls(List<ACL> acl) throws NoNodeException {
+    for (var path : pathsWithUnknownAcl) {
+      setACL(path, acl, getNode(path).stat.getAversion());
+    }
+  }
+
+  /** Describes a transaction that did not fit the data. */
+  Optional<String> conflict() {
+    return Optional.ofNullable(conflict);
+  }
+
+  /** Describes something that the snapshot lacks and that no transaction has supplied. */
+  Optional<String> findMissingData() {
+    if (!missingParents.isEmpty()) {
+      return Optional.of("the znode " + missingParents.first());
+    }
+    return pathsWithUnknownAcl.stream()
+        .filter(path -> getNode(path) != null && getACL(getNode(path)).equals(UNKNOWN_ACL))
+        .findFirst()
+        .map(path -> "the ACL of " + path);
+  }
+
+  @Override
+  public void createNode(
+      String path,
+      byte[] data,
+      List<ACL> acl,
+      long owner,
+      int parentCversion,
+      long zxid,
+      long time,
+      Stat result)
+      throws NoNodeException, NodeExistsException {
+    var parentPath = path.substring(0, path.lastIndexOf('/'));
+    var parent = getNode(parentPath);
+    if (parent == null) {
+      missingParents.add(parentPath);
+    } else if (mustFit(path, zxid) && parentCversion > parent.stat.getCversion() + 1L) {
+      conflict = "it creates %s, but earlier children of its parent are missing".formatted(path);
+    }
+    super.createNode(path, data, acl, owner, parentCversion, zxid, time, result);
+  }
+
+  @Override
+  public Stat setData(String path, byte[] data, int version, long zxid, long time)
+      throws NoNodeException {
+    var node = getNode(path);
+    if (node != null && mustFit(path, zxid) && version - node.stat.getVersion() > 1) {
+      conflict =
+          "it writes version %d of %s, which has version %d"
+              .formatted(version, path, node.stat.getVersion());
+    }
+    return super.setData(path, data, version, zxid, time);
+  }
+
+  /**
+   * Also deletes the children. They can only stem from a fuzzy snapshot of a later znode with the
+   * same path, and ZooKeeper would not attach them to that znode when the log creates it.
+   */
+  @Override
+  public void deleteNode(String path, long zxid) throws NoNodeException {
+    missingParents.remove(path);
+    var node = getNode(path);
+    if (node != null) {
+      for (var child : List.copyOf(node.getChildren())) {
+        deleteNode(path + "/" + child, zxid);
+      }
+    }
+    super.deleteNode(path, zxid);
+  }
+
+  private boolean mustFit(String path, long zxid) {
+    return zxid > snapshotEndZxid && !isSystemPath(path);
+  }
+}

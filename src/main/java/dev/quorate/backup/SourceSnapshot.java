@@ -1,0 +1,114 @@
+package dev.quorate.backup;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.zookeeper.KeeperException.NoNodeException;
+import org.apache.zookeeper.server.persistence.SnapStream;
+import org.apache.zookeeper.txn.TxnHeader;
+
+/**
+ * The state from which an import starts: a server's snapshot, or an empty tree. A snapshot contains
+ * all transactions up to its start zxid, and some of those up to its end zxid.
+ */
+final class SourceSnapshot {
+  private final ImportedDataTree tree = new ImportedDataTree();
+  private final ConcurrentHashMap<Long, Integer> sessions = new ConcurrentHashMap<>();
+  private final Optional<Path> file;
+  private long newestChangeZxid;
+  private long newestWriteZxid;
+  private long newestWriteTime;
+  private long endZxid;
+
+  private SourceSnapshot(Optional<Path> file) {
+    this.file = file;
+  }
+
+  /** Returns the state before the first transaction. */
+  static SourceSnapshot empty() {
+    return new SourceSnapshot(Optional.empty());
+  }
+
+  /**
+   * Loads a snapshot file.
+   *
+   * @throws IOException if the file is damaged or incomplete
+   */
+  static SourceSnapshot load(Path file) throws IOException {
+    var snapshot = new SourceSnapshot(Optional.of(file));
+    try {
+      OfflineDatabase.readSnapshot(
+          open(file), snapshot.startZxid(), snapshot.tree, snapshot.sessions);
+      snapshot.findEnd();
+      snapshot.tree.prepareReplay(snapshot.endZxid);
+    } catch (NoNodeException | RuntimeException e) {
+      // ZooKeeper parses the content before it compares the checksum.
+      throw new IOException(RejectedImportException.describe(e), e);
+    }
+    snapshot.tree.lastProcessedZxid = snapshot.startZxid();
+    return snapshot;
+  }
+
+  private static InputStream open(Path file) throws IOException {
+    return file.toString().endsWith(".snappy")
+        ? new BufferedInputStream(SnapStream.getInputStream(file.toFile()))
+        : OfflineDatabase.openSnapshot(file);
+  }
+
+  /** Before ZooKeeper 3.6, only the zxids of the znodes show that a snapshot is fuzzy. */
+  private void findEnd() {
+    tree.forEachApplicationZnode((_, node) -> {
+      var stat = node.stat;
+      newestChangeZxid = Math.max(newestChangeZxid, Math.max(stat.getMzxid(), stat.getPzxid()));
+      if (stat.getMzxid() > newestWriteZxid) {
+        newestWriteZxid = stat.getMzxid();
+        newestWriteTime = stat.getMtime();
+      }
+    });
+    var digest = tree.getDigestFromLoadedSnapshot();
+    long recordedEnd = digest == null ? tree.lastZxidWithoutDigest() : digest.getZxid();
+    endZxid = Math.max(startZxid(), Math.max(newestChangeZxid, recordedEnd));
+  }
+
+  /** Returns whether the snapshot has the result of a different transaction with the same zxid. */
+  boolean contradicts(TxnHeader header) {
+    return header.getZxid() == newestWriteZxid && header.getTime() != newestWriteTime;
+  }
+
+  /**
+   * Returns whether a log that ends with this zxid continued until the snapshot was taken. After an
+   * election, a snapshot may be named after the start of the epoch, which is not a transaction.
+   */
+  boolean isReachedBy(long lastLoggedZxid) {
+    boolean startsEpoch = (int) startZxid() == 0;
+    return lastLoggedZxid > 0 && lastLoggedZxid >= (startsEpoch ? newestChangeZxid : startZxid());
+  }
+
+  Optional<Path> file() {
+    return file;
+  }
+
+  /** Returns the name for messages. */
+  String name() {
+    return file.map(Path::toString).orElse("the empty data tree");
+  }
+
+  long startZxid() {
+    return file.map(TxnLogFiles::zxidOf).orElse(0L);
+  }
+
+  long endZxid() {
+    return endZxid;
+  }
+
+  ImportedDataTree tree() {
+    return tree;
+  }
+
+  ConcurrentHashMap<Long, Integer> sessions() {
+    return sessions;
+  }
+}
