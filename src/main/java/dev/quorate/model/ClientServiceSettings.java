@@ -17,8 +17,12 @@ import java.util.stream.Stream;
  * @param shared the Service that routes to all members
  * @param external one Service per voter, for clients outside the Kubernetes cluster, with its
  *     external host and ports; empty unless the spec requests them
+ * @param adoptedPorts the port that clients connect to, by the name of an adopted Service
  */
-public record ClientServiceSettings(Service shared, SortedMap<MemberId, ExternalService> external) {
+public record ClientServiceSettings(
+    Service shared,
+    SortedMap<MemberId, ExternalService> external,
+    Map<String, Integer> adoptedPorts) {
 
   /** Creates settings with only the shared Service and no restriction of source addresses. */
   public ClientServiceSettings(
@@ -33,7 +37,8 @@ public record ClientServiceSettings(Service shared, SortedMap<MemberId, External
             .withType(type)
             .endSpec()
             .build(),
-        Collections.emptySortedMap());
+        Collections.emptySortedMap(),
+        Map.of());
   }
 
   /**

@@ -137,5 +137,10 @@ public final class ResourceKeys {
   public static final String TLS_KEY = "tls.key";
   public static final String TLS_CA = "ca.crt";
 
+  /**
+   * The key of the rollback Secret: a JSON array of the objects as they were before an adoption.
+   */
+  public static final String ROLLBACK_OBJECTS = "objects.json";
+
   private ResourceKeys() {}
 }

@@ -3,6 +3,7 @@ package dev.quorate.model;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Derives the names of all Kubernetes objects, DNS names and server lines of one ensemble from the
@@ -104,6 +105,11 @@ public record ResourceNames(
     return cluster + "-superuser";
   }
 
+  /** Returns the name of the Secret with the objects that the rollback of an adoption restores. */
+  public String rollbackSecret() {
+    return cluster + "-rollback";
+  }
+
   /** Returns the name of the Secret with the CA private keys. No pod mounts it. */
   public String caSecret() {
     return cluster + "-ca";
@@ -191,7 +197,23 @@ public record ResourceNames(
    * ID.
    */
   public boolean isManaged(ServerLine server) {
-    return server.host().equals(host(server.id()));
+    return server.host().equals(host(server.id())) || hasShortHostName(server);
+  }
+
+  /**
+   * Returns whether a server line names an adopted member as some charts do: by its pod and its
+   * Service, without the cluster domain.
+   */
+  public boolean hasShortHostName(ServerLine server) {
+    String podAndService = pod(server.id()) + "." + membersService();
+    return isAdopted()
+        && Stream.of("", "." + namespace, "." + namespace + ".svc")
+            .anyMatch(suffix -> server.host().equals(podAndService + suffix));
+  }
+
+  /** Replaces a short host name, for which members have no host alias, with the full one. */
+  public ServerLine withFullHostName(ServerLine server) {
+    return hasShortHostName(server) ? server.withHost(host(server.id())) : server;
   }
 
   /**
@@ -199,9 +221,10 @@ public record ResourceNames(
    * was written.
    */
   public boolean isManagedInAnyDomain(ServerLine server) {
-    return server
-        .host()
-        .startsWith("%s.%s.%s.svc.".formatted(pod(server.id()), membersService(), namespace));
+    return hasShortHostName(server)
+        || server
+            .host()
+            .startsWith("%s.%s.%s.svc.".formatted(pod(server.id()), membersService(), namespace));
   }
 
   /** Returns the default server line of an operator-managed member. */

@@ -127,6 +127,10 @@ public record ServerLine(
         WILDCARD_ADDRESSES.contains(port.host()) ? new ClientPort(host, port.number()) : port);
   }
 
+  public ServerLine withHost(String newHost) {
+    return new ServerLine(id, newHost, quorumPort, electionPort, role, client, secureClient);
+  }
+
   public ServerLine withRole(Role newRole) {
     return new ServerLine(id, host, quorumPort, electionPort, newRole, client, secureClient);
   }

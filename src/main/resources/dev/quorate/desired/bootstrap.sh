@@ -165,6 +165,12 @@ is_adopted_volume() {
   has_database && ! is_of_another_history && grep -q "^server\.$id=.*:participant;" "$membership"
 }
 
+# A standalone server ignores myid, so the file may be missing or have any value.
+give_id_to_standalone_volume() {
+  [[ ${QUORATE_ADOPTED:-} == true && ! -e $record && -z $(list_versions) ]] || return 0
+  ! has_only_this_member "$membership" || ! has_database || write_identity
+}
+
 take_up_adopted_volume() {
   mkdir -p "$conf"
   forget_marker

@@ -312,7 +312,9 @@ find_bootstrap_blocker() {
 # A volume that was copied from another ensemble would make this member connect to the members of that ensemble.
 check_own_name_on_volume() {
   [[ -n $list ]] && names_me "$list" && names_me "$membership" || return 0
-  grep -qF "server.$id=$own_name:" "$list" ||
+  local name
+  name=$(sed -n "s/^server\.$id=\([^:]*\):.*/\1/p" "$list")
+  [[ $name == "$own_name" || (${QUORATE_ADOPTED:-} == true && $name == *.* && $own_name == "$name".*) ]] ||
     refuse "$FOREIGN_VOLUME" "the volume at $data comes from another cluster: in ${list##*/}, server.$id is not $own_name." \
       "Nothing was changed. To discard the data and join empty, delete the PVC; to import the data, copy it from its source with a ZooKeeper client."
 }
@@ -489,6 +491,7 @@ main() {
   read_environment
   check_mounts
   check_access
+  give_id_to_standalone_volume
   check_identity
   wait_for_own_name
   choose_dynamic_config

@@ -7,6 +7,11 @@ import dev.quorate.ensemble.plan.WriteResult;
 /** Fails on the writes that the simulation does not model, which no simulated scenario may need. */
 interface UnmodelledWrites extends ClusterWriter {
   @Override
+  default WriteResult saveForRollback(Action.SaveForRollback action) {
+    throw new UnsupportedOperationException("the simulation has no adoption");
+  }
+
+  @Override
   default WriteResult adopt(Action.AdoptObject action) {
     throw new UnsupportedOperationException("nobody is adopted here");
   }

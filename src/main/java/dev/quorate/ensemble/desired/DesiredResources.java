@@ -216,7 +216,8 @@ public record DesiredResources(
         .withNewSpec()
         .withSelector(Labels.roleSelector(ensemble.names().cluster(), Role.VOTER))
         .addNewPort()
-        .withPort(ServerLine.CLIENT_PORT)
+        .withPort(
+            ensemble.clientService().adoptedPorts().getOrDefault(name, ServerLine.CLIENT_PORT))
         .withProtocol(ServerPort.PROTOCOL)
         .withNewTargetPort(ServerLine.CLIENT_PORT)
         .endPort()

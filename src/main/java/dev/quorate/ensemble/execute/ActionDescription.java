@@ -14,6 +14,7 @@ final class ActionDescription {
       case Action.CreateCertificates _ -> "create the TLS Secrets";
       case Action.AdvanceCaRotation _ -> "advance the CA rotation";
       case Action.AnnotatePvc a -> "annotate PVC " + a.pvc();
+      case Action.SaveForRollback _ -> "save the previous StatefulSet and Services for a rollback";
       case Action.AdoptObject t ->
           "label %s %s as managed by the operator".formatted(t.kind(), t.name());
       case Action.AnswerBootstrap a ->

@@ -21,6 +21,8 @@ public interface ClusterWriter {
 
   WriteResult annotatePvc(Action.AnnotatePvc action);
 
+  WriteResult saveForRollback(Action.SaveForRollback action);
+
   WriteResult adopt(Action.AdoptObject action);
 
   WriteResult answerBootstrap(Action.AnswerBootstrap action);

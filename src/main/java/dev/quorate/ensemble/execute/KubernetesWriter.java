@@ -154,6 +154,12 @@ final class KubernetesWriter implements ClusterWriter {
   }
 
   @Override
+  public WriteResult saveForRollback(Action.SaveForRollback action) {
+    return attempt(
+        action, () -> new RollbackSecretWriter(client, ensemble).save(action.statefulSetUid()));
+  }
+
+  @Override
   public WriteResult adopt(Action.AdoptObject action) {
     return attempt(action, () -> new AdoptionLabelWriter(client, namespace()).adopt(action));
   }

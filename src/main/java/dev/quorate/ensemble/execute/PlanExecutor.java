@@ -95,6 +95,7 @@ public final class PlanExecutor {
       case Action.CreateCertificates create -> writer.createCertificates(create);
       case Action.AdvanceCaRotation change -> writer.rotateCas(change);
       case Action.AnnotatePvc annotate -> writer.annotatePvc(annotate);
+      case Action.SaveForRollback save -> writer.saveForRollback(save);
       case Action.AdoptObject take -> writer.adopt(take);
       case Action.AnswerBootstrap answer -> writer.answerBootstrap(answer);
       case Action.RetryStart retry -> writer.retryStart(retry);

@@ -103,10 +103,12 @@ public final class StateCollector {
       ObservationRequest request,
       LiveObjects live,
       SortedMap<MemberId, PodFacts> pods,
-      Map<MemberId, Probed<ServerFacts>> servers,
+      Map<MemberId, Probed<ServerFacts>> reports,
       MemberWarningReader warningReader,
       ExternalCertificate externalCertificate) {
     var sets = StatefulSetReader.read(resourceNames, live);
+    int replicas = sets.containsKey(Role.VOTER) ? sets.get(Role.VOTER).replicas() : pods.size();
+    var servers = StandaloneServer.asOnlyVoter(resourceNames, replicas, pods, reports);
     var membership =
         MembershipReader.read(live.get(ConfigMap.class, resourceNames.membershipConfigMap()));
     SortedMap<MemberId, DataPvcFacts> pvcs = readDataPvcs(resourceNames, live);

@@ -70,6 +70,9 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
   /** Writes the operator's annotations to a member's PVC. */
   record AnnotatePvc(String pvc, String uid, Map<String, String> annotations) implements Harmless {}
 
+  /** Saves the objects that an adoption is about to change, for a rollback. */
+  record SaveForRollback(String statefulSetUid) implements Harmless {}
+
   /**
    * Labels a pod or PVC of a previous operator as managed by this operator.
    *

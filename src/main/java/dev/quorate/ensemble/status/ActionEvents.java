@@ -118,6 +118,7 @@ final class ActionEvents {
           Action.CreateSuperuser _,
           Action.CreateCertificates _,
           Action.AnnotatePvc _,
+          Action.SaveForRollback _,
           Action.AdoptObject _,
           Action.AnswerBootstrap _,
           Action.RetryStart _,

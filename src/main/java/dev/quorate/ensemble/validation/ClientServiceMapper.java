@@ -13,6 +13,7 @@ import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerPort;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -47,7 +48,20 @@ record ClientServiceMapper(
           .forEach(id -> external.put(id, externalService(id)));
     }
     return new ClientServiceSettings(
-        service(spec.type(), SpecValues.sortedMapOrEmpty(spec.annotations())), external);
+        service(spec.type(), SpecValues.sortedMapOrEmpty(spec.annotations())),
+        external,
+        adoptedPorts());
+  }
+
+  private Map<String, Integer> adoptedPorts() {
+    Map<String, Integer> ports = new TreeMap<>();
+    for (String name : resourceNames.origin().previousServices()) {
+      liveServices
+          .apply(name)
+          .flatMap(ServerPort::findClientPort)
+          .ifPresent(port -> ports.put(name, port.getPort()));
+    }
+    return ports;
   }
 
   private Service service(ServiceType type, Map<String, String> annotations) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.testing.MemberVolume;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -42,6 +43,32 @@ class AdoptedVolumeTest extends MemberScriptTestBase {
     new MemberVolume(member).withMyId(2);
 
     assertThat(startDecision()).doesNotContain("restarts as a member");
+  }
+
+  @Test
+  void standaloneServerGetsItsIdWhateverItsVolumeSays() throws Exception {
+    ensemble.membership(List.of(member.serverLine("participant")));
+    new MemberVolume(member).withMyId(0).withDatabase();
+
+    assertThat(startDecision()).startsWith("server.2 restarts as a member");
+    assertThat(member.dataDir().resolve("myid")).hasContent("2");
+  }
+
+  @Test
+  void volumeOfAnotherServerOfTheEnsembleIsStillRejected() throws Exception {
+    new MemberVolume(member).withMyId(1).withDatabase();
+
+    assertThat(startDecision()).contains("belongs to server.1");
+  }
+
+  @Test
+  void dynamicConfigurationMayHaveTheShortHostNamesOfTheSource() throws Exception {
+    var shortNames =
+        serverLines.stream().map(line -> line.replaceFirst("\\.svc\\.[^:]*", "")).toList();
+    assertThat(shortNames).isNotEqualTo(serverLines);
+    MemberVolume.ofMember(member, "100000000", shortNames);
+
+    assertThat(startDecision()).startsWith("server.2 restarts as a member");
   }
 
   /** The data that a joiner has copied so far looks the same, but may be incomplete. */

@@ -192,6 +192,11 @@ class PlanExecutorTest {
     }
 
     @Override
+    public WriteResult saveForRollback(Action.SaveForRollback action) {
+      return answer("save for rollback");
+    }
+
+    @Override
     public WriteResult adopt(Action.AdoptObject action) {
       return answer("take in");
     }

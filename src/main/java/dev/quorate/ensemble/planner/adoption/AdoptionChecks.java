@@ -71,8 +71,10 @@ final class AdoptionChecks {
     var host =
         Pattern.compile(
             Pattern.quote(resourceNames.votersStatefulSet())
-                + "-(\\d)\\."
-                + Pattern.quote(resourceNames.membersDomain()));
+                + "-(\\d{1,3})\\.%s(\\.%s(\\..*)?)?"
+                    .formatted(
+                        Pattern.quote(resourceNames.membersService()),
+                        Pattern.quote(resourceNames.namespace())));
     var firstIds = new TreeSet<Integer>();
     for (var server : servers) {
       var ordinal = host.matcher(server.host());
@@ -164,14 +166,15 @@ final class AdoptionChecks {
                     .formatted(name, MIGRATION_ADVICE)));
   }
 
+  /** A standalone server that is the only pod is observed as the leader of one voter. */
   private static Optional<Blocker> checkNotStandalone(ObservedState state) {
     return state
             .expectedMembers()
             .flatMap(member -> member.serving().stream())
             .anyMatch(serving -> serving.mode() == Mode.STANDALONE)
         ? blocked(
-            "a server runs in standalone mode and cannot be adopted; kubectl"
-                + " zk adopt check shows how to migrate its data")
+            "a server runs in standalone mode, so the pods do not share their data; scale the"
+                + " StatefulSet to 1, or import the data of one pod with kubectl zk adopt import")
         : Optional.empty();
   }
 

@@ -11,6 +11,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import java.util.function.Predicate;
  *   <li>The PVCs lose the label by which the previous operator finds and deletes them.
  *   <li>All members must serve, and their number must match the spec.
  *   <li>The user releases the ensemble from the previous operator, which would undo the next steps.
+ *   <li>The StatefulSet and the Services are saved for a rollback.
  *   <li>The pods get the labels with which a managed StatefulSet adopts them while they run.
  *   <li>Normal planning does the rest: PVC records, Services and {@link AdoptionRule}.
  * </ol>
@@ -89,9 +91,15 @@ public final class AdoptionPlanner {
 
   private static Optional<Preparation> relabelPods(Ensemble ensemble, ObservedState state) {
     var pods = findUnmanaged(state, POD);
-    return pods.isEmpty()
-        ? Optional.empty()
-        : Optional.of(relabel(ensemble, pods, "adding the operator's labels to the pods"));
+    if (pods.isEmpty()) {
+      return Optional.empty();
+    }
+    var relabelling = relabel(ensemble, pods, "adding the operator's labels to the pods");
+    List<Action> actions = new ArrayList<>();
+    findPreviousStatefulSet(ensemble, state)
+        .ifPresent(set -> actions.add(new Action.SaveForRollback(set.uid())));
+    actions.addAll(relabelling.actions());
+    return Optional.of(new Preparation(relabelling.stage(), actions, List.of()));
   }
 
   private static List<LiveObject> findUnmanaged(ObservedState state, String kind) {

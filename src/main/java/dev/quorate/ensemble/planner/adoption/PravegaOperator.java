@@ -15,11 +15,12 @@ public final class PravegaOperator {
   /**
    * Returns the commands that delete the resource but keep everything that it owns. The finalizer
    * is removed first: nothing removes it if that operator is already uninstalled, and removing it
-   * later would also remove the finalizer that keeps the pods from being deleted.
+   * later would also remove the finalizer that keeps the pods from being deleted. The reclaim
+   * policy protects the PVCs even if that operator has not yet seen them lose its label.
    */
   public static List<String> releaseCommands(ResourceNames resourceNames) {
     return List.of(
-        "kubectl -n %s patch %s %s --type=merge -p '{\"metadata\":{\"finalizers\":null}}'"
+        "kubectl -n %s patch %s %s --type=merge -p '{\"metadata\":{\"finalizers\":null},\"spec\":{\"persistence\":{\"reclaimPolicy\":\"Retain\"}}}'"
             .formatted(resourceNames.namespace(), RESOURCES, resourceNames.cluster()),
         "kubectl -n %s delete %s %s --cascade=orphan"
             .formatted(resourceNames.namespace(), RESOURCES, resourceNames.cluster()));

@@ -38,9 +38,15 @@ public final class AddressRepair {
     return repairFirst(input, server -> affectsOnlyClients(input, server));
   }
 
-  /** Repairs the address of an unsynced member, because the address may be the cause. */
+  /**
+   * Repairs the address of an unsynced member, because the address may be the cause. A short host
+   * name is not the cause, and the servers that still use it may not accept a reconfiguration.
+   */
   public static Optional<RuleResult> repairMember(PlanInput input, MemberId unsynced) {
-    return repairFirst(input, server -> server.id().equals(unsynced));
+    return repairFirst(
+        input,
+        server ->
+            server.id().equals(unsynced) && !input.ensemble().names().hasShortHostName(server));
   }
 
   private static Optional<RuleResult> repairFirst(PlanInput input, Predicate<ServerLine> filter) {

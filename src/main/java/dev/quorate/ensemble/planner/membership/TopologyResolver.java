@@ -158,6 +158,7 @@ public final class TopologyResolver {
   private static List<ServerLine> withJoiners(
       QuorumConfig committed, Ensemble ensemble, ObservedState state) {
     List<ServerLine> servers = new ArrayList<>(committed.servers());
+    servers.replaceAll(ensemble.names()::withFullHostName);
     servers.addAll(JoiningMembers.of(committed, ensemble, state));
     return servers;
   }

@@ -117,6 +117,7 @@ record SimulatedState(PlanInput input, ObservedState state) {
           Action.CreateCertificates _,
           Action.AdvanceCaRotation _,
           Action.AnnotatePvc _,
+          Action.SaveForRollback _,
           Action.AdoptObject _,
           Action.AnswerBootstrap _,
           Action.RetryStart _,

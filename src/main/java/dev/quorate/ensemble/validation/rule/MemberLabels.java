@@ -1,16 +1,13 @@
 package dev.quorate.ensemble.validation.rule;
 
 import dev.quorate.api.PodSettingsSpec;
-import dev.quorate.ensemble.validation.context.SpecValues;
+import dev.quorate.ensemble.validation.context.LabelSelectors;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Role;
-import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The labels that the pods of one role will have. Validation uses them to check whether a label
@@ -41,37 +38,6 @@ record MemberLabels(Role role, Map<String, String> known) {
     return new MemberLabels(role, labels);
   }
 
-  /** Converts a selector to one list of requirements, all of which a pod must satisfy. */
-  static List<LabelSelectorRequirement> requirements(LabelSelector selector) {
-    return Stream.concat(
-            SpecValues.sortedMapOrEmpty(selector.getMatchLabels()).entrySet().stream()
-                .map(label -> requirement(label.getKey(), "In", label.getValue())),
-            SpecValues.listOrEmpty(selector.getMatchExpressions()).stream())
-        .filter(requirement -> requirement.getKey() != null)
-        .toList();
-  }
-
-  static LabelSelectorRequirement requirement(String key, String operator, String value) {
-    return new LabelSelectorRequirement(key, operator, List.of(SpecValues.orDefault(value, "")));
-  }
-
-  /**
-   * Returns whether a label value satisfies the requirement.
-   *
-   * @param value null if the label is absent
-   */
-  static boolean isSatisfied(LabelSelectorRequirement requirement, String value) {
-    boolean listed =
-        value != null && SpecValues.listOrEmpty(requirement.getValues()).contains(value);
-    return switch (SpecValues.orDefault(requirement.getOperator(), "")) {
-      case "In" -> listed;
-      case "NotIn" -> !listed;
-      case "Exists" -> value != null;
-      case "DoesNotExist" -> value == null;
-      default -> false;
-    };
-  }
-
   boolean has(String key) {
     return known.containsKey(key)
         || UNIQUE_PER_POD.contains(key)
@@ -83,6 +49,6 @@ record MemberLabels(Role role, Map<String, String> known) {
     String key = requirement.getKey();
     return (has(key) && !known.containsKey(key))
         ? !"DoesNotExist".equals(requirement.getOperator())
-        : isSatisfied(requirement, known.get(key));
+        : LabelSelectors.isSatisfied(requirement, known.get(key));
   }
 }

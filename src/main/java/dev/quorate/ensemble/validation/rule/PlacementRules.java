@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.validation.rule;
 
 import dev.quorate.api.PodSettingsSpec;
+import dev.quorate.ensemble.validation.context.LabelSelectors;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
@@ -151,7 +152,7 @@ public final class PlacementRules {
   }
 
   private List<LabelSelectorRequirement> requirements(LabelSelector selector) {
-    return MemberLabels.requirements(
+    return LabelSelectors.requirements(
         SpecValues.orDefault(
             selector,
             new LabelSelector(List.of(), Labels.roleSelector(cluster, ownLabels.role()))));
@@ -160,7 +161,7 @@ public final class PlacementRules {
   private List<LabelSelectorRequirement> fromOwnLabels(List<String> keys, String operator) {
     return SpecValues.listOrEmpty(keys).stream()
         .filter(ownLabels.known()::containsKey)
-        .map(key -> MemberLabels.requirement(key, operator, ownLabels.known().get(key)))
+        .map(key -> LabelSelectors.requirement(key, operator, ownLabels.known().get(key)))
         .toList();
   }
 
@@ -237,8 +238,8 @@ public final class PlacementRules {
     }
     return term.getNamespaceSelector() == null
         ? listed.isEmpty()
-        : MemberLabels.requirements(term.getNamespaceSelector()).stream()
+        : LabelSelectors.requirements(term.getNamespaceSelector()).stream()
             .filter(requirement -> NAMESPACE_NAME.equals(requirement.getKey()))
-            .allMatch(requirement -> MemberLabels.isSatisfied(requirement, namespace));
+            .allMatch(requirement -> LabelSelectors.isSatisfied(requirement, namespace));
   }
 }

@@ -9,6 +9,7 @@ import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.testing.Ensembles;
@@ -72,7 +73,9 @@ class AdoptionPlannerTest {
   }
 
   private static List<String> relabelledNames(Plan plan) {
-    return plan.actions().stream().map(action -> ((Action.AdoptObject) action).name()).toList();
+    return plan.actions().stream()
+        .flatMap(action -> action instanceof Action.AdoptObject o ? Stream.of(o.name()) : null)
+        .toList();
   }
 
   private static void assertBlocked(Plan plan, Reason reason, String message) {
@@ -148,6 +151,7 @@ class AdoptionPlannerTest {
   @Test
   void podsAreRelabelledBeforeTheStatefulSetIsDeleted() {
     var plan = plan(RELEASED, ObservedStates.formedByOtherOperator(3));
+    assertThat(plan.actions()).startsWith(new Action.SaveForRollback("uid-of-set-of-voters"));
     assertThat(relabelledNames(plan)).containsExactly("zk-0", "zk-1", "zk-2");
   }
 
@@ -164,6 +168,22 @@ class AdoptionPlannerTest {
         .hasSize(3);
     int record = indexOf(plan, a -> a instanceof Action.Apply(ConfigMap map) && isFormed(map));
     assertThat(record).isBetween(0, indexOf(plan, a -> a instanceof Action.OrphanPods));
+  }
+
+  /** The members' host aliases and certificates cover only the full names. */
+  @Test
+  void shortHostNamesAreAdoptedAndRecordedInFull() {
+    var states = ObservedStates.formedByOtherOperator(3);
+    var servers =
+        states.build().quorum().config().ifKnown().orElseThrow().servers().stream()
+            .map(server -> server.withHost(server.host().replaceFirst("\\.svc.*", "")))
+            .toList();
+
+    var plan = plan(PODS_RELABELLED, states.committed(new QuorumConfig(0, servers)));
+
+    assertThat(plan.actions())
+        .anyMatch(a -> a instanceof Action.Apply(ConfigMap map) && isFormed(map))
+        .anyMatch(Action.OrphanPods.class::isInstance);
   }
 
   private static boolean isFormed(ConfigMap map) {
