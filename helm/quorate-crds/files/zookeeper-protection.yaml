@@ -478,3 +478,41 @@ metadata:
 spec:
   policyName: zookeeper-protect-definition
   validationActions: [Deny]
+---
+# After a migration, a GitOps tool may still apply the old manifests. Their selectors would take the members out of a Service
+# or a PodDisruptionBudget. kubectl zk adopt finish sets the label. This policy exempts no account.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: zookeeper-protect-migrated
+spec:
+  failurePolicy: Ignore
+  matchConstraints:
+    objectSelector:
+      matchExpressions: [{key: zookeeper.quorate.dev/migrated-to, operator: Exists}]
+    resourceRules:
+      - {apiGroups: [""], apiVersions: ["*"], operations: [UPDATE], resources: [services]}
+      - {apiGroups: [policy], apiVersions: ["*"], operations: [UPDATE], resources: [poddisruptionbudgets]}
+  variables:
+    - name: selector
+      expression: >-
+        request.resource.resource == 'services' ? object.spec.?selector.orValue({})
+        : object.spec.?selector.?matchLabels.orValue({})
+  validations:
+    - expression: >-
+        object.spec.?selector.orValue({}) == oldObject.spec.?selector.orValue({})
+        || 'zookeeper.quorate.dev/cluster' in variables.selector && variables.selector.all(key,
+        key.startsWith('zookeeper.quorate.dev/') || key + '=' + variables.selector[key] in
+        ['app.kubernetes.io/name=zookeeper', 'app.kubernetes.io/managed-by=quorate', 'app.kubernetes.io/component=server'])
+      messageExpression: >-
+        request.kind.kind + ' ' + oldObject.metadata.name + ' belongs to an ensemble that was migrated to Quorate; remove it from'
+        + ' the old manifests. To change its selector anyway, first run: kubectl label ' + request.resource.resource + ' '
+        + oldObject.metadata.name + ' -n ' + oldObject.metadata.namespace + ' zookeeper.quorate.dev/migrated-to-'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: zookeeper-protect-migrated
+spec:
+  policyName: zookeeper-protect-migrated
+  validationActions: [Deny]

@@ -28,11 +28,12 @@ class ProtectionChartsTest {
 
     var shipped = policies(Kustomize.build(Path.of("deploy/protection")));
     assertThat(shipped)
-        .hasSize(8)
+        .hasSize(9)
         .isEqualTo(policies(render(Chart.QUORATE, "{}")))
         .isEqualTo(policies(render(Chart.CRDS, "{}")));
     assertThat(policies(render(Chart.QUORATE, "crds: {keep: false, protection: {exempt: []}}")))
-        .hasSize(7)
+        .hasSize(8)
+        .filteredOn(policy -> !policy.contains("migrated-to"))
         .allMatch(policy -> policy.contains("usernamein[]"));
     assertThat(policies(render(Chart.QUORATE, "crds: {enabled: false}"))).isEmpty();
   }
