@@ -22,6 +22,7 @@ if %_found% LSS 25 goto unsupported_java
 rem These commands load the whole data tree.
 set "_memory=-Xmx192m"
 for %%c in (backup restore recover) do if "%~1"=="%%c" set "_memory=-XX:MaxRAMPercentage=60"
+if "%~1"=="adopt" if "%~2"=="import" set "_memory=-XX:MaxRAMPercentage=60"
 
 rem A batch file cannot detect redirected output, so quorate.screen is not set and the CLI always filters control characters.
 "%_java%" -Djute.maxbuffer=1073741823 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow %_memory% -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData "-Dquorate.program=%_program%" "-Dquorate.runbooks=%_home%\runbooks" -cp "%_home%\lib\*" dev.quorate.cli.Main %*

@@ -14,10 +14,10 @@ spec:
     spec:
       enableServiceLinks: false
       containers:
-        - name: zookeeper
+        - name: @NAME@-zookeeper
           image: docker.io/library/zookeeper:@RELEASE@
           ports: [{name: client, containerPort: 2181}, {name: follower, containerPort: 2888}, {name: election, containerPort: 3888}]
-          readinessProbe: {periodSeconds: 2, timeoutSeconds: 5, exec: {command: [bash, -c, "exec 3<>/dev/tcp/localhost/2181; echo srvr >&3; grep -q Mode: <&3"]}}
+          readinessProbe: {periodSeconds: 2, timeoutSeconds: 5, exec: {command: [bash, -c, "exec 3<>/dev/tcp/localhost/2181; echo ruok >&3; grep -q imok <&3"]}}
           securityContext: {runAsUser: 10000, runAsGroup: 0}
           env: [{name: SERVER_JVMFLAGS, value: "@JVM@ -Djute.maxbuffer=10485760"}]
           command:
@@ -32,5 +32,5 @@ spec:
                 env | sed -n 's/^PULSAR_PREFIX_//p'
                 for n in 0 1 2; do echo "server.$((n + 1))=@NAME@-$n.@DOMAIN@:2888:3888"; done
               } >/tmp/zoo.cfg
-              exec zkServer.sh start-foreground /tmp/zoo.cfg
+              SERVER_JVMFLAGS="$SERVER_JVMFLAGS $OPTS" exec zkServer.sh start-foreground /tmp/zoo.cfg
           volumeMounts: [{name: @NAME@-data, mountPath: /pulsar/data}]

@@ -4,7 +4,7 @@ kind: Service
 metadata: {name: @NAME@, labels: {app.kubernetes.io/managed-by: Helm}}
 spec:
   selector: {@LABELS@}
-  ports: [{name: tcp-client, port: 2181, targetPort: client}]
+  ports: [{name: tcp-client, port: @PORT@, targetPort: client}, {name: tcp-follower, port: 2888, targetPort: follower}]
 ---
 apiVersion: v1
 kind: Service

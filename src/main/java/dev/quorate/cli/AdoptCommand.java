@@ -28,6 +28,12 @@ final class AdoptCommand implements Runnable {
   static CommandLine of(CommandContext context) {
     return new CommandLine(new AdoptCommand())
         .addSubcommand(new AdoptCheckCommand(context))
+        .addSubcommand(new AdoptPrepareCommand(context))
+        .addSubcommand(new AdoptStartCommand(context))
+        .addSubcommand(new AdoptCutoverCommand(context))
+        .addSubcommand(new AdoptRollbackCommand(context))
+        .addSubcommand(new AdoptFinishCommand(context))
+        .addSubcommand(new AdoptImportCommand(context))
         .addSubcommand(new AdoptNamesCommand(context));
   }
 

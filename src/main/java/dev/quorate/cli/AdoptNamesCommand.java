@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
       "Redirect the old DNS names to the new members.",
       "During a migration, routes the client Services of the source"
           + " StatefulSet, and the DNS names of its stopped pods, to the new"
-          + " members. Run the command again each time you stop a source pod."
+          + " members. The commands start, cutover and rollback do this for you."
     },
     footerHeading = "%nExamples:%n",
     footer = {"  kubectl zk adopt redirect old --to zk", "  kubectl zk adopt redirect old --undo"})
@@ -58,7 +58,8 @@ final class AdoptNamesCommand implements Callable<Integer> {
       throw new CommandException("Specify exactly one of --to CLUSTER and --undo.");
     }
     try (var apiConnection = ApiConnection.open(options, context)) {
-      var redirector = new SourceNameRedirector(apiConnection, name);
+      var redirector =
+          new SourceNameRedirector(apiConnection.client(), apiConnection.namespace(), name);
       var changes = back ? redirector.undoRedirect() : redirector.redirectTo(to);
       Lines.print(
           context.out(),

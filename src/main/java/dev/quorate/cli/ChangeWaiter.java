@@ -2,11 +2,13 @@ package dev.quorate.cli;
 
 import dev.quorate.api.Condition;
 import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.cluster.ChangeProgress;
 import dev.quorate.cli.cluster.ClusterChangeWatch;
 import dev.quorate.cli.cluster.ClusterFinder;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.text.CommandHints;
+import dev.quorate.cli.text.ProgressPrinter;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -15,9 +15,11 @@ final class DefaultFileName {
 
   /** Returns a file name made of the namespace, the cluster name and the current time. */
   static Path of(String namespace, String cluster, String suffix, CommandContext context) {
-    return Path.of(
-        "%s-%s-%s%s"
-            .formatted(
-                namespace, cluster, TIMESTAMP_FORMAT.format(context.clock().instant()), suffix));
+    return of(namespace + "-" + cluster, suffix, context);
+  }
+
+  /** Returns a file name made of the prefix and the current time. */
+  static Path of(String prefix, String suffix, CommandContext context) {
+    return Path.of(prefix + "-" + TIMESTAMP_FORMAT.format(context.clock().instant()) + suffix);
   }
 }

@@ -9,6 +9,7 @@ import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.text.CommandHints;
+import dev.quorate.cli.text.ProgressPrinter;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -10,7 +10,7 @@ final class TimeoutOption {
       names = "--timeout",
       paramLabel = "TIME",
       defaultValue = "15m",
-      description = "How long to wait for the operator (default: ${DEFAULT-VALUE}).")
+      description = "How long to wait (default: ${DEFAULT-VALUE}).")
   private String timeout;
 
   /** Accepts the same format as kubectl, such as 90s, 10m or 1h30m. */

@@ -1,15 +1,10 @@
 package dev.quorate.zookeeper;
 
-import dev.quorate.model.HostName;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
-import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
  * Reads the dynamic configuration from the {@code /zookeeper/config} znode as an ordinary client,
@@ -19,41 +14,34 @@ import org.apache.zookeeper.client.ZKClientConfig;
 public final class ConfigZnodeReader {
   private ConfigZnodeReader() {}
 
-  /** Reads the configuration. Returns within twice the timeout. */
+  /** Reads and parses the configuration. Returns within twice the timeout. */
   public static ParsedResponse<QuorumConfig> read(String host, int port, Duration timeout) {
-    var config = new ZKClientConfig();
-    config.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
-    config.setProperty(ZKClientConfig.ZOOKEEPER_REQUEST_TIMEOUT, Long.toString(timeout.toMillis()));
-    try {
-      return QuorumConfig.parse(
-              readAndClose(
-                  new ZooKeeper(
-                      HostName.withPort(host, port),
-                      Math.toIntExact(timeout.toMillis()),
-                      _ -> {},
-                      config)))
-          .<ParsedResponse<QuorumConfig>>map(ParsedResponse.Report::new)
-          .orElseGet(() ->
-              unreadable("it is not a valid server list with IDs up to " + MemberId.MAX_VALUE));
-    } catch (IOException | KeeperException | IllegalArgumentException e) {
-      return unreadable(e.getMessage());
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return unreadable("interrupted");
-    }
+    return switch (readText(host, port, timeout)) {
+      case ParsedResponse.Report<String>(String text) -> parse(text);
+      case ParsedResponse.Unreadable<String>(String reason) ->
+          new ParsedResponse.Unreadable<>(reason);
+      case ParsedResponse.NotServing<String> _ -> new ParsedResponse.NotServing<>();
+      case ParsedResponse.Unanswered<String>(var failure) ->
+          new ParsedResponse.Unanswered<>(failure);
+    };
   }
 
-  private static String readAndClose(ZooKeeper client)
-      throws KeeperException, InterruptedException {
-    try {
-      return new String(client.getConfig(false, null), StandardCharsets.UTF_8);
-    } finally {
-      client.close();
-    }
+  private static ParsedResponse<QuorumConfig> parse(String text) {
+    return QuorumConfig.parse(text)
+        .<ParsedResponse<QuorumConfig>>map(ParsedResponse.Report::new)
+        .orElseGet(() ->
+            AnonymousSession.unreadable(
+                ZooDefs.CONFIG_NODE,
+                "it is not a valid server list with IDs up to " + MemberId.MAX_VALUE));
   }
 
-  private static ParsedResponse<QuorumConfig> unreadable(String reason) {
-    return new ParsedResponse.Unreadable<>(
-        "%s cannot be read: %s".formatted(ZooDefs.CONFIG_NODE, reason));
+  /** Reads the content of the znode, which may also have the lines of a hierarchical quorum. */
+  public static ParsedResponse<String> readText(String host, int port, Duration timeout) {
+    return AnonymousSession.read(
+        host,
+        port,
+        timeout,
+        ZooDefs.CONFIG_NODE,
+        client -> new String(client.getConfig(false, null), StandardCharsets.UTF_8));
   }
 }

@@ -172,7 +172,8 @@ final class ArchitectureRules {
   ArchRule onlyWriterPackagesWriteToKubernetes() {
     return noClasses()
         .that()
-        .resideOutsideOfPackages(packages("ensemble.execute", "runtime.write", "runtime.lease"))
+        .resideOutsideOfPackages(
+            packages("ensemble.execute", "runtime.write", "runtime.lease", "cli.adopt.steps"))
         .and(not(name(BASE + ".cli.cluster.AnnotationWriter")))
         .and(not(name(BASE + ".cli.FileRestore")))
         .and(not(name(BASE + ".cli.migrate.StorageVersionMigrator")))
@@ -185,8 +186,8 @@ final class ArchitectureRules {
                     + "|edit|editStatus|delete|deleteByName|evict|scale|serverSideApply|raw"))
         .because(
             "the operator writes only through ensemble.execute, runtime.write and runtime.lease; the"
-                + " CLI sets annotations, restores a file, migrates stored versions and redirects"
-                + " the Services of a source ensemble");
+                + " CLI sets annotations, restores a file, migrates stored versions and takes"
+                + " over a source ensemble");
   }
 
   ArchRule valuesAreImmutable() {

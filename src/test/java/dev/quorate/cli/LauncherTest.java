@@ -86,6 +86,14 @@ class LauncherTest {
   }
 
   @Test
+  void importIsTheOnlyAdoptCommandWithALargeHeap() throws Exception {
+    var launcher = home.resolve("bin/quorate");
+
+    assertThat(launch(launcher, "adopt", "import", "data")).contains("-XX:MaxRAMPercentage=60");
+    assertThat(launch(launcher, "adopt", "check", "zk")).contains("-Xmx192m");
+  }
+
+  @Test
   void kubectlPluginLauncherSetsTheProgramName() throws Exception {
     assertThat(launch(home.resolve("bin/kubectl-zk"), "doctor", "zk"))
         .contains("-Dquorate.program=kubectl zk", home.resolve("lib") + "/*")

@@ -252,7 +252,7 @@ final class EnsembleOnCluster {
         "-n",
         namespace,
         "patch",
-        "zk",
+        "zkc",
         name,
         "--type=merge",
         "-p",

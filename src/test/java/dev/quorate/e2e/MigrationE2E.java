@@ -1,12 +1,12 @@
 package dev.quorate.e2e;
 
+import static dev.quorate.e2e.MigrationScenarios.TARGET_VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.model.Labels;
 import dev.quorate.testing.MemberModes;
 import dev.quorate.testing.MigrationGuide;
-import dev.quorate.zookeeper.FourLetterCommand;
-import java.io.IOException;
+import dev.quorate.testing.SourceKind;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -18,15 +18,10 @@ import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Migrates ensembles of every source kind and rolls them back, using the commands from the
- * documentation.
- */
+/** Migrates ensembles of every source kind and rolls them back, with the {@code adopt} commands. */
 @Tag("migration")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MigrationE2E {
-  private static final String TARGET_VERSION = "3.9.6";
-
   private TestEnvironment env;
   private RealCluster cluster;
 
@@ -43,56 +38,28 @@ class MigrationE2E {
     }
   }
 
+  private MigrationFixture inPlace(SourceKind kind, TestReporter reporter) throws Exception {
+    return new MigrationFixture(cluster, SourceInstallation.of(kind, "zk"), "zk", false, reporter);
+  }
+
+  private MigrationFixture toNewMembers(
+      SourceKind kind, boolean inOtherNamespace, TestReporter reporter) throws Exception {
+    return new MigrationFixture(
+        cluster, SourceInstallation.of(kind, "old"), "zk", inOtherNamespace, reporter);
+  }
+
   @ParameterizedTest
-  @EnumSource(names = {"PRAVEGA", "CLOUD_PIRATES", "OFFICIAL_IMAGE", "BITNAMI"})
+  @EnumSource(names = {"PRAVEGA", "CLOUD_PIRATES", "OFFICIAL_IMAGE", "BITNAMI", "STANDALONE"})
   void inPlaceAdoptionCanBeRolledBack(SourceKind kind, TestReporter reporter) throws Exception {
-    try (var migration = new MigrationFixture(cluster, kind, "zk", false, reporter)) {
-      var source = migration.source();
-      assertThat(migration.runAdoptCheck("zk")).contains(kind.title(), "can be adopted in place");
-      var identities = source.pvcAndServiceUids();
-      var pods = source.uids();
-
-      migration.startMeasurement();
-      adopt(migration);
-      source.awaitAllPodsReplaced(pods);
-      migration.zk().awaitReady();
-
-      assertThat(migration.finishMeasurement("in place")).as("elections").isLessThanOrEqualTo(2);
-      assertThat(source.pvcAndServiceUids()).containsAll(identities);
-      assertThat(migration.zk().podFingerprints()).allMatch(life -> life.endsWith(" 0 restarts"));
-      for (int n = 0; n < 3; n++) {
-        assertThat(source.kubectl("logs", "zk-" + n)).contains("restarts as a member");
-      }
-      source.awaitNamesResolveToVersion(TARGET_VERSION);
-
-      rollBack(migration);
-      assertThat(source.pvcAndServiceUids()).containsAll(identities);
-      migration.assertGuaranteesKept();
+    try (var migration = inPlace(kind, reporter)) {
+      new MigrationScenarios(migration).adoptInPlace("");
     }
-  }
-
-  private static void adopt(MigrationFixture migration) throws IOException {
-    migration.runScript(MigrationGuide.block("adopt"));
-    if (migration.source().kind() == SourceKind.PRAVEGA) {
-      migration.zk().awaitMessage("Ready", "--cascade=orphan");
-      assertThat(migration.source().kubectl("get", "pvc", "-l", "uid", "-o", "name")).isEmpty();
-      migration.runScript(MigrationGuide.block("release"));
-    }
-  }
-
-  private static void rollBack(MigrationFixture migration) throws IOException {
-    migration.startMeasurement();
-    migration.runScript(MigrationGuide.block("back"));
-    migration.source().reclaimByOwner();
-    migration.finishMeasurement("back");
-    migration.source().awaitNamesResolveToVersion(migration.source().kind().release());
   }
 
   /** The server IDs of this source start at 0, and its server lines have no client port. */
   @Test
   void inPlaceAdoptionSurvivesFullDiskAndOperatorFailover(TestReporter reporter) throws Exception {
-    try (var migration =
-        new MigrationFixture(cluster, SourceKind.CLOUD_PIRATES, "zk", false, reporter)) {
+    try (var migration = inPlace(SourceKind.CLOUD_PIRATES, reporter)) {
       var source = migration.source();
       var zk = migration.zk();
       String fullPod = "zk-" + followers(source).getLast();
@@ -101,7 +68,7 @@ class MigrationE2E {
           "mkdir /data/conf && ln -s /dev/full /data/conf/started-as.tmp");
       var pods = source.uids();
 
-      migration.runScript(MigrationGuide.block("adopt"));
+      migration.runScript("kubectl zk adopt check zk --manifest | kubectl apply -f -");
       zk.awaitMessage("Ready", fullPod, "a volume is full");
       assertThat(source.uids()).as("the leader is not touched").containsAnyElementsOf(pods);
       env.operator().failOver();
@@ -150,33 +117,29 @@ class MigrationE2E {
   }
 
   /**
-   * The source has no quorum at first. The previous operator then interferes at each step, and gets
-   * the ensemble back halfway through the adoption.
+   * The source has no quorum at first, and the adoption is rolled back when only one member has
+   * restarted.
    */
   @Test
   void inPlaceAdoptionWaitsForQuorumAndCanBeRolledBackHalfway(TestReporter reporter)
       throws Exception {
-    try (var migration = new MigrationFixture(cluster, SourceKind.PRAVEGA, "zk", false, reporter)) {
+    try (var migration = inPlace(SourceKind.PRAVEGA, reporter)) {
       var source = migration.source();
       var zk = migration.zk();
       migration.runScript(
-          MigrationGuide.block("adopt")
-              .replace(
-                  "kubectl apply -f zk.yaml",
-                  "echo '  rollout: {canarySoakSeconds: 3600}' >>zk.yaml"));
+          "kubectl zk adopt check zk --manifest >zk.yaml; echo '  rollout: {canarySoakSeconds: 3600}' >>zk.yaml");
       source.kubectl("scale", "statefulset/zk", "--replicas=1");
       cluster.await("no quorum", source.namespace(), () -> source.pods().size() == 1);
       var remainingPod = source.uids();
       migration.runScript("kubectl apply -f zk.yaml");
       zk.awaitCondition("Ready", "False VoterNotSynced");
       assertThat(source.uids()).isEqualTo(remainingPod);
-      assertThat(source.overwriteStatefulSet().exitCode()).isZero();
       source.kubectl("scale", "statefulset/zk", "--replicas=3");
 
       zk.awaitMessage("Ready", "--cascade=orphan");
       source.awaitServing();
       var pods = source.uids();
-      migration.runScript(MigrationGuide.block("release"));
+      migration.tryScript("kubectl zk adopt start zk --timeout 20s");
       // The canary is soaking or has regressed: without a quorum, ZooKeeper 3.8 may have logged
       // transactions twice.
       cluster.await(
@@ -184,77 +147,47 @@ class MigrationE2E {
           () ->
               assertThat(zk.message("Ready"))
                   .containsAnyOf("must stay healthy until", "; the rollout of revision "));
-      source.recreatePravegaResource();
-      assertThat(source.overwriteStatefulSet().text()).contains("selector");
       assertThat(source.uids()).filteredOn(pods::contains).hasSize(2);
 
-      migration.runScript(MigrationGuide.block("back"));
-      source.reclaimByOwner();
-      source.awaitNamesResolveToVersion(source.kind().release());
+      migration.adopt("rollback zk");
+      source.awaitNamesLeadTo(TARGET_VERSION, false);
+      assertThat(
+              source.kubectl(
+                  "get",
+                  "statefulset/zk",
+                  "-o",
+                  "jsonpath={.metadata.ownerReferences[0].apiVersion}"))
+          .contains("pravega");
       migration.assertNoWriteIsLost();
     }
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"PULSAR", "BITNAMI"})
+  @EnumSource(names = {"PULSAR", "BITNAMI", "WEIGHTED"})
   void ensembleMigratesToNewMembers(SourceKind kind, TestReporter reporter) throws Exception {
-    try (var migration =
-        new MigrationFixture(cluster, kind, "old", kind == SourceKind.BITNAMI, reporter)) {
-      var source = migration.source();
-      String options =
-          "old -n " + source.namespace() + (kind == SourceKind.BITNAMI ? " --to zk" : "");
-      assertThat(migration.runAdoptCheck(options))
-          .contains(kind.title(), "cannot be migrated to new members yet", "set env");
-      prepare(migration);
-
-      migration.startMeasurement();
-      migration.runScript(MigrationGuide.block("follow") + MigrationGuide.block("places"));
-      migration.zk().awaitReady();
-
-      assertThat(migration.finishMeasurement("with new members"))
-          .as("elections")
-          .isLessThanOrEqualTo(2);
-      finishAndVerify(migration);
+    try (var migration = toNewMembers(kind, kind == SourceKind.BITNAMI, reporter)) {
+      new MigrationScenarios(migration).migrateToNewMembers("");
     }
-  }
-
-  private static void prepare(MigrationFixture migration) throws IOException {
-    migration.startMeasurement();
-    migration.source().prepare();
-    migration.finishMeasurement("prepared by its owner");
-  }
-
-  private void finishAndVerify(MigrationFixture migration) throws Exception {
-    var source = migration.source();
-    var before = migration.zk().podFingerprints();
-    migration.zk().patchSpec("{\"migrateFrom\": null}");
-    migration.zk().awaitReady();
-    assertThat(migration.zk().podFingerprints()).isEqualTo(before);
-    source.kubectl("scale", "statefulset/old", "--replicas=0");
-    cluster.await("no old pod", source.namespace(), () -> source.pods().isEmpty());
-    if (source.kind() != SourceKind.MACHINES) {
-      source.awaitNamesResolveToVersion(TARGET_VERSION);
-    }
-    migration.assertGuaranteesKept();
   }
 
   @Test
   void ensembleMigratesFromMachines(TestReporter reporter) throws Exception {
-    try (var migration =
-        new MigrationFixture(cluster, SourceKind.MACHINES, "old", true, reporter)) {
+    try (var migration = toNewMembers(SourceKind.MACHINES, true, reporter)) {
       var source = migration.source();
-      String options = "zk --servers " + String.join(",", source.podHosts());
+      String options = "zk --servers " + String.join(",", source.podAddresses());
       assertThat(migration.runAdoptCheck(options))
           .contains(
               "source: external servers",
               "cannot be migrated to new members yet",
               "reconfigEnabled=true");
-      prepare(migration);
+      for (int n = 0; n < 3; n++) {
+        prepareMachine(source, n);
+      }
 
       migration.startMeasurement();
-      migration.runScript(
-          "kubectl zk adopt check %s --manifest | sed s/Following/Moved/ | kubectl apply -f -"
-              .formatted(options));
+      migration.adopt("start " + options);
+      assertThat(migration.tryScript("kubectl zk adopt cutover zk --timeout 1s").text())
+          .contains("run the same command again");
       for (int n = 2; n >= 0; n--) {
         migration.zk().awaitMessage("Ready", "stop server.%d ".formatted(n + 1));
         assertThat(migration.zk().message("Ready").contains("this is the last step"))
@@ -263,55 +196,51 @@ class MigrationE2E {
       }
       migration.zk().awaitReady();
 
-      assertThat(migration.finishMeasurement("with new members"))
-          .as("elections")
-          .isLessThanOrEqualTo(2);
-      finishAndVerify(migration);
+      assertThat(migration.finishMeasurement("cutover")).as("elections").isLessThanOrEqualTo(2);
+      var members = migration.zk().podFingerprints();
+      source.kubectl("scale", "statefulset/old", "--replicas=0");
+      migration.adopt("finish zk");
+      migration.zk().awaitReady();
+      assertThat(migration.zk().podFingerprints()).isEqualTo(members);
+      cluster.await("no old pod", source.namespace(), () -> source.pods().isEmpty());
+      migration.assertGuaranteesKept();
     }
   }
 
-  /**
-   * Migrates, rolls back from the second-to-last step, and migrates again. This source starts with
-   * a static server list every time.
-   */
+  private void prepareMachine(MigrationSourceFixture source, int n) {
+    String pid =
+        source.exec(
+            n,
+            "cat >>/data/zoo.cfg <<END\n%sEND\ncat /data/pid; kill $(cat /data/pid)"
+                .formatted(MigrationGuide.block("prepare-machines").replace("    ", "")));
+    cluster.await(
+        "another process", source.namespace(), () -> !source.exec(n, "cat /data/pid").equals(pid));
+    source.awaitServing();
+  }
+
+  /** This source starts with a static server list every time. */
   @Test
-  void migrationToNewMembersSurvivesFaultsAndRollback(TestReporter reporter) throws Exception {
-    try (var migration =
-        new MigrationFixture(cluster, SourceKind.BITNAMI, "old", false, reporter)) {
+  void migrationToNewMembersSurvivesFaults(TestReporter reporter) throws Exception {
+    try (var migration = toNewMembers(SourceKind.BITNAMI, false, reporter)) {
       var zk = migration.zk();
-      prepare(migration);
-      migration.runScript(MigrationGuide.block("follow"));
+      var scenarios = new MigrationScenarios(migration);
+      scenarios.prepare("");
+      migration.adopt("start old --to zk");
       restartSourceAndFailOverOperator(migration, 2, "FollowingSource");
-      migration.runScript(MigrationGuide.block("places").replace("2 1 0", "2 1"));
-      zk.awaitMessage("Ready", "this is the last step");
 
-      migration.startMeasurement();
-      migration.runScript(MigrationGuide.block("move-back"));
-      migration.finishMeasurement("back from before the last step");
-      migration.source().awaitNamesResolveToVersion(SourceKind.BITNAMI.release());
-      assertThat(
-              MemberModes.query(
-                  migration.source().addresses().get("old-0"), FourLetterCommand.CONF))
-          .contains("server.3=")
-          .doesNotContain("zk-members");
-
-      migration.runScript("kubectl zk adopt redirect old --to zk");
       zk.patchSpec("{\"migrateFrom\": {\"until\": \"Moved\"}}");
-      for (int n = 2; n > 0; n--) {
-        zk.awaitMessage("Ready", "stop server.%d ".formatted(n + 1));
-        restartSourceAndFailOverOperator(migration, 0, "MoveHeld");
-        // The server is stopped while no operator is active.
-        migration.runScript(
-            "kubectl -n quorate-system delete pod -l app.kubernetes.io/name=quorate --force --grace-period=0\n"
-                + MigrationGuide.block("places").replace("2 1 0", Integer.toString(n)));
-      }
-      zk.awaitMessage("Ready", "this is the last step");
+      zk.awaitMessage("Ready", "stop server.3 ");
+      restartSourceAndFailOverOperator(migration, 0, "MoveHeld");
+      // The first server is stopped while no operator is active.
+      migration.runScript(
+          "kubectl -n quorate-system delete pod -l app.kubernetes.io/name=quorate --force --grace-period=0");
+      migration.adopt("cutover old --keep-last");
       // The operator may consider the server stopped while its pod restarts. After the restart, it
       // finds none of the servers in its list.
       migration.source().kubectl("delete", "pod", "old-0");
-      migration.runScript(MigrationGuide.block("places").replace("2 1 0", "0"));
-      zk.awaitReady();
-      finishAndVerify(migration);
+      migration.adopt("cutover zk");
+      scenarios.finishAndReapplyOldRelease();
+      migration.assertGuaranteesKept();
     }
   }
 

@@ -7,26 +7,34 @@ import dev.quorate.scenario.load.ClientLoad;
 import dev.quorate.scenario.load.SequentialWriter;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.MemberModes;
-import dev.quorate.testing.MigrationGuide;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.TestReporter;
 
-/**
- * A source ensemble that is migrated to the Quorate ensemble {@code zk}, with clients running
- * throughout.
- */
+/** A source ensemble that is migrated to Quorate, with clients running throughout. */
 final class MigrationFixture implements AutoCloseable {
+  private static final int ZNODES = 20_000;
+  private static final int BATCH = 1000;
+
+  private final String label;
+  private final String target;
+  private final String installCommand;
   private final List<TestNamespace> namespaces = new ArrayList<>();
   private final List<SequentialWriter> sequencers = new ArrayList<>();
   private final TestReporter reporter;
@@ -39,18 +47,22 @@ final class MigrationFixture implements AutoCloseable {
   private long epoch;
 
   /**
-   * @param name the name of the source ensemble
+   * Installs the source, fills it with data, and starts the clients.
+   *
+   * @param target the name of the ZookeeperCluster
    * @param inOtherNamespace whether the source ensemble is in a different namespace
    */
   MigrationFixture(
       RealCluster cluster,
-      SourceKind kind,
-      String name,
+      SourceInstallation installation,
+      String target,
       boolean inOtherNamespace,
       TestReporter reporter)
       throws Exception {
     this.reporter = reporter;
-    namespace = "e2e-%s-%d".formatted(kind.file(), Instant.now().getEpochSecond() % 100_000);
+    this.target = target;
+    label = installation.label();
+    namespace = "e2e-%s-%d".formatted(label, System.nanoTime() % 100_000);
     String sourceNamespace = inOtherNamespace ? namespace + "-source" : namespace;
     for (String each : new TreeSet<>(List.of(namespace, sourceNamespace))) {
       namespaces.add(TestNamespace.recreate(cluster, each));
@@ -67,20 +79,93 @@ final class MigrationFixture implements AutoCloseable {
                 folder.resolve("kubeconfig"),
                 StandardCopyOption.REPLACE_EXISTING));
     shell.runOrFail("kubectl config set-context --current --namespace=" + namespace);
-    source = new MigrationSourceFixture(cluster, shell, kind, sourceNamespace, name);
-    zk = new EnsembleOnCluster(cluster, namespace, "zk");
-    source.deploy();
+    installCommand = installation.installer().command(shell.programs(), sourceNamespace);
+    // The other policies would protect the test's namespace from its cleanup.
+    shell.runOrFail(
+        "sed -n '/^# After a migration/,$p' deploy/protection/zookeeper-protection.yaml | kubectl apply --server-side -f -");
+    runScript(installCommand);
+    var statefulSet =
+        cluster
+            .client()
+            .apps()
+            .statefulSets()
+            .inNamespace(sourceNamespace)
+            .withName(installation.name());
+    cluster.await(
+        "the source's StatefulSet",
+        sourceNamespace,
+        () -> statefulSet.get() != null && statefulSet.get().getSpec().getReplicas() > 0);
+    source = new MigrationSourceFixture(cluster, shell, statefulSet.get(), installation.service());
+    zk = new EnsembleOnCluster(cluster, namespace, target);
+    source.awaitServing();
+    fill();
     load = ClientLoad.start(this::addresses);
-    if (kind != SourceKind.MACHINES) {
-      sequencers.add(new SequentialWriter(List.of(source.serviceHost())));
-      sequencers.add(new SequentialWriter(source.podHosts()));
-    } else {
-      var sourceAndTargetHosts =
+    if (label.equals("machines")) {
+      var sourceAndTarget =
           Stream.concat(
-              source.podHosts().stream(),
+              source.podAddresses().stream(),
               Stream.of("zk-client.%s.svc.cluster.local".formatted(namespace)));
-      sequencers.add(new SequentialWriter(sourceAndTargetHosts.toList()));
+      sequencers.add(new SequentialWriter(sourceAndTarget.toList()));
+    } else {
+      sequencers.add(new SequentialWriter(List.of(source.serviceAddress())));
+      if (source.replicas()
+          > 1) { // a client of one pod name has no other address while it caches the old one
+        sequencers.add(new SequentialWriter(source.podAddresses()));
+      }
     }
+  }
+
+  @SuppressWarnings("try") // ZooKeeper.close() declares InterruptedException
+  private void fill() throws Exception {
+    try (var client = new ZooKeeper(source.addresses().firstEntry().getValue(), 30_000, _ -> {})) {
+      client.create("/filled", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      var create =
+          Op.create(
+              "/filled/n", new byte[200], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+      for (int batch = 0; batch < ZNODES / BATCH; batch++) {
+        client.multi(Collections.nCopies(BATCH, create));
+      }
+    }
+  }
+
+  @SuppressWarnings("try") // ZooKeeper.close() declares InterruptedException
+  private void assertStillFilled() throws Exception {
+    try (var client = new ZooKeeper(String.join(",", addresses().values()), 30_000, _ -> {})) {
+      assertThat(client.exists("/filled", false).getNumChildren()).isEqualTo(ZNODES);
+    }
+  }
+
+  /** Returns the name of the ZookeeperCluster. */
+  String target() {
+    return target;
+  }
+
+  /** Returns the arguments that select the source and the ZookeeperCluster for a migration. */
+  String sourceAndTarget() {
+    return "%s -n %s --to %s/%s".formatted(source.name(), source.namespace(), namespace, target);
+  }
+
+  /** Returns the command that installed the source, and that upgrades it if it is repeated. */
+  String installCommand() {
+    return installCommand;
+  }
+
+  /** Runs an {@code adopt} subcommand, which must succeed. */
+  String adopt(String arguments) throws IOException {
+    return runScript("kubectl zk adopt " + arguments);
+  }
+
+  /** Runs a dry run, then the command until a short timeout interrupts it, and then all of it. */
+  String adoptWithInterruption(String arguments) throws IOException {
+    String objects =
+        "kubectl get statefulset,zkc -A --field-selector metadata.namespace=%s -o jsonpath='{.items[*].metadata.generation}'"
+            .formatted(source.namespace());
+    String before = runScript(objects);
+    assertThat(adopt(arguments + " --dry-run")).contains("Nothing was changed");
+    assertThat(runScript(objects)).as("generations after a dry run").isEqualTo(before);
+    var interrupted = tryScript("kubectl zk adopt " + arguments + " --timeout 8s");
+    assertThat(interrupted.exitCode()).as(interrupted.text()).isLessThan(2);
+    return interrupted.exitCode() == 0 ? interrupted.text() : adopt(arguments);
   }
 
   MigrationSourceFixture source() {
@@ -103,15 +188,26 @@ final class MigrationFixture implements AutoCloseable {
    * minutes.
    */
   String runScript(String commands) throws IOException {
+    var output = tryScript(commands);
+    assertThat(output.exitCode()).as("%s: %s", commands, output.text()).isZero();
+    return output.text();
+  }
+
+  /** Like {@link #runScript}, but the commands may fail. The file transcript.txt has all output. */
+  UserShell.Output tryScript(String commands) throws IOException {
     var script = Files.writeString(shell.programs().resolve("typed.sh"), commands);
-    return shell.runOrFail(
-        "cd %s && FROM=%s TO=%s/zk timeout 600 bash -e %s"
-            .formatted(shell.programs(), source.namespace(), namespace, script));
+    var output = shell.run("cd %s && timeout 600 bash -e %s".formatted(shell.programs(), script));
+    Files.writeString(
+        shell.programs().resolve("transcript.txt"),
+        "$ %s%n%s%n".formatted(commands, output.text()),
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND);
+    return output;
   }
 
   /** Returns the output of {@code kubectl zk adopt check} as a single line. */
   String runAdoptCheck(String options) throws IOException {
-    return shell.run("kubectl zk adopt check " + options).text().replaceAll("\\s+", " ");
+    return tryScript("kubectl zk adopt check " + options).text().replaceAll("\\s+", " ");
   }
 
   /** Starts measuring time and elections. */
@@ -126,7 +222,7 @@ final class MigrationFixture implements AutoCloseable {
         () ->
             addresses().values().stream()
                 .map(MemberModes::epoch)
-                .filter(e -> e > 0)
+                .filter(e -> e >= 0)
                 .max(Comparator.naturalOrder()));
   }
 
@@ -134,12 +230,15 @@ final class MigrationFixture implements AutoCloseable {
    * Reports the measurements since {@link #startMeasurement} and returns the number of elections.
    */
   long finishMeasurement(String description) {
+    int acknowledged = load.acknowledged();
+    Eventually.holds("writes succeed again", () -> load.acknowledged() > acknowledged);
     long elections = epoch() - epoch;
     reporter.publishEntry(
-        "%s, %s".formatted(source.kind().file(), description),
-        "%s, %d elections, load %.1f"
+        "%s, %s".formatted(label, description),
+        "%s (%d ms through the Service), %d elections, load %.1f"
             .formatted(
                 load.formatTimings(measurementStart),
+                sequencers.getFirst().longestPause(measurementStart).toMillis(),
                 elections,
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage()));
     return elections;
@@ -159,6 +258,7 @@ final class MigrationFixture implements AutoCloseable {
     assertThat(numbers).doesNotHaveDuplicates();
     reporter.publishEntry("sequence numbers", Integer.toString(numbers.size()));
     load.assertGuaranteesKept(reporter);
+    assertStillFilled();
   }
 
   /** A weaker check for tests with an outage so long that sessions may have expired. */
@@ -170,9 +270,10 @@ final class MigrationFixture implements AutoCloseable {
   public void close() throws IOException {
     sequencers.forEach(SequentialWriter::close);
     load.close();
-    if (source.kind() == SourceKind.PRAVEGA) {
-      shell.run(MigrationGuide.block("release"));
-    }
+    // The finalizer of a Pravega resource would block the deletion of the namespace.
+    shell.run(
+        "kubectl patch zookeeperclusters.zookeeper.pravega.io %s -n %s --type=merge -p '{\"metadata\":{\"finalizers\":null}}'"
+            .formatted(source.name(), source.namespace()));
     namespaces.forEach(TestNamespace::close);
   }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.scenario.load.ClientLoad;
 import dev.quorate.testing.Manifests;
-import dev.quorate.testing.MigrationGuide;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -31,8 +30,6 @@ class AdoptionIT {
   private static final String ADOPTED =
       Manifests.ensemble(NAME, 3, "adopt: {from: PravegaOperator}");
 
-  private static final String SHELL_PREAMBLE = "set -e; cd target/scenarios/adoption/shell\n";
-
   private RunningCluster cluster;
   private ClusterUser user;
   private LiveMembers liveMembers;
@@ -55,10 +52,6 @@ class AdoptionIT {
         UserShell.create(
             Files.createDirectories(Path.of("target", "scenarios", "adoption", "shell")),
             cluster.local().kubeconfig());
-    shell.runOrFail(
-        SHELL_PREAMBLE
-            + MigrationGuide.block("keep")
-            + MigrationGuide.block("adopt").lines().findFirst().orElseThrow());
     identities = previous.pvcAndServiceUids();
     podUids = uids();
     load = ClientLoad.start(previous::addresses);
@@ -168,19 +161,18 @@ class AdoptionIT {
     load.assertGuaranteesKept(reporter);
   }
 
-  /**
-   * Runs the commands from the documentation. The previous operator then restarts the members with
-   * its own ZooKeeper version.
-   */
+  /** The operator has saved the previous StatefulSet, and the leader restarts last. */
   @Test
   @Order(7)
   void adoptionCanBeRolledBack() throws Exception {
     previous.deleteResourceAndOrphanObjects();
-    shell.runOrFail(
-        SHELL_PREAMBLE + MigrationGuide.block("back") + "kubectl create -f zk-before.yaml");
-    previous.createMissingObjects();
+    epoch = liveMembers.epoch();
 
-    cluster.await("the previous version runs", () -> previous.runsPravegaVersion());
+    assertThat(shell.runOrFail("kubectl zk adopt rollback zk"))
+        .containsSubsequence("Restart zk-", "Restart zk-", ", the leader");
+
+    assertThat(previous.runsPravegaVersion()).isTrue();
+    assertThat(liveMembers.epochOf(previous.addresses()) - epoch).as("elections").isEqualTo(1);
     previous.awaitServing();
     assertThat(load.stopAndVerify().lostWrites())
         .as("writes that a member does not have")

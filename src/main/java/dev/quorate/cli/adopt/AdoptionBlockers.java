@@ -1,63 +1,45 @@
 package dev.quorate.cli.adopt;
 
+import dev.quorate.cli.adopt.manifest.AdoptionMode;
+import dev.quorate.cli.adopt.source.SourceEnsemble;
+import dev.quorate.cli.adopt.source.SourceObjects;
+import dev.quorate.cli.adopt.source.SourcePreparation;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.validation.context.LabelSelectors;
 import dev.quorate.ensemble.validation.rule.OriginRules;
 import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
 import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ZooKeeperVersion;
-import dev.quorate.zookeeper.SrvrReport;
-import io.fabric8.kubernetes.api.model.IntOrString;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Finds what must change before a source ensemble, which runs without Quorate, can be adopted in
  * place or migrated to new members. Each message also says how to fix the cause.
  */
-public final class AdoptionBlockers {
+final class AdoptionBlockers {
   private static final ZooKeeperVersion MIN_VERSION = new ZooKeeperVersion(3, 6, 0);
 
-  /**
-   * Source settings with which its servers could not communicate with the new members, or its
-   * clients could not connect to them.
-   */
-  private static final Map<String, String> UNSUPPORTED_SETTINGS =
-      Map.of(
-          "sslQuorum", "The source uses TLS between its servers (sslQuorum)",
-          "quorum.auth.enableSasl",
-              "The source uses SASL between its servers (quorum.auth.enableSasl)",
-          "secureClientPort", "The source has a TLS client port (secureClientPort)",
-          "sasl", "The source authenticates clients with SASL");
+  private static final String IMPORT_OFFLINE =
+      "import its data offline (docs/how-to/migrate-offline.md)";
 
   private AdoptionBlockers() {}
 
-  public static List<String> of(SourceEnsemble source, AdoptionMode mode) {
-    if (source.servingMembers().anyMatch(member -> member.mode() == SrvrReport.Mode.STANDALONE)) {
+  static List<String> of(SourceEnsemble source, AdoptionMode mode) {
+    if (source.isStandalone() && (!mode.inPlace() || source.members().size() > 1)) {
       return List.of(
-          "The source is a standalone server, which new members cannot join. Migrate"
-              + " offline: stop the clients, copy the znodes to a new ensemble with a"
-              + " ZooKeeper client, and point the clients to the new ensemble.");
+          "The source is a standalone server, which new members cannot join. It can only be adopted in place, as the only pod of"
+              + " its StatefulSet. Otherwise, "
+              + IMPORT_OFFLINE
+              + ".");
     }
     List<String> blockers = new ArrayList<>();
     checkMembers(source, blockers);
-    new TreeMap<>(UNSUPPORTED_SETTINGS)
-        .forEach((key, description) -> {
-          if (source.isEnabled(key)) {
-            blockers.add(
-                description
-                    + ", which the new members cannot take over. Disable it on the source first."
-                    + " After the migration, use spec.tls and ZookeeperUser resources.");
-          }
-        });
-    source.objects().ifPresent(objects -> checkNetworkPolicies(source, objects, blockers));
+    blockers.addAll(SecurityBlockers.of(source));
+    source.objects().ifPresent(objects -> checkOwner(objects, blockers));
     if (mode.inPlace()) {
       checkInPlaceAdoption(source, source.objects().orElseThrow(), blockers);
     } else {
@@ -81,11 +63,13 @@ public final class AdoptionBlockers {
             ZooKeeperVersion.parse(text).filter(v -> v.compareTo(MIN_VERSION) < 0).isPresent())
         .forEach(text ->
             blockers.add(
-                "Source servers run ZooKeeper %s, but a migration requires %s or newer. Upgrade them first."
-                    .formatted(text, MIN_VERSION)));
-    if (source.committedConfig().isEmpty()) {
-      blockers.add(
-          "The source has no leader that reports its configuration. Restore its quorum first.");
+                "Source servers run ZooKeeper %s, but a migration requires %s or newer. Upgrade them first, or %s."
+                    .formatted(text, MIN_VERSION, IMPORT_OFFLINE)));
+    if (source.isStandalone()) {
+      return;
+    }
+    if (source.membership() instanceof Probed.Unknown<?>(String reason)) {
+      blockers.add("The source's server list is unknown: " + reason + ".");
     } else if (source.servers().size() != source.members().size()) {
       blockers.add(
           "The source configuration lists %d servers, but %d were queried. %s"
@@ -98,37 +82,29 @@ public final class AdoptionBlockers {
     }
   }
 
-  /** NetworkPolicies are additive, so one policy that admits the new members is enough. */
-  private static void checkNetworkPolicies(
-      SourceEnsemble source, SourceObjects objects, List<String> blockers) {
-    var policies =
+  /** A controller would recreate what the migration replaces. */
+  private static void checkOwner(SourceObjects objects, List<String> blockers) {
+    var owners =
         objects
-            .relatedOfType(NetworkPolicy.class)
-            .filter(policy -> policy.getSpec().getPolicyTypes().contains("Ingress"))
-            .toList();
-    if (!policies.isEmpty()
-        && policies.stream()
-            .flatMap(policy -> policy.getSpec().getIngress().stream())
-            .noneMatch(AdoptionBlockers::admitsMembers)) {
-      String names =
-          policies.stream()
-              .map(policy -> policy.getMetadata().getName())
-              .collect(Collectors.joining(" "));
+            .pravegaResource()
+            .map(HasMetadata::getMetadata)
+            .orElse(objects.statefulSet().getMetadata())
+            .getOwnerReferences();
+    for (var owner : owners) {
       blockers.add(
-          ("NetworkPolicy %s blocks the new members. Add a policy that admits pods"
-                  + " with the label %s, and admits the operator on port 2181. Or delete"
-                  + " the policy: kubectl -n %s delete networkpolicy %s")
-              .formatted(names, Labels.CLUSTER, source.namespace(), names));
+          owner.getKind().equals("SolrCloud")
+              ? ("The SolrCloud %1$s owns the source, and Solr's operator would recreate it. First set"
+                      + " spec.zookeeperRef.connectionInfo in the SolrCloud to the internalConnectionString and chroot in its"
+                      + " status.zookeeperConnectionInfo, which restarts Solr. Then remove the owner reference: kubectl -n %2$s patch"
+                      + " zookeeperclusters.zookeeper.pravega.io %3$s --type=merge -p '{\"metadata\":{\"ownerReferences\":null}}'")
+                  .formatted(
+                      owner.getName(),
+                      objects.statefulSet().getMetadata().getNamespace(),
+                      objects.statefulSet().getMetadata().getName())
+              : ("The %s %s owns the source, and its controller would undo the migration. Make that controller release the source"
+                      + " without deleting it, or %s.")
+                  .formatted(owner.getKind(), owner.getName(), IMPORT_OFFLINE));
     }
-  }
-
-  private static boolean admitsMembers(NetworkPolicyIngressRule rule) {
-    boolean allowsQuorumPort =
-        rule.getPorts().isEmpty()
-            || rule.getPorts().stream()
-                .anyMatch(port -> new IntOrString(ServerLine.QUORUM_PORT).equals(port.getPort()));
-    return allowsQuorumPort
-        && (rule.getFrom().isEmpty() || rule.getFrom().toString().contains(Labels.CLUSTER));
   }
 
   private static void checkInPlaceAdoption(
@@ -156,7 +132,8 @@ public final class AdoptionBlockers {
                         + " not restart that pod. Migrate to new members with --to instead.")
                     .formatted(pvc.getMetadata().getName())));
     objects
-        .relatedOfType(PodDisruptionBudget.class)
+        .neighborsOfType(PodDisruptionBudget.class)
+        .filter(pdb -> LabelSelectors.matches(pdb.getSpec().getSelector(), objects.podLabels()))
         .map(pdb -> pdb.getMetadata().getName())
         .filter(name -> !name.equals(source.name()))
         .forEach(name ->
@@ -167,16 +144,8 @@ public final class AdoptionBlockers {
   }
 
   private static void checkMigration(SourceEnsemble source, List<String> blockers) {
-    if (source
-        .servingMembers()
-        .anyMatch(member ->
-            !member.answersConfAndMntr()
-                || member.config().filter(c -> c.version() != 0).isEmpty())) {
-      blockers.add(
-          "The source must enable dynamic reconfiguration (reconfigEnabled) and the"
-              + " four-letter-word commands conf and mntr. Make both changes in a single rolling restart:"
-              + " "
-              + source.installer().preparationSteps(source.namespace(), source.name()));
+    if (!source.isPrepared() || source.isHierarchical()) {
+      blockers.add(preparationBlocker(source));
     }
     source
         .committedConfig()
@@ -196,21 +165,41 @@ public final class AdoptionBlockers {
           }
         });
     source.servers().stream()
-        .filter(server -> server.host().matches("[^.:]*|0\\.0\\.0\\.0"))
+        .filter(server ->
+            server.host().matches("[^.:]*|0\\.0\\.0\\.0") || isNamespaceLocal(source, server))
         .forEach(server ->
             blockers.add(
                 ("The new members cannot resolve server.%s by the host name %s. Configure every"
                         + " source server with its fully qualified domain name (FQDN) first.")
                     .formatted(server.id(), server.host())));
-    if (source.objects().filter(SourceObjects::ownedByPravega).isPresent()) {
-      blockers.add(
-          ("The previous operator would restart the servers that you stop. Detach the"
-                  + " ensemble from that operator: kubectl -n %1$s label pvc -l app=%2$s uid- &&"
-                  + " kubectl -n %1$s patch %3$s %2$s --type=merge -p"
-                  + " '{\"metadata\":{\"finalizers\":null}}' && kubectl -n %1$s delete %3$s %2$s"
-                  + " --cascade=orphan")
-              .formatted(
-                  source.namespace(), source.name(), "zookeeperclusters.zookeeper.pravega.io"));
-    }
+    source
+        .objects()
+        .map(objects -> objects.statefulSet().getSpec().getPersistentVolumeClaimRetentionPolicy())
+        .filter(policy -> "Delete".equals(policy.getWhenScaled()))
+        .ifPresent(_ ->
+            blockers.add(
+                "The cutover scales the source down, which would delete its PVCs. Set"
+                    + " spec.persistentVolumeClaimRetentionPolicy.whenScaled of the StatefulSet to Retain."));
+  }
+
+  /** The operator runs in a different namespace, where such a name does not resolve. */
+  private static boolean isNamespaceLocal(SourceEnsemble source, ServerLine server) {
+    return source.objects().isPresent() && server.host().matches("[^.]+\\.[^.]+");
+  }
+
+  private static String preparationBlocker(SourceEnsemble source) {
+    String needs =
+        "The source must enable dynamic reconfiguration (reconfigEnabled) and the four-letter-word commands conf and mntr"
+            + (source.isHierarchical()
+                ? ", and remove the group.N and weight.N lines of its hierarchical quorum"
+                : "");
+    return needs
+        + ". Make the changes in a single rolling restart: "
+        + (source
+                .objects()
+                .flatMap(objects -> SourcePreparation.prepare(objects.template()))
+                .isPresent()
+            ? "kubectl zk adopt prepare %s -n %s".formatted(source.name(), source.namespace())
+            : SourcePreparation.MANUAL_STEPS + ".");
   }
 }

@@ -1,5 +1,7 @@
 package dev.quorate.cli.adopt;
 
+import dev.quorate.cli.adopt.manifest.AdoptionMode;
+import dev.quorate.cli.adopt.source.SourceEnsemble;
 import dev.quorate.cli.text.ColorMode;
 import dev.quorate.cli.text.TextPage;
 import dev.quorate.cli.text.Tone;
@@ -10,14 +12,13 @@ import java.util.List;
  * Renders the result of {@code adopt check}: whether and how Quorate can take over an existing
  * ensemble, what clients will notice, and the steps to follow.
  */
-public record AdoptionScreen(SourceEnsemble source, AdoptionMode mode, ColorMode colorMode) {
+public record AdoptionScreen(AdoptionCheck check, ColorMode colorMode) {
 
-  /**
-   * Returns the lines of the report.
-   *
-   * @param yaml the ZookeeperCluster to apply
-   */
-  public List<String> lines(List<String> blockers, AdoptionManifest adoptionManifest, String yaml) {
+  /** Returns the lines of the report. */
+  public List<String> lines() {
+    var source = check.source();
+    var mode = check.mode();
+    var blockers = check.blockers();
     var textPage = new TextPage(colorMode);
     String modeText = mode.inPlace() ? "be adopted in place" : "be migrated to new members";
     textPage.line(
@@ -34,15 +35,20 @@ public record AdoptionScreen(SourceEnsemble source, AdoptionMode mode, ColorMode
                     : colorMode.style(Tone.BAD, "cannot %s yet".formatted(modeText))));
     addListSection(textPage, "Why in-place adoption is not possible", mode.inPlaceBlockers());
     addListSection(textPage, "Fix these problems first", blockers);
-    addListSection(textPage, "Effect on clients", effectsOnClients());
+    if (!check.policiesToAdd().isEmpty()) {
+      textPage.section("NetworkPolicies to add").lines(check.policiesToAdd().lines().toList());
+    }
+    addListSection(textPage, "Warnings", check.warnings());
+    addListSection(textPage, "What the check could not read", source.unread());
+    addListSection(textPage, "Effect on clients", effectsOnClients(source, mode));
     addListSection(
-        textPage, "Settings that are not carried over", adoptionManifest.notCarriedOver());
+        textPage, "Settings that are not carried over", check.manifest().notCarriedOver());
     textPage.section("Next steps");
-    var steps = mode.inPlace() ? inPlaceSteps() : migrationSteps();
+    var steps = steps(source, mode);
     for (int i = 0; i < steps.size(); i++) {
       textPage.paragraph("  %d. ".formatted(i + 1), "     ", steps.get(i));
     }
-    textPage.blankLine().lines(yaml.lines().toList());
+    textPage.blankLine().lines(check.manifest().yaml().lines().toList());
     return textPage.toLines();
   }
 
@@ -53,46 +59,44 @@ public record AdoptionScreen(SourceEnsemble source, AdoptionMode mode, ColorMode
     }
   }
 
-  private List<String> inPlaceSteps() {
-    return List.of(
-        "Take a backup, save what you need for a rollback (see docs/how-to/migrate-in-place.md), and"
-            + " suspend any tool that applies the ensemble's manifests, such as Flux or Argo CD.",
-        "Save the manifest below to a file with --manifest, and apply it.",
-        doctorStep());
+  private static List<String> steps(SourceEnsemble source, AdoptionMode mode) {
+    String cluster = "%s -n %s".formatted(mode.name(), mode.namespace());
+    String start =
+        mode.inPlace() || source.objects().isEmpty()
+            ? cluster
+            : "%s -n %s --to %s/%s"
+                .formatted(source.name(), source.namespace(), mode.namespace(), mode.name());
+    List<String> steps = new ArrayList<>();
+    steps.add(
+        "Back up the source. To change the manifest below, save it with --manifest, edit it and apply it.");
+    steps.add(
+        "Start: kubectl zk adopt start "
+            + start
+            + (source.objects().isEmpty()
+                ? " --servers " + String.join(",", source.members().keySet())
+                : ""));
+    if (!mode.inPlace()) {
+      steps.add("Replace the source's servers: kubectl zk adopt cutover " + cluster);
+    }
+    steps.add("Check your applications, and finish: kubectl zk adopt finish " + cluster);
+    return steps;
   }
 
-  private List<String> migrationSteps() {
-    return List.of(
-        "Save the manifest below to a file with --manifest, and apply it."
-            + " The new members join the source without a vote.",
-        source.objects().isPresent()
-            ? "Redirect the clients to the new members: kubectl zk adopt redirect %s -n %s --to %s/%s"
-                .formatted(source.name(), source.namespace(), mode.namespace(), mode.name())
-            : "Redirect the clients to the new members: change their connect"
-                + " string, or point the old DNS names to the new members.",
-        "Set spec.migrateFrom.until to Moved.",
-        doctorStep());
-  }
-
-  private String doctorStep() {
-    return "Follow the instructions in the Ready condition: kubectl zk doctor %s -n %s"
-        .formatted(mode.name(), mode.namespace());
-  }
-
-  private List<String> effectsOnClients() {
+  private static List<String> effectsOnClients(SourceEnsemble source, AdoptionMode mode) {
     List<String> effects = new ArrayList<>();
     if (!mode.inPlace()) {
       effects.add(
           "Each source server stops after a new member has replaced it. Its clients"
               + " reconnect to a different member and keep their sessions.");
     } else if (source.members().size() == 1) {
-      effects.add("The ensemble is unavailable while its only member restarts.");
+      effects.add(
+          "The ensemble is unavailable while its only member restarts. Clients keep their sessions if their session timeout is longer than the restart.");
     } else {
       effects.add(
           "The members restart once, one at a time. Clients reconnect"
               + " to a different member and keep their sessions.");
     }
-    if (source.isEnabled("skipACL")) {
+    if (source.settings().find("skipACL").filter("yes"::equals).isPresent()) {
       effects.add(
           "ACLs will be enforced; the source ignores them (skipACL). A client without permission for a"
               + " znode will get NoAuth. Check the ACLs of your applications with getAcl first.");
@@ -101,7 +105,7 @@ public record AdoptionScreen(SourceEnsemble source, AdoptionMode mode, ColorMode
         "The members will run the operator's default ZooKeeper version, unless you set spec.version.");
     effects.add(
         mode.inPlace()
-            ? "Pod names, Services and volumes do not change."
+            ? "Pod names, volumes and the addresses of the client Services do not change."
             : "The new members have new DNS names, and the source servers must be able to reach"
                 + " them on ports 2888 and 3888. The source volumes are not changed.");
     return effects;

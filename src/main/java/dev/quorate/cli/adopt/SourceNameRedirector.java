@@ -1,13 +1,16 @@
 package dev.quorate.cli.adopt;
 
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.adopt.manifest.AdoptionMode;
+import dev.quorate.cli.adopt.source.SourceEnsembleReader;
+import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.ensemble.validation.OriginMapper;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.ServerPort;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -39,10 +42,14 @@ public final class SourceNameRedirector {
   private final String namespace;
   private final StatefulSet statefulSet;
 
-  public SourceNameRedirector(ApiConnection apiConnection, String name) {
-    client = apiConnection.client();
-    namespace = apiConnection.namespace();
-    statefulSet = SourceEnsembleReader.requireUnmanagedStatefulSet(client, namespace, name);
+  public SourceNameRedirector(KubernetesClient client, String namespace, String name) {
+    this(client, SourceEnsembleReader.requireUnmanagedStatefulSet(client, namespace, name));
+  }
+
+  public SourceNameRedirector(KubernetesClient client, StatefulSet statefulSet) {
+    this.client = client;
+    this.namespace = statefulSet.getMetadata().getNamespace();
+    this.statefulSet = statefulSet;
   }
 
   /**
@@ -51,6 +58,15 @@ public final class SourceNameRedirector {
    * @param to the cluster, as {@code name} or {@code namespace/name}
    */
   public List<String> redirectTo(String to) {
+    return redirect(to, true);
+  }
+
+  /** Like {@link #redirectTo}, but leaves out the pods' names, which need an EndpointSlice. */
+  public List<String> redirectServicesTo(String to) {
+    return redirect(to, false);
+  }
+
+  private List<String> redirect(String to, boolean includesPodNames) {
     var resourceNames = AdoptionMode.parseTarget(to, namespace);
     var cluster =
         client
@@ -73,7 +89,7 @@ public final class SourceNameRedirector {
             .get();
     // Once clients have been redirected, a leader election must not leave a name without an
     // address, so readiness is no longer required.
-    boolean alreadyRedirected = client.resource(newEndpointSlice()).get() != null;
+    boolean alreadyRedirected = isRedirected(client, statefulSet);
     if (clientService == null || !(alreadyRedirected || isAnyVoterReady(resourceNames))) {
       throw new CommandException(
           ("Nothing was redirected because no member of %s is ready yet."
@@ -83,17 +99,23 @@ public final class SourceNameRedirector {
                   resourceNames.cluster(),
                   resourceNames.namespace()));
     }
-    String domain = hosts.getFirst().replaceFirst(".*\\.svc\\.", "");
     List<String> messages = new ArrayList<>();
     clientServices()
+        .toList()
         .forEach(service ->
-            messages.add(
-                redirect(
-                    service,
-                    new ResourceNames(
-                        resourceNames.namespace(), resourceNames.cluster(), domain))));
-    redirectStoppedPods(hosts, clientService.getSpec().getClusterIP()).ifPresent(messages::add);
+            messages.add(redirect(service, resourceNames, clientHost(cluster, resourceNames))));
+    if (includesPodNames) {
+      redirectStoppedPods(hosts, clientService.getSpec().getClusterIP()).ifPresent(messages::add);
+    }
     return messages;
+  }
+
+  /** Only the operator knows the cluster domain, which the source's host names may omit. */
+  private static String clientHost(ZookeeperCluster cluster, ResourceNames to) {
+    return Optional.ofNullable(cluster.getStatus())
+        .map(status -> status.endpoint())
+        .orElse(new ResourceNames(to.namespace(), to.cluster(), "cluster.local").endpoint())
+        .replaceFirst(":\\d+$", "");
   }
 
   private boolean isAnyVoterReady(ResourceNames resourceNames) {
@@ -112,7 +134,7 @@ public final class SourceNameRedirector {
         Pattern.quote(statefulSet.getMetadata().getName())
             + "-\\d+\\.[^.]+\\."
             + Pattern.quote(namespace)
-            + "\\.svc\\..+";
+            + "(\\.svc(\\..+)?)?";
     return OriginMapper.toOrigin(cluster == null ? null : cluster.getSpec()).migration().stream()
         .flatMap(migration -> migration.servers().stream())
         .map(ServerLine::host)
@@ -124,15 +146,11 @@ public final class SourceNameRedirector {
    * Returns the source's client Services. Excludes the governing headless Service, because the
    * source servers use it to find each other.
    */
-  private Stream<Service> clientServices() {
+  public Stream<Service> clientServices() {
     return client.services().inNamespace(namespace).list().getItems().stream()
         .filter(service ->
             !service.getMetadata().getName().equals(statefulSet.getSpec().getServiceName()))
-        .filter(service -> {
-          var original = originalOf(service);
-          return SourceObjects.hasClientPort(original)
-              && SourceObjects.selects(original.getSpec().getSelector(), statefulSet);
-        });
+        .filter(service -> SourceObjects.isClientService(originalOf(service), statefulSet));
   }
 
   private Service originalOf(Service service) {
@@ -144,7 +162,7 @@ public final class SourceNameRedirector {
             .build();
   }
 
-  private String redirect(Service service, ResourceNames to) {
+  private String redirect(Service service, ResourceNames to, String clientHost) {
     String name = service.getMetadata().getName();
     var original = originalOf(service).getSpec();
     var redirected =
@@ -156,20 +174,27 @@ public final class SourceNameRedirector {
             .build();
     if (to.namespace().equals(namespace)) {
       redirected.getSpec().setSelector(Labels.roleSelector(to.cluster(), Role.VOTER));
-      redirected.getSpec().getPorts().stream()
-          .filter(port -> port.getPort() == ServerLine.CLIENT_PORT)
-          .forEach(port -> port.setTargetPort(new IntOrString(ServerLine.CLIENT_PORT)));
-    } else if (original.getType().equals("ClusterIP")) {
+      ServerPort.findClientPort(redirected)
+          .ifPresent(port -> port.setTargetPort(new IntOrString(ServerLine.CLIENT_PORT)));
+    } else if (canBecomeAlias(originalOf(service))) {
       redirected.setSpec(new ServiceSpec());
       redirected.getSpec().setType("ExternalName");
-      redirected.getSpec().setExternalName(to.endpoint().replaceFirst(":\\d+$", ""));
+      redirected.getSpec().setExternalName(clientHost);
     } else {
-      return ("Service %s was not changed: a Service of type %s cannot route to a different"
+      return ("Service %s was not changed: only a ClusterIP Service with port 2181 can route to a different"
               + " namespace. Expose the new ensemble with spec.clientService instead.")
-          .formatted(name, original.getType());
+          .formatted(name);
     }
     client.resource(redirected).update();
     return "Service %s routes to the members of %s".formatted(name, to.qualifiedName());
+  }
+
+  /** An alias is only a DNS name, so it has no address and cannot translate ports. */
+  static boolean canBecomeAlias(Service service) {
+    return "ClusterIP".equals(service.getSpec().getType())
+        && ServerPort.findClientPort(service)
+            .filter(port -> port.getPort() == ServerLine.CLIENT_PORT)
+            .isPresent();
   }
 
   /**
@@ -184,7 +209,7 @@ public final class SourceNameRedirector {
                 Integer.parseInt(pod.substring(pod.lastIndexOf('-') + 1))
                     >= statefulSet.getSpec().getReplicas())
             .toList();
-    var slice = newEndpointSlice();
+    var slice = newEndpointSlice(statefulSet);
     slice.setAddressType(address.contains(":") ? "IPv6" : "IPv4");
     slice.setEndpoints(
         stopped.stream()
@@ -197,10 +222,19 @@ public final class SourceNameRedirector {
         .filter(_ -> !stopped.isEmpty());
   }
 
-  private EndpointSlice newEndpointSlice() {
+  /** Returns whether the names of a StatefulSet have been redirected, and that was not undone. */
+  public static boolean isRedirected(KubernetesClient client, StatefulSet statefulSet) {
+    return client.resource(newEndpointSlice(statefulSet)).get() != null
+        || new SourceNameRedirector(client, statefulSet)
+            .clientServices()
+            .anyMatch(service ->
+                service.getMetadata().getAnnotations().containsKey(ORIGINAL_SPEC_ANNOTATION));
+  }
+
+  private static EndpointSlice newEndpointSlice(StatefulSet statefulSet) {
     return new EndpointSliceBuilder()
         .withNewMetadata()
-        .withNamespace(namespace)
+        .withNamespace(statefulSet.getMetadata().getNamespace())
         .withName(statefulSet.getSpec().getServiceName() + "-moved")
         .addToLabels("kubernetes.io/service-name", statefulSet.getSpec().getServiceName())
         .addToLabels(Labels.SLICE_MANAGED_BY, Labels.GROUP)
@@ -219,7 +253,8 @@ public final class SourceNameRedirector {
           "Cannot undo the redirect: StatefulSet %s is scaled to 0, so the migration cannot be rolled back."
               .formatted(statefulSet.getMetadata().getName()));
     }
-    client.resource(newEndpointSlice()).delete();
+    Optional.ofNullable(client.resource(newEndpointSlice(statefulSet)).get())
+        .ifPresent(slice -> client.resource(slice).delete());
     return clientServices()
         .filter(
             service -> service.getMetadata().getAnnotations().containsKey(ORIGINAL_SPEC_ANNOTATION))

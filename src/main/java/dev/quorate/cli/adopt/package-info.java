@@ -1,14 +1,13 @@
 /**
- * Checks, with the user's permissions, whether an existing ensemble can be adopted. Start with
- * {@link SourceEnsembleReader}, which reads the source ensemble.
+ * Checks, with the user's permissions, whether an existing ensemble can be taken over. Start with
+ * {@link AdoptionCheck}. The package {@code source} reads the ensemble, {@code manifest} converts
+ * its settings, and {@code steps} has the commands that change something.
  *
  * <ul>
- *   <li>{@link SourceInstaller} detects what installed the ensemble, and so where its settings are.
- *   <li>{@link AdoptionMode} chooses between adoption in place and migration to new members.
+ *   <li>{@link AdoptionBlockers} and {@link SecurityBlockers} list what must change first.
+ *   <li>{@link SelectorReview} and {@link NetworkPolicyReview} evaluate Services, monitors and
+ *       NetworkPolicies against the members.
  *   <li>{@link SourceNameRedirector} redirects the source's DNS names to the new members.
- *   <li>{@link AdoptionBlockers} lists what must change first.
- *   <li>{@link AdoptionManifest} builds the ZookeeperCluster to apply, and lists the settings that
- *       are not carried over.
  * </ul>
  */
 package dev.quorate.cli.adopt;

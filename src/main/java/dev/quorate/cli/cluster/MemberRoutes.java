@@ -12,6 +12,12 @@ public interface MemberRoutes {
   /** Opens a route. A failure to reach the member shows only when the route is used. */
   Route open(KubernetesClient client, String namespace, PodSummary pod, int port);
 
+  /** Opens a route to a server whose container has a different name than a member's. */
+  default Route open(
+      KubernetesClient client, String namespace, PodSummary pod, String container, int port) {
+    return open(client, namespace, pod, port);
+  }
+
   /** A local address that leads to one port of one member. */
   interface Route extends AutoCloseable {
     String host();

@@ -22,7 +22,12 @@ import java.util.stream.Stream;
 public record MemberScript(String text) {
 
   /** The pod in which a script runs. */
-  public record Target(KubernetesClient client, String namespace, String pod) {}
+  public record Target(KubernetesClient client, String namespace, String pod, String container) {
+    /** Selects the server container of a member. */
+    public Target(KubernetesClient client, String namespace, String pod) {
+      this(client, namespace, pod, ResourceKeys.SERVER_CONTAINER);
+    }
+  }
 
   /** Consumes the standard output of a script. */
   @FunctionalInterface
@@ -72,7 +77,7 @@ public record MemberScript(String text) {
         .pods()
         .inNamespace(target.namespace())
         .withName(target.pod())
-        .inContainer(ResourceKeys.SERVER_CONTAINER)
+        .inContainer(target.container())
         .redirectingInput()
         .redirectingOutput()
         .writingError(stderr)

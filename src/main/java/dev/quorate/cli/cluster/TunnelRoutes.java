@@ -16,20 +16,27 @@ import java.util.List;
 public final class TunnelRoutes implements MemberRoutes {
   @Override
   public Route open(KubernetesClient client, String namespace, PodSummary pod, int port) {
+    return open(client, namespace, pod, ResourceKeys.SERVER_CONTAINER, port);
+  }
+
+  @Override
+  public Route open(
+      KubernetesClient client, String namespace, PodSummary pod, String container, int port) {
     var resource = client.pods().inNamespace(namespace).withName(pod.name());
     try {
       return new Tunnel(
           List.of(
-              new ExecTransport(() -> startRelay(resource, pod, port)),
+              new ExecTransport(() -> startRelay(resource, pod, container, port)),
               new PortForwardTransport(resource, port)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static ExecWatch startRelay(PodResource resource, PodSummary pod, int port) {
+  private static ExecWatch startRelay(
+      PodResource resource, PodSummary pod, String container, int port) {
     return resource
-        .inContainer(ResourceKeys.SERVER_CONTAINER)
+        .inContainer(container)
         .withReadyWaitTimeout(0) // Members that are not ready are queried too.
         .redirectingInput()
         .redirectingOutput()

@@ -1,182 +1,97 @@
 package dev.quorate.cli.adopt;
 
+import static dev.quorate.testing.SourceKind.BITNAMI;
+import static dev.quorate.testing.SourceKind.CLOUD_PIRATES;
+import static dev.quorate.testing.SourceKind.OFFICIAL_IMAGE;
+import static dev.quorate.testing.SourceKind.PRAVEGA;
+import static dev.quorate.testing.SourceKind.PULSAR;
+import static dev.quorate.testing.SourceKind.STANDALONE;
+import static dev.quorate.testing.SourceKind.WEIGHTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import dev.quorate.cli.adopt.SourceEnsemble.Member;
-import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.QuorumConfig;
-import dev.quorate.model.Role;
-import dev.quorate.model.ServerLine;
-import dev.quorate.zookeeper.SrvrReport;
-import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
-import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.quorate.cli.adopt.source.Sources;
+import dev.quorate.testing.SourceKind;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests what {@code adopt check} reports for different source ensembles. */
+/** Tests the blockers and warnings of {@code adopt check}. */
 class AdoptionCheckTest {
-  private static final KubernetesSerialization YAML = new KubernetesSerialization();
+  private static final String DENY_ALL =
+      "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny, namespace: %s}, spec: {podSelector: {}, policyTypes: [Ingress, Egress]}}";
 
-  /**
-   * A spec with some user settings, as the Pravega operator stores it after adding its defaults.
-   */
-  private static final String SPEC =
-      """
-      replicas: 3
-      image: {repository: pravega/zookeeper, tag: 0.2.14}
-      labels: {app: zk, release: zk}
-      pod:
-        labels: {app: zk, release: zk, team: shop}
-        serviceAccountName: default
-        terminationGracePeriodSeconds: 30
-        resources: {requests: {memory: 1Gi}}
-        affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 20, podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchExpressions: [{key: app, operator: In, values: [zk]}]}}}]}}
-        env: [{name: ZK_SERVER_HEAP, value: "1000"}, {name: SERVER_JVMFLAGS, value: "-Djute.maxbuffer=4194304 -XX:+UseG1GC"}, {name: TZ, value: UTC}]
-      config: {tickTime: 2000, initLimit: 20, autoPurgePurgeInterval: 6, maxClientCnxns: 60, additionalConfig: {maxCnxns: "500"}}
-      persistence: {reclaimPolicy: Delete, spec: {resources: {requests: {storage: 5Gi}}}}
-      initContainers: [{name: wait}]
-      """;
+  @ParameterizedTest
+  @EnumSource(names = {"PRAVEGA", "CLOUD_PIRATES", "OFFICIAL_IMAGE", "BITNAMI", "STANDALONE"})
+  void defaultInstallationCanBeAdoptedInPlace(SourceKind kind) {
+    var check = Sources.of(kind).check();
 
-  private static SourceEnsemble pravegaEnsemble(
-      int replicas, Map<String, Probed<Member>> overrides) {
-    var config =
-        QuorumConfig.parse(
-                IntStream.range(0, replicas)
-                        .mapToObj(AdoptionCheckTest::serverLine)
-                        .collect(Collectors.joining("\n"))
-                    + "\nversion=100000000")
-            .orElseThrow();
-    Map<String, Probed<Member>> members = new TreeMap<>();
-    for (int n = 0; n < replicas; n++) {
-      members.put(
-          "zk-" + n,
-          Probed.known(
-              new Member(
-                  "3.7.0",
-                  n == replicas - 1 ? SrvrReport.Mode.LEADER : SrvrReport.Mode.FOLLOWER,
-                  Optional.of(config),
-                  true,
-                  Map.of())));
-    }
-    members.putAll(overrides);
-    return new SourceEnsemble(
-        "ns",
-        "zk",
-        SourceInstaller.PRAVEGA,
-        SourceInstaller.PRAVEGA.defaultSettings(),
-        Optional.of(
-            new SourceObjects(
-                statefulSet("pravega", replicas),
-                YAML.unmarshal(SPEC, new TypeReference<Map<String, Object>>() {}),
-                true,
-                List.of(pvc("data-zk-0")),
-                false,
-                List.of())),
-        members);
+    assertThat(check.mode().inPlaceBlockers()).isEmpty();
+    assertThat(check.blockers()).isEmpty();
   }
 
-  /** Loads the source manifests that the end-to-end tests on a real node use. */
-  private static List<HasMetadata> loadManifests(String source) {
-    try {
-      return Stream.of(
-              Files.readString(Path.of("src/test/resources/sources", source + ".yaml"))
-                  .replace(
-                      "@LABELS@",
-                      "app.kubernetes.io/instance: zk, app.kubernetes.io/component: zookeeper")
-                  .replace(", @OWNER@", "")
-                  .replace("@NAME@", "zk")
-                  .replace("@JVM@", "-Xmx1g")
-                  .split("\n---\n"))
-          .map(YAML::<HasMetadata>unmarshal)
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  @ParameterizedTest
+  @EnumSource(names = {"PULSAR", "WEIGHTED", "OFFICIAL_IMAGE"})
+  void migrationNeedsOnlyThePreparation(SourceKind kind) {
+    assertThat(Sources.of(kind).checkMigrationTo("new").blockers())
+        .singleElement()
+        .asString()
+        .endsWith("kubectl zk adopt prepare zk -n ns");
+    assertThat(Sources.of(kind).prepared().checkMigrationTo("new").blockers()).isEmpty();
+  }
+
+  @Test
+  void hierarchicalQuorumIsNamed() {
+    assertThat(Sources.of(WEIGHTED).check().blockers())
+        .singleElement()
+        .asString()
+        .contains("group.N and weight.N");
+  }
+
+  @Test
+  void unknownImageGetsManualInstructions() {
+    var source =
+        Sources.of(OFFICIAL_IMAGE)
+            .server(server -> {
+              server.setImage("confluentinc/cp-zookeeper:6.1.0");
+              server.getEnv().clear();
+            });
+
+    assertThat(source.check().blockers())
+        .singleElement()
+        .asString()
+        .contains("each zoo.cfg")
+        .doesNotContain("ZOO_");
+  }
+
+  /** If they were adopted in place, the members would start without their transaction logs. */
+  @Test
+  void transactionLogInAnotherLocationRequiresMigration() {
+    var withoutVolume =
+        Sources.of(OFFICIAL_IMAGE)
+            .edit(set -> set.getSpec().getVolumeClaimTemplates().removeLast());
+    var otherDirectory = Sources.of(BITNAMI).env("ZOO_DATA_LOG_DIR", "/bitnami/zookeeper/dataLog");
+
+    for (var source : List.of(withoutVolume, otherDirectory)) {
+      assertThat(source.check().mode().inPlaceBlockers())
+          .singleElement()
+          .asString()
+          .contains("dataLogDir");
     }
   }
 
-  private static StatefulSet statefulSet(String source, int replicas) {
-    var statefulSet =
-        loadManifests(source).stream()
-            .filter(StatefulSet.class::isInstance)
-            .map(StatefulSet.class::cast)
-            .findFirst()
-            .orElseThrow();
-    statefulSet.getSpec().setReplicas(replicas);
-    return statefulSet;
-  }
-
-  /** Returns three serving members with a static configuration, which answer only srvr. */
-  private static SourceEnsemble chartEnsemble(
-      String file, int firstId, Consumer<StatefulSet> change, HasMetadata... relatedObjects) {
-    var statefulSet = statefulSet(file, 3);
-    change.accept(statefulSet);
-    var servers =
-        IntStream.range(0, 3)
-            .mapToObj(n ->
-                ServerLine.of(
-                        new MemberId(firstId + n),
-                        "zk-%d.zk-headless.ns.svc.cluster.local".formatted(n),
-                        Role.VOTER)
-                    .withoutClientPorts())
-            .toList();
-    Map<String, Probed<Member>> members = new TreeMap<>();
-    for (int n = 0; n < 3; n++) {
-      var mode = n == 2 ? SrvrReport.Mode.LEADER : SrvrReport.Mode.FOLLOWER;
-      members.put(
-          "zk-" + n,
-          Probed.known(
-              new Member(
-                  "3.9.3", mode, Optional.of(new QuorumConfig(0, servers)), false, Map.of())));
-    }
-    var sourceInstaller = SourceInstaller.of(statefulSet);
-    var settings =
-        StatefulSetSettings.of(
-            sourceInstaller,
-            statefulSet,
-            _ -> ((ConfigMap) loadManifests(file).getLast()).getData());
-    var objects =
-        new SourceObjects(
-            statefulSet,
-            StatefulSetSettings.toPravegaSpec(statefulSet, YAML),
-            false,
-            List.of(),
-            false,
-            List.of(relatedObjects));
-    return new SourceEnsemble("ns", "zk", sourceInstaller, settings, Optional.of(objects), members);
-  }
-
-  private static List<String> blockersOf(SourceEnsemble ensemble) {
-    return AdoptionBlockers.of(ensemble, AdoptionMode.of(ensemble));
-  }
-
-  private static Consumer<StatefulSet> withEnv(String variable, String value) {
-    return statefulSet ->
-        StatefulSetSettings.serverContainer(statefulSet)
-            .getEnv()
-            .add(new EnvVar(variable, value, null));
+  @Test
+  void standaloneServerWithoutAVolumeMustBeImported() {
+    assertThat(
+            Sources.of(STANDALONE)
+                .edit(set -> set.getSpec().getVolumeClaimTemplates().clear())
+                .check()
+                .blockers())
+        .first()
+        .asString()
+        .contains("migrate-offline.md");
   }
 
   @ParameterizedTest
@@ -184,130 +99,152 @@ class AdoptionCheckTest {
       delimiter = '|',
       textBlock =
           """
-          cloudpirates   | 0 | CLOUD_PIRATES  | {"adopt":{"from":"StatefulSet"},"firstServerId":0,
-          official-image | 1 | OFFICIAL_IMAGE | {"adopt":{"from":"StatefulSet"},"replicas":3,
-          bitnami        | 1 | BITNAMI        | {"adopt":{"from":"StatefulSet","subPath":"data"},
-          bitnami        | 1 | BITNAMI        | "runAsUser":1001
-          bitnami        | 1 | BITNAMI        | "labels":{"app.kubernetes.io/instance":"zk"}
-          pulsar         | 1 | PULSAR         | "until":"Following"},"firstServerId":11,
-          pulsar         | 1 | PULSAR         | "config":{"jute.maxbuffer":"10485760"}
+          -server                                                | authProvider.1=SASLAuthenticationProvider | with SASL
+          -server                                                | sessionRequireClientSASLAuth: true        | with SASL
+          -server                                                | enforce.auth.enabled=true                 | with SASL
+          -Djava.security.auth.login.config=/conf/jaas.conf      |                                           | with SASL
+          -server                                                | quorum.auth.enableSasl=true               | SASL between its servers
+          -Dzookeeper.DigestAuthenticationProvider.superDigest=x |                                           | has a superuser
+          -server                                                | secureClientPort=2281                     | TLS connections from clients
+          -Dzookeeper.client.portUnification=true                |                                           | TLS connections from clients
+          -server                                                | sslQuorum true                            | TLS between its servers
           """)
-  void eachInstallerIsDetectedAndItsSettingsAreCarriedOver(
-      String file, int firstId, SourceInstaller sourceInstaller, String expectedJson) {
-    var ensemble = chartEnsemble(file, firstId, _ -> {});
-
-    assertThat(ensemble.installer()).isEqualTo(sourceInstaller);
-    assertThat(YAML.asJson(AdoptionManifest.of(ensemble, AdoptionMode.of(ensemble)).resource()))
-        .contains(expectedJson);
-  }
-
-  /** If they were adopted in place, the members would start without their transaction logs. */
-  @Test
-  void transactionLogInAnotherLocationRequiresMigration() {
-    var withoutVolume =
-        chartEnsemble(
-            "official-image",
-            1,
-            statefulSet -> statefulSet.getSpec().getVolumeClaimTemplates().removeLast());
-    var withOtherLogDirectory =
-        chartEnsemble("bitnami", 1, withEnv("ZOO_DATA_LOG_DIR", "/bitnami/zookeeper/dataLog"));
-
-    for (var ensemble : List.of(withoutVolume, withOtherLogDirectory)) {
-      assertThat(AdoptionMode.of(ensemble).inPlaceBlockers())
-          .singleElement()
-          .asString()
-          .contains("dataLogDir");
-      assertThat(blockersOf(ensemble)).singleElement().asString().contains("reconfigEnabled");
-    }
-  }
-
-  @Test
-  void quorumTlsNetworkPolicyAndPdbAreReportedAsBlockers() {
-    HasMetadata policy =
-        YAML.unmarshal(
-            """
-            metadata: {name: closed}
-            spec:
-              policyTypes: [Ingress]
-              ingress: [{ports: [{port: 2181}]}, {ports: [{port: 2888}], from: [{podSelector: {matchLabels: {app: zk}}}]}]
-            """,
-            NetworkPolicy.class);
-    HasMetadata pdb =
-        new PodDisruptionBudgetBuilder().withNewMetadata().withName("zk-pdb").endMetadata().build();
-
+  void saslAndTlsAreFoundHoweverTheyAreConfigured(String option, String line, String expected) {
     assertThat(
-            blockersOf(
-                chartEnsemble("bitnami", 1, withEnv("ZOO_TLS_QUORUM_ENABLE", "true"), policy, pdb)))
-        .satisfiesExactly(
-            tls -> assertThat(tls).contains("TLS between its servers"),
-            network -> assertThat(network).contains("delete networkpolicy closed"),
-            evictions -> assertThat(evictions).contains("delete poddisruptionbudget zk-pdb"));
-  }
-
-  private static String serverLine(int n) {
-    return "server.%d=zk-%d.zk-headless.ns.svc.cluster.local:2888:3888:participant;0.0.0.0:2181"
-        .formatted(n + 1, n);
-  }
-
-  private static PersistentVolumeClaim pvc(String name) {
-    return new PersistentVolumeClaimBuilder()
-        .withNewMetadata()
-        .withName(name)
-        .endMetadata()
-        .withNewSpec()
-        .withStorageClassName("fast")
-        .withNewResources()
-        .addToRequests("storage", new Quantity("5Gi"))
-        .endResources()
-        .endSpec()
-        .build();
-  }
-
-  @Test
-  void userSettingsAreCarriedOverButPravegaDefaultsAreNot() {
-    var ensemble = pravegaEnsemble(3, Map.of());
-    var adoptionManifest = AdoptionManifest.of(ensemble, AdoptionMode.of(ensemble));
-    assertThat(adoptionManifest.resource().get("spec"))
-        .isEqualTo(
-            YAML.unmarshal(
-                """
-                adopt: {from: PravegaOperator}
-                replicas: 3
-                storage: {data: {size: 5Gi, storageClassName: fast}}
-                config: {initLimit: "20", autopurge.purgeInterval: "6", maxCnxns: "500", jute.maxbuffer: "4194304"}
-                jvm: {heap: 1000Mi, options: ["-XX:+UseG1GC"]}
-                pod: {resources: {requests: {memory: 1Gi}}, labels: {team: shop}}
-                """,
-                Map.class));
-    assertThat(adoptionManifest.notCarriedOver())
-        .containsExactly(
-            "environment variable TZ: add it to spec.pod.template",
-            "spec.initContainers: add it to spec.pod.template",
-            "reclaimPolicy Delete: the PVCs are retained; set"
-                + " spec.storage.retention when you no longer need a rollback");
-  }
-
-  @Test
-  void threeServingMembersHaveNoBlockers() {
-    assertThat(blockersOf(pravegaEnsemble(3, Map.of()))).isEmpty();
-  }
-
-  @Test
-  void evenSizeAndUnreachableMemberAreReportedWithTheirRemedy() {
-    assertThat(blockersOf(pravegaEnsemble(4, Map.of())))
+            Sources.of(CLOUD_PIRATES).process(option, line == null ? "" : line).check().blockers())
         .singleElement()
         .asString()
-        .contains("4 members", "Set spec.replicas to 3");
-    assertThat(blockersOf(pravegaEnsemble(3, Map.of("zk-0", Probed.unknown("no answer")))))
-        .containsExactly(
-            "zk-0 is not serving: no answer. All source servers must be serving; fix this server first.");
+        .contains(expected);
   }
 
   @Test
-  void manifestUsesThePreferredApiVersion() {
-    var ensemble = pravegaEnsemble(3, Map.of());
+  void saslAclsThatOutliveTheSettingAreBlockers() {
+    assertThat(Sources.of(CLOUD_PIRATES).acls(List.of("/kafka"), List.of()).check().blockers())
+        .singleElement()
+        .asString()
+        .contains("/kafka", "setAcl");
+    assertThat(Sources.of(BITNAMI).acls(List.of(), List.of("/")).check().blockers())
+        .singleElement()
+        .asString()
+        .contains("require SASL");
+  }
 
-    assertThat(AdoptionManifest.of(ensemble, AdoptionMode.of(ensemble)).resource())
-        .containsEntry("apiVersion", "zookeeper.quorate.dev/v1beta1");
+  @Test
+  void evenSizeSecondPdbAndSolrCloudAreBlockers() {
+    var source =
+        Sources.of(PRAVEGA)
+            .edit(set -> set.getSpec().setReplicas(4))
+            .with(
+                "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: extra}, spec: {selector: {matchExpressions: [{key: app, operator: Exists}]}}}")
+            .pravegaResource(
+                "metadata: {name: zk, ownerReferences: [{kind: SolrCloud, name: shop}]}");
+
+    assertThat(source.check().blockers())
+        .satisfiesExactly(
+            solr -> assertThat(solr).contains("SolrCloud shop", "connectionInfo"),
+            size -> assertThat(size).contains("Set spec.replicas to 3"),
+            pdb -> assertThat(pdb).contains("delete poddisruptionbudget extra"));
+  }
+
+  @Test
+  void ownersAndBlockedReleaseAreWarnings() {
+    var source =
+        Sources.of(CLOUD_PIRATES)
+            .version("3.9.3")
+            .edit(set -> {
+              set.getMetadata()
+                  .setAnnotations(
+                      Map.of(
+                          "meta.helm.sh/release-name",
+                          "data",
+                          "argocd.argoproj.io/tracking-id",
+                          "x"));
+              set.getMetadata().getLabels().put("helm.sh/chart", "pinot-1.0.0");
+            });
+
+    assertThat(source.check().warnings())
+        .satisfiesExactly(
+            bug -> assertThat(bug).contains("ZOOKEEPER-4925", "--image"),
+            helm -> assertThat(helm).contains("Helm release data", "chart pinot"),
+            argo -> assertThat(argo).contains("Argo CD"));
+  }
+
+  @Test
+  void servicesAndMonitorsThatLoseTheirEndpointsAreNamed() {
+    String monitor =
+        "{apiVersion: monitoring.coreos.com/v1, kind: %s, metadata: {name: %s}, spec: {selector: {matchLabels: {%s}}, %s: [{port: %s}]}}";
+    String service =
+        "{apiVersion: v1, kind: Service, metadata: {name: %s}, spec: {selector: {%s, statefulset.kubernetes.io/pod-name: zk-1}, ports: [{port: 2181}]}}";
+    var check =
+        Sources.of(BITNAMI)
+            .with(
+                monitor.formatted(
+                    "ServiceMonitor",
+                    "by-service",
+                    "app.kubernetes.io/component: metrics",
+                    "endpoints",
+                    "http-metrics"))
+            .with(
+                monitor.formatted(
+                    "PodMonitor",
+                    "by-component",
+                    "app.kubernetes.io/component: zookeeper",
+                    "podMetricsEndpoints",
+                    "metrics"))
+            .with(
+                monitor.formatted(
+                    "PodMonitor",
+                    "by-instance",
+                    "app.kubernetes.io/instance: zk",
+                    "podMetricsEndpoints",
+                    "metrics"))
+            .with(service.formatted("lost", "app.kubernetes.io/component: zookeeper"))
+            .with(service.formatted("kept", "app.kubernetes.io/instance: zk"))
+            .check();
+
+    assertThat(check.blockers()).singleElement().asString().startsWith("Service lost ");
+    assertThat(check.warnings())
+        .map(warning -> warning.replaceFirst(" will .*", ""))
+        .containsExactly(
+            "Service zk-metrics", "ServiceMonitor ns/by-service", "PodMonitor ns/by-component");
+  }
+
+  @Test
+  void serviceWithAnotherPortCannotMoveToAnotherNamespace() {
+    var source =
+        Sources.of(PULSAR)
+            .prepared()
+            .with(
+                "{apiVersion: v1, kind: Service, metadata: {name: zk}, spec: {selector: {app: pulsar}, ports: [{port: 2182, targetPort: client}]}}");
+
+    assertThat(source.checkMigrationTo("new").blockers()).isEmpty();
+    assertThat(source.checkMigrationTo("other/new").blockers())
+        .singleElement()
+        .asString()
+        .contains("Service zk", "port 2181");
+  }
+
+  @Test
+  void chartsPolicyAdmitsAdoptedPodsEvenUnderDefaultDeny() {
+    assertThat(Sources.of(BITNAMI).with(DENY_ALL.formatted("ns")).check().blockers()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ns/new, unrelated, 1", "ns/new, ns, 2", "other/new, other, 2"})
+  void proposedPoliciesRemoveTheBlocker(
+      String target, String namespaceWithDefaultDeny, int expectedPolicies) {
+    var source = Sources.of(BITNAMI).prepared().with(DENY_ALL.formatted(namespaceWithDefaultDeny));
+    var check = source.checkMigrationTo(target);
+    assertThat(check.blockers())
+        .singleElement()
+        .asString()
+        .contains("NetworkPolicies block")
+        .doesNotContain("delete");
+
+    var policies = List.of(check.policiesToAdd().substring("---\n".length()).split("(?m)^---\n"));
+    policies.forEach(source::with);
+
+    assertThat(policies).hasSize(expectedPolicies);
+    assertThat(source.checkMigrationTo(target).blockers()).isEmpty();
   }
 }

@@ -1,7 +1,14 @@
-package dev.quorate.cli.adopt;
+package dev.quorate.cli.adopt.manifest;
 
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.cli.adopt.source.SourceEnsemble;
+import dev.quorate.cli.adopt.source.SourceEnsembleReader;
+import dev.quorate.cli.adopt.source.SourceInstaller;
+import dev.quorate.cli.adopt.source.SourceObjects;
+import dev.quorate.cli.adopt.source.StatefulSetSettings;
 import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.model.Adoption;
+import dev.quorate.model.EnsembleOrigin;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceKeys;
@@ -11,8 +18,10 @@ import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerLine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * How Quorate takes over an existing ensemble: in place if nothing prevents that, otherwise by
@@ -43,11 +52,18 @@ public record AdoptionMode(
   }
 
   /** Parses {@code name} or {@code namespace/name}. The result has no cluster domain. */
-  static ResourceNames parseTarget(String to, String defaultNamespace) {
+  public static ResourceNames parseTarget(String to, String defaultNamespace) {
     var parts = to.strip().split("/", 2);
     boolean hasNamespace = parts.length == 2 && !parts[0].isEmpty();
     return new ResourceNames(
         hasNamespace ? parts[0] : defaultNamespace, parts[parts.length - 1], "");
+  }
+
+  /** Returns the labels of the members' pods, given those of {@code spec.pod.labels}. */
+  Map<String, String> memberLabels(Map<String, String> podLabels) {
+    var labels = new TreeMap<>(podLabels);
+    labels.putAll(Labels.memberLabels(name, Role.VOTER));
+    return labels;
   }
 
   /** Chooses the least costly mode: in place if possible. */
@@ -85,6 +101,15 @@ public record AdoptionMode(
           "The StatefulSet selects its pods by the label %s, which Quorate sets to a different value."
               .formatted(Labels.MANAGED_BY));
     }
+    if (!(source.name() + "-headless").equals(statefulSetSpec.getServiceName())) {
+      blockers.add("The StatefulSet's serviceName is not %s-headless.".formatted(source.name()));
+    }
+    if (SourceEnsembleReader.clientPort(source.settings()) != ServerLine.CLIENT_PORT) {
+      blockers.add("The servers' client port is not %d.".formatted(ServerLine.CLIENT_PORT));
+    }
+    if (source.isHierarchical()) {
+      blockers.add("The servers use a hierarchical quorum (group.N and weight.N in zoo.cfg).");
+    }
     checkVolumes(source, objects).ifPresent(blockers::add);
     checkServerLines(source).ifPresent(blockers::add);
     return blockers;
@@ -96,17 +121,24 @@ public record AdoptionMode(
       return Optional.of("The StatefulSet has no volumeClaimTemplates.")
           .filter(_ -> source.installer() != SourceInstaller.PRAVEGA);
     }
-    String data = source.settings().getOrDefault("dataDir", "");
-    String log = source.settings().getOrDefault("dataLogDir", data);
+    String data = source.settings().dataDir();
+    String log = source.settings().dataLogDir();
     var expectedTemplates =
         log.equals(data)
             ? Set.of(MemberMount.DATA.volume())
             : Set.of(MemberMount.DATA.volume(), MemberMount.DATALOG.volume());
     boolean fits =
         Set.copyOf(templates).equals(expectedTemplates)
-            && objects.pathOnVolume(MemberMount.DATA.volume(), data).isPresent()
+            && objects
+                .locate(data)
+                .filter(path -> path.volume().equals(MemberMount.DATA.volume()))
+                .isPresent()
             && (log.equals(data)
-                || objects.pathOnVolume(MemberMount.DATALOG.volume(), log).equals(Optional.of("")));
+                || objects
+                    .locate(log)
+                    .equals(
+                        Optional.of(
+                            new SourceObjects.VolumePath(MemberMount.DATALOG.volume(), ""))));
     return fits
         ? Optional.empty()
         : Optional.of(
@@ -123,19 +155,21 @@ public record AdoptionMode(
   private static Optional<String> checkServerLines(SourceEnsemble source) {
     var servers = source.servers();
     int firstId = servers.isEmpty() ? 0 : servers.getFirst().id().value();
+    var names =
+        new ResourceNames(
+            source.namespace(),
+            source.name(),
+            "",
+            new EnsembleOrigin(
+                new ServerIdMapping(Math.min(firstId, ServerIdMapping.MAX_FIRST_VOTER_ID)),
+                Optional.of(Adoption.FROM_PRAVEGA),
+                Optional.empty()));
     return servers.stream()
         .filter(server ->
-            firstId > ServerIdMapping.MAX_FIRST_VOTER_ID
-                || server.role() != Role.VOTER
+            server.role() != Role.VOTER
                 || server.quorumPort() != ServerLine.QUORUM_PORT
                 || server.electionPort() != ServerLine.ELECTION_PORT
-                || !source.settings().getOrDefault("clientPort", "2181").equals("2181")
-                || !server
-                    .host()
-                    .startsWith(
-                        "%1$s-%2$d.%1$s-headless.%3$s.svc."
-                            .formatted(
-                                source.name(), server.id().value() - firstId, source.namespace())))
+                || !names.isManagedInAnyDomain(server))
         .findFirst()
         .map(server ->
             ("The source configuration contains %s. Quorate requires voters with host"

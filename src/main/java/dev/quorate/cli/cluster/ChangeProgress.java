@@ -1,8 +1,7 @@
-package dev.quorate.cli;
+package dev.quorate.cli.cluster;
 
 import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.cli.cluster.PodSummaries;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
@@ -21,7 +20,8 @@ import java.util.stream.Stream;
  *
  * @param pods the members' pods
  */
-record ChangeProgress(ZookeeperCluster resource, List<Pod> pods, List<StatefulSet> statefulSets) {
+public record ChangeProgress(
+    ZookeeperCluster resource, List<Pod> pods, List<StatefulSet> statefulSets) {
   private static final String TRUE = "True";
   private static final String REQUESTED = "true";
 
@@ -29,7 +29,7 @@ record ChangeProgress(ZookeeperCluster resource, List<Pod> pods, List<StatefulSe
    * Returns the Stalled or Paused condition if it is True. Waiting longer would then not help. A
    * restore continues although the outage that it ends has stalled the ensemble.
    */
-  Optional<Condition> findStalledOrPaused() {
+  public Optional<Condition> findStalledOrPaused() {
     boolean isRestoring =
         condition(ConditionType.READY)
             .filter(ready -> Reason.RECOVERING.text().equals(ready.reason()))
@@ -41,12 +41,12 @@ record ChangeProgress(ZookeeperCluster resource, List<Pod> pods, List<StatefulSe
   }
 
   /** Returns the Stalled condition if it is True, even if it is for an earlier generation. */
-  Optional<Condition> findLastStall() {
+  public Optional<Condition> findLastStall() {
     return lastCondition(ConditionType.STALLED).filter(stall -> TRUE.equals(stall.status()));
   }
 
   /** Whether every member runs, votes and has no pending request, whatever Ready says. */
-  boolean areMembersSettled() {
+  public boolean areMembersSettled() {
     return condition(ConditionType.MEMBERSHIP_IN_SYNC)
             .filter(c -> TRUE.equals(c.status()))
             .isPresent()
@@ -55,7 +55,7 @@ record ChangeProgress(ZookeeperCluster resource, List<Pod> pods, List<StatefulSe
   }
 
   /** Returns what is still to be done; empty if everything is finished. */
-  Optional<String> findRemainingWork() {
+  public Optional<String> findRemainingWork() {
     var ready = condition(ConditionType.READY);
     if (ready.isEmpty()) {
       return Optional.of("the operator has not reconciled the current spec yet");
@@ -84,7 +84,7 @@ record ChangeProgress(ZookeeperCluster resource, List<Pod> pods, List<StatefulSe
         : Optional.of(name + " is " + summary.describe());
   }
 
-  static String describe(Condition condition) {
+  public static String describe(Condition condition) {
     return condition.reason() + ": " + condition.message();
   }
 
@@ -116,7 +116,7 @@ record ChangeProgress(ZookeeperCluster resource, List<Pod> pods, List<StatefulSe
   }
 
   /** Returns empty while the status describes an earlier generation of the spec. */
-  private Optional<Condition> condition(ConditionType type) {
+  public Optional<Condition> condition(ConditionType type) {
     return lastCondition(type)
         .filter(_ ->
             Objects.equals(

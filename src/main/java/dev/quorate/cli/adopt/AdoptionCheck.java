@@ -1,0 +1,88 @@
+package dev.quorate.cli.adopt;
+
+import dev.quorate.cli.adopt.manifest.AdoptionManifest;
+import dev.quorate.cli.adopt.manifest.AdoptionMode;
+import dev.quorate.cli.adopt.source.SourceEnsemble;
+import dev.quorate.cli.adopt.source.SourcePreparation;
+import dev.quorate.ensemble.validation.context.OperatorDefaults;
+import dev.quorate.ensemble.validation.context.VersionTable;
+import dev.quorate.model.ZooKeeperVersion;
+import dev.quorate.tables.BundledTables;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The result of {@code adopt check}.
+ *
+ * @param blockers what must change before the takeover starts
+ * @param policiesToAdd the NetworkPolicies that remove a blocker, as YAML
+ * @param warnings what does not prevent the takeover, but needs the user's attention
+ */
+public record AdoptionCheck(
+    SourceEnsemble source,
+    AdoptionMode mode,
+    AdoptionManifest manifest,
+    List<String> blockers,
+    String policiesToAdd,
+    List<String> warnings) {
+
+  /** Evaluates a source without any further request. */
+  public static AdoptionCheck of(
+      SourceEnsemble source, AdoptionMode mode, KubernetesSerialization json) {
+    var tables = BundledTables.read();
+    var manifest = AdoptionManifest.of(source, mode, tables, json);
+    var blockers = new ArrayList<>(AdoptionBlockers.of(source, mode));
+    if (blockers
+        .isEmpty()) { // otherwise the manifest is incomplete for a reason that is already listed
+      manifest
+          .violations()
+          .forEach(violation ->
+              blockers.add("The operator would reject the manifest: " + violation.message() + "."));
+    }
+    List<String> warnings = new ArrayList<>();
+    findBlockedRelease(source.versions(), tables.versions())
+        .ifPresent(problem ->
+            warnings.add(
+                problem
+                    + " Restarts can trigger the bug, so give a newer image to adopt prepare and adopt rollback with --image."));
+    String policies = "";
+    if (source.objects().isPresent()) {
+      warnings.addAll(source.objects().get().owner().describe());
+      if (mode.inPlace()
+          && !source.isStandalone()
+          && SourcePreparation.prepare(source.objects().get().template()).isEmpty()) {
+        warnings.add(
+            "adopt rollback will not work, because it cannot enable dynamic reconfiguration in this pod template. To keep that option, first "
+                + SourcePreparation.MANUAL_STEPS
+                + ".");
+      }
+      var selectors = new SelectorReview(source, mode, manifest.memberLabels(mode), json);
+      blockers.addAll(selectors.blockers());
+      warnings.addAll(selectors.warnings());
+      var network = new NetworkPolicyReview(source, mode, manifest.memberLabels(mode));
+      network.findLostProtection().ifPresent(warnings::add);
+      policies = network.policiesToAdd().stream().map(json::asYaml).collect(Collectors.joining());
+    }
+    if (!policies.isEmpty()) {
+      blockers.add(
+          ("NetworkPolicies block connections that the members or the operator need. Add the policies that adopt check prints. They"
+                  + " assume that the operator runs in namespace %s; if it does not, change that and apply the manifest yourself.")
+              .formatted(OperatorDefaults.builtIn().namespace()));
+    }
+    return new AdoptionCheck(source, mode, manifest, blockers, policies, warnings);
+  }
+
+  /** Describes the bug of a ZooKeeper release that the operator refuses to run. */
+  public static Optional<String> findBlockedRelease(List<String> versions, VersionTable table) {
+    return versions.stream()
+        .flatMap(text -> ZooKeeperVersion.parse(text).stream())
+        .filter(table.blocked()::containsKey)
+        .map(version ->
+            "The source runs ZooKeeper %s, which %s."
+                .formatted(version, table.blocked().get(version)))
+        .findFirst();
+  }
+}

@@ -1,0 +1,158 @@
+package dev.quorate.cli.adopt;
+
+import dev.quorate.cli.adopt.manifest.AdoptionMode;
+import dev.quorate.cli.adopt.source.SourceEnsemble;
+import dev.quorate.cli.adopt.source.StatefulSetSettings;
+import dev.quorate.ensemble.validation.context.OperatorDefaults;
+import dev.quorate.model.Labels;
+import dev.quorate.model.ServerLine;
+import dev.quorate.model.ServerPort;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyEgressRule;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicySpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks that the NetworkPolicies allow the connections that a takeover needs, and proposes
+ * policies for those that they block. Policies add up, so nothing has to be deleted. No proposal
+ * selects a pod that is unrestricted today, because that would block its other traffic.
+ */
+final class NetworkPolicyReview {
+  private static final List<Integer> SERVER_PORTS =
+      List.of(ServerLine.QUORUM_PORT, ServerLine.ELECTION_PORT);
+  private static final int DNS_PORT = 53;
+
+  private final String cluster;
+  private final PodTraffic servers;
+  private final PodTraffic members;
+  private final PodTraffic operator;
+
+  NetworkPolicyReview(SourceEnsemble source, AdoptionMode mode, Map<String, String> memberLabels) {
+    var objects = source.objects().orElseThrow();
+    var statefulSet = objects.statefulSet();
+    var policies = objects.neighborsOfType(NetworkPolicy.class).toList();
+    cluster = mode.name();
+    servers =
+        new PodTraffic(
+            source.namespace(),
+            objects.podLabels(),
+            statefulSet.getSpec().getSelector(),
+            StatefulSetSettings.serverContainer(statefulSet).getPorts().stream()
+                .filter(port -> port.getName() != null)
+                .collect(Collectors.toMap(port -> port.getName(), port -> port.getContainerPort())),
+            policies);
+    members =
+        new PodTraffic(
+            mode.namespace(),
+            memberLabels,
+            new LabelSelector(List.of(), Map.of(Labels.CLUSTER, cluster)),
+            ServerPort.ALL.stream().collect(Collectors.toMap(ServerPort::name, ServerPort::number)),
+            policies);
+    operator =
+        new PodTraffic(
+            OperatorDefaults.builtIn().namespace(),
+            Map.of(Labels.NAME, Labels.MANAGER),
+            new LabelSelector(),
+            Map.of(),
+            List.of());
+  }
+
+  /** Returns the policies that must be added first; empty if nothing is blocked. */
+  List<NetworkPolicy> policiesToAdd() {
+    return Stream.of(
+            propose("source", servers, List.of(members)),
+            propose("members", members, List.of(servers, members)))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** Returns a warning if the members will accept connections that the source does not. */
+  Optional<String> findLostProtection() {
+    return Optional.of(
+            "No NetworkPolicy selects the members, so any pod can connect to them. To restrict that, set spec.networkPolicy after you have finished.")
+        .filter(_ -> servers.isIngressRestricted() && !members.isIngressRestricted());
+  }
+
+  private Optional<NetworkPolicy> propose(String suffix, PodTraffic pods, List<PodTraffic> peers) {
+    var spec = new NetworkPolicySpec();
+    spec.setPodSelector(pods.selector());
+    for (var peer : peers) {
+      if (!SERVER_PORTS.stream().allMatch(port -> pods.acceptsFrom(peer, port))) {
+        spec.getIngress()
+            .add(new NetworkPolicyIngressRule(List.of(peer.asPeer()), ports(SERVER_PORTS)));
+      }
+      if (!SERVER_PORTS.stream().allMatch(port -> pods.mayConnectTo(peer, port))) {
+        spec.getEgress()
+            .add(new NetworkPolicyEgressRule(ports(SERVER_PORTS), List.of(peer.asPeer())));
+      }
+    }
+    if (!pods.acceptsFrom(operator, ServerLine.CLIENT_PORT)) {
+      spec.getIngress()
+          .add(
+              new NetworkPolicyIngressRule(
+                  List.of(operator.asPeer()), ports(List.of(ServerLine.CLIENT_PORT))));
+    }
+    if (pods.equals(members)) {
+      addRulesOfSource(spec);
+    }
+    return toPolicy(suffix, pods, spec);
+  }
+
+  /** The members also need what only the source's own policies allow: clients and DNS. */
+  private void addRulesOfSource(NetworkPolicySpec spec) {
+    var clientPort = ports(List.of(ServerLine.CLIENT_PORT));
+    for (var clients : servers.admittedPeers(ServerLine.CLIENT_PORT)) {
+      if (members.isIngressRestricted()
+          && members.admittedPeers(ServerLine.CLIENT_PORT).stream()
+              .noneMatch(known -> known.isEmpty() || known.equals(clients))) {
+        spec.getIngress().add(new NetworkPolicyIngressRule(clients, clientPort));
+      }
+    }
+    if (!members.mayUsePort(DNS_PORT)) {
+      spec.getEgress()
+          .add(
+              new NetworkPolicyEgressRule(
+                  Stream.of("UDP", "TCP")
+                      .map(protocol ->
+                          new NetworkPolicyPort(null, new IntOrString(DNS_PORT), protocol))
+                      .toList(),
+                  List.of()));
+    }
+  }
+
+  private Optional<NetworkPolicy> toPolicy(String suffix, PodTraffic pods, NetworkPolicySpec spec) {
+    List<String> types = new ArrayList<>();
+    if (!spec.getIngress().isEmpty()) {
+      types.add("Ingress");
+    }
+    if (!spec.getEgress().isEmpty()) {
+      types.add("Egress");
+    }
+    spec.setPolicyTypes(types);
+    return Optional.of(
+            new NetworkPolicyBuilder()
+                .withNewMetadata()
+                .withName(cluster + "-migration-" + suffix)
+                .withNamespace(pods.namespace())
+                .endMetadata()
+                .withSpec(spec)
+                .build())
+        .filter(_ -> !types.isEmpty());
+  }
+
+  private static List<NetworkPolicyPort> ports(List<Integer> numbers) {
+    return numbers.stream()
+        .map(number -> new NetworkPolicyPort(null, new IntOrString(number), ServerPort.PROTOCOL))
+        .toList();
+  }
+}

@@ -1,0 +1,164 @@
+package dev.quorate.cli.adopt;
+
+import dev.quorate.cli.adopt.manifest.AdoptionMode;
+import dev.quorate.cli.adopt.source.SourceEnsemble;
+import dev.quorate.cli.adopt.source.SourceEnsembleReader;
+import dev.quorate.cli.adopt.source.SourceObjects;
+import dev.quorate.cli.adopt.source.StatefulSetSettings;
+import dev.quorate.ensemble.validation.context.LabelSelectors;
+import dev.quorate.model.ServerPort;
+import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Evaluates the Services and Prometheus monitors that select the source's pods against the labels
+ * and ports of the members, and names each one that stops working.
+ */
+record SelectorReview(
+    SourceEnsemble source,
+    AdoptionMode mode,
+    Map<String, String> memberLabels,
+    KubernetesSerialization json) {
+  private static final String USE_MONITORING =
+      "Set up the members' metrics as docs/how-to/monitoring.md describes.";
+
+  /** Returns a message for each Service whose clients would reach no server. */
+  List<String> blockers() {
+    return objects()
+        .services()
+        .filter(service -> hasClients(service) && losesClients(service))
+        .map(service ->
+            "Service %s would lose its endpoints, and its clients could not connect. %s"
+                .formatted(
+                    service.getMetadata().getName(),
+                    SourceObjects.isClientService(service, objects().statefulSet())
+                        ? "Only a ClusterIP Service with port 2181 can route to a different namespace. Migrate within the namespace, or move its clients to a different Service and delete it."
+                        : "Name its client port \"client\" and make it select all servers, or move its clients to a different Service and delete it."))
+        .toList();
+  }
+
+  List<String> warnings() {
+    var services =
+        objects()
+            .services()
+            .filter(service ->
+                !hasClients(service) && !isGoverning(service) && !reachesMembers(service))
+            .map(service ->
+                "Service %s will have no endpoints, because members have different labels or ports. If it is for metrics: %s"
+                    .formatted(service.getMetadata().getName(), USE_MONITORING));
+    var monitors =
+        objects()
+            .neighborsOfType(GenericKubernetesResource.class)
+            .filter(this::losesTargets)
+            .map(monitor ->
+                "%s %s/%s will lose its ZooKeeper targets, and alerts on them will be silent. %s"
+                    .formatted(
+                        monitor.getKind(),
+                        monitor.getMetadata().getNamespace(),
+                        monitor.getMetadata().getName(),
+                        USE_MONITORING));
+    return Stream.concat(services, monitors).toList();
+  }
+
+  private SourceObjects objects() {
+    return source.objects().orElseThrow();
+  }
+
+  private boolean isGoverning(Service service) {
+    return service
+        .getMetadata()
+        .getName()
+        .equals(objects().statefulSet().getSpec().getServiceName());
+  }
+
+  private boolean hasClients(Service service) {
+    int clientPort = SourceEnsembleReader.clientPort(source.settings());
+    var names =
+        StatefulSetSettings.serverContainer(objects().statefulSet()).getPorts().stream()
+            .filter(port -> port.getContainerPort() == clientPort)
+            .map(ContainerPort::getName)
+            .toList();
+    return !isGoverning(service)
+        && service.getSpec().getPorts().stream()
+            .map(SelectorReview::target)
+            .anyMatch(
+                target -> names.contains(target) || target.equals(Integer.toString(clientPort)));
+  }
+
+  /** The operator or {@code adopt start} routes the other client Services to the members. */
+  private boolean losesClients(Service service) {
+    if (!SourceObjects.isClientService(service, objects().statefulSet())) {
+      return !reachesMembers(service);
+    }
+    return !mode.namespace().equals(source.namespace())
+        && !SourceNameRedirector.canBecomeAlias(service);
+  }
+
+  private boolean reachesMembers(Service service) {
+    return mode.inPlace()
+        && SourceObjects.selects(service, memberLabels, mode.name())
+        && service.getSpec().getPorts().stream()
+            .map(SelectorReview::target)
+            .anyMatch(SelectorReview::isMemberPort);
+  }
+
+  private static String target(ServicePort port) {
+    return String.valueOf(
+        port.getTargetPort() == null ? port.getPort() : port.getTargetPort().getValue());
+  }
+
+  private static boolean isMemberPort(String target) {
+    return ServerPort.ALL.stream()
+        .anyMatch(
+            port -> port.name().equals(target) || Integer.toString(port.number()).equals(target));
+  }
+
+  private boolean losesTargets(GenericKubernetesResource monitor) {
+    if (!coversSourceNamespace(monitor)) {
+      return false;
+    }
+    var selector = json.convertValue(monitor.get("spec", "selector"), LabelSelector.class);
+    if (monitor.getKind().equals("PodMonitor")) {
+      boolean keepsPods = mode.inPlace() && LabelSelectors.matches(selector, memberLabels);
+      return LabelSelectors.matches(selector, objects().podLabels())
+          && !(keepsPods && ports(monitor, "podMetricsEndpoints").contains("metrics"));
+    }
+    var ports = ports(monitor, "endpoints");
+    return objects()
+        .services()
+        .filter(service -> LabelSelectors.matches(selector, service.getMetadata().getLabels()))
+        .anyMatch(service ->
+            service.getSpec().getPorts().stream()
+                .filter(port -> ports.contains(port.getName()))
+                .anyMatch(port ->
+                    !target(port).matches("metrics|" + ServerPort.METRICS)
+                        || !keepsEndpoints(service)));
+  }
+
+  private boolean keepsEndpoints(Service service) {
+    return reachesMembers(service) || (mode.inPlace() && hasClients(service));
+  }
+
+  private static List<String> ports(GenericKubernetesResource monitor, String field) {
+    List<Map<String, Object>> endpoints = monitor.get("spec", field);
+    return Optional.ofNullable(endpoints).orElse(List.of()).stream()
+        .map(endpoint -> String.valueOf(endpoint.get("port")))
+        .toList();
+  }
+
+  private boolean coversSourceNamespace(GenericKubernetesResource monitor) {
+    List<String> names = monitor.get("spec", "namespaceSelector", "matchNames");
+    return Boolean.TRUE.equals(monitor.get("spec", "namespaceSelector", "any"))
+        || Optional.ofNullable(names)
+            .orElse(List.of(monitor.getMetadata().getNamespace()))
+            .contains(source.namespace());
+  }
+}

@@ -1,0 +1,227 @@
+package dev.quorate.cli.adopt.manifest;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import dev.quorate.cli.adopt.source.SourceInstaller;
+import dev.quorate.cli.adopt.source.SourceObjects;
+import dev.quorate.cli.adopt.source.StatefulSetSettings;
+import dev.quorate.model.Labels;
+import dev.quorate.model.PodSecurityDefaults;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.SecurityContext;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Converts the pod template of a source to {@code spec.pod}, except its resources.
+ *
+ * @param notes receives the fields that are not carried over
+ */
+record PodCarryOver(
+    SourceObjects objects, AdoptionMode mode, KubernetesSerialization json, List<String> notes) {
+  private static final List<String> COPIED =
+      List.of("nodeSelector", "tolerations", "priorityClassName", "imagePullSecrets");
+
+  /**
+   * Fields that other methods handle, or in which members do not differ in any way that matters.
+   */
+  private static final Set<String> HANDLED =
+      Set.of(
+          "affinity",
+          "topologySpreadConstraints",
+          "containers",
+          "initContainers",
+          "volumes",
+          "securityContext",
+          "serviceAccount",
+          "serviceAccountName",
+          "terminationGracePeriodSeconds",
+          "restartPolicy",
+          "enableServiceLinks",
+          "automountServiceAccountToken");
+
+  private static final Map<String, Object> KUBERNETES_DEFAULTS =
+      Map.of(
+          "dnsPolicy", "ClusterFirst", "schedulerName", "default-scheduler", "hostNetwork", false);
+  private static final Predicate<String> RESERVED_KEY =
+      Pattern.compile(
+              "(zookeeper\\.quorate\\.dev|(statefulset|apps|kubectl)\\.kubernetes\\.io)/.*|app\\.kubernetes\\.io/(name|managed-by|component)")
+          .asMatchPredicate();
+
+  /** Keys that describe the chart or the old pods' configuration, and would be wrong on members. */
+  private static final Predicate<String> OUTDATED_KEY =
+      Pattern.compile(
+              "(helm\\.sh/)?chart|heritage|app\\.kubernetes\\.io/version|checksum/.*|prometheus\\.io/.*")
+          .asMatchPredicate();
+
+  /** Variables whose effect shows in zoo.cfg or on the command line. */
+  private static final Predicate<String> SETTING_VARIABLE =
+      Pattern.compile(
+              "(ZOO|ZK|ZOOKEEPER|PULSAR|KAFKA|BITNAMI|POD)_.*|(SERVER_)?JVMFLAGS|OPTS|SERVERS|SERVER_ID_OFFSET|ALLOW_ANONYMOUS_LOGIN"
+                  + "|EXTERNAL_PROVIDED_SERVERS|ENVOY_SIDECAR_STATUS")
+          .asMatchPredicate();
+
+  private static final long DEFAULT_GRACE_SECONDS = 60;
+
+  Map<String, Object> pod() {
+    Map<String, Object> fields = json.unmarshal(json.asJson(spec()), new TypeReference<>() {});
+    Map<String, Object> pod = new LinkedHashMap<>();
+    COPIED.stream().filter(fields::containsKey).forEach(key -> pod.put(key, fields.get(key)));
+    var labels = labels();
+    AdoptionManifest.putIfNotEmpty(pod, "labels", labels);
+    AdoptionManifest.putIfNotEmpty(
+        pod,
+        "annotations",
+        without(
+            "pod annotations",
+            template().getMetadata().getAnnotations(),
+            OUTDATED_KEY.or(RESERVED_KEY)));
+    new PlacementCarryOver(objects.podLabels(), mode.memberLabels(labels), spec()).addTo(pod);
+    Optional.ofNullable(spec().getTerminationGracePeriodSeconds())
+        .filter(seconds -> seconds > DEFAULT_GRACE_SECONDS)
+        .ifPresent(seconds -> pod.put("terminationGracePeriodSeconds", seconds));
+    serviceAccount().ifPresent(name -> pod.put("serviceAccountName", name));
+    securityContext().ifPresent(context -> pod.put("securityContext", context));
+    listOtherFields(fields);
+    return pod;
+  }
+
+  private PodTemplateSpec template() {
+    return objects.statefulSet().getSpec().getTemplate();
+  }
+
+  private PodSpec spec() {
+    return template().getSpec();
+  }
+
+  private boolean isPravega() {
+    return SourceInstaller.of(objects.statefulSet()) == SourceInstaller.PRAVEGA;
+  }
+
+  /**
+   * Adopted members keep the labels by which other objects select them. New members must not have
+   * them, and neither must pods that the Pravega operator could mistake for its own.
+   */
+  private Map<String, String> labels() {
+    Set<String> identifying = new HashSet<>();
+    if (!mode.inPlace() || isPravega()) {
+      identifying.addAll(objects.statefulSet().getSpec().getSelector().getMatchLabels().keySet());
+      objects
+          .services()
+          .forEach(service -> identifying.addAll(service.getSpec().getSelector().keySet()));
+    }
+    if (isPravega()) {
+      identifying.addAll(List.of("kind", "release"));
+    }
+    var labels = new TreeMap<>(objects.podLabels());
+    labels.entrySet().removeAll(Labels.commonLabels(mode.name()).entrySet());
+    return without("pod labels", labels, RESERVED_KEY.or(OUTDATED_KEY).or(identifying::contains));
+  }
+
+  private Map<String, String> without(
+      String subject, Map<String, String> all, Predicate<String> isOmitted) {
+    var kept = new TreeMap<>(all);
+    list(
+        subject,
+        kept.keySet().stream().filter(isOmitted),
+        "they describe the old pods; members have their own");
+    kept.keySet().removeIf(isOmitted);
+    return kept;
+  }
+
+  /** A chart's account is deleted with the release, and members would then not start. */
+  private Optional<String> serviceAccount() {
+    var account =
+        Optional.ofNullable(spec().getServiceAccountName())
+            .filter(name -> !name.equals("default") && !name.equals(mode.name()));
+    if (mode.inPlace() && isPravega()) {
+      return account;
+    }
+    list(
+        "ServiceAccount",
+        account.stream(),
+        "members get their own, without permissions; to keep it, set spec.pod.serviceAccountName");
+    return Optional.empty();
+  }
+
+  /** Keeps the user ID of adopted pods, because a rollback needs the files to keep their owner. */
+  private Optional<PodSecurityContext> securityContext() {
+    var podContext =
+        Optional.ofNullable(spec().getSecurityContext()).orElseGet(PodSecurityContext::new);
+    if (!mode.inPlace()) {
+      return Optional.empty();
+    }
+    var user =
+        Optional.ofNullable(
+                StatefulSetSettings.serverContainer(objects.statefulSet()).getSecurityContext())
+            .map(SecurityContext::getRunAsUser)
+            .or(() -> Optional.ofNullable(podContext.getRunAsUser()))
+            .filter(id -> id != 0);
+    if (user.isEmpty() && objects.ignoresFsGroup()) {
+      notes.add(
+          "non-root user: the members keep running as root, because root owns their files and the volumes ignore fsGroup;"
+              + " to change that, chown the files and remove spec.pod.securityContext");
+      return Optional.of(new PodSecurityContext().edit().withRunAsUser(0L).build());
+    }
+    var restricted = PodSecurityDefaults.restrictedContext(false);
+    return user.filter(id -> !id.equals(restricted.getRunAsUser()))
+        .map(id ->
+            restricted
+                .edit()
+                .withRunAsUser(id)
+                .withRunAsGroup(id)
+                .withFsGroup(Optional.ofNullable(podContext.getFsGroup()).orElse(id))
+                .withSupplementalGroups(podContext.getSupplementalGroups())
+                .build());
+  }
+
+  private void listOtherFields(Map<String, Object> fields) {
+    var server = StatefulSetSettings.serverContainer(objects.statefulSet());
+    String remedy = "add those that you need to spec.pod.template";
+    List<Container> others = new ArrayList<>(spec().getInitContainers());
+    others.addAll(spec().getContainers());
+    list(
+        "containers",
+        others.stream().filter(c -> !c.equals(server)).map(Container::getName),
+        remedy);
+    list(
+        "volumes",
+        spec().getVolumes().stream()
+            .filter(volume -> volume.getEmptyDir() == null)
+            .map(Volume::getName),
+        remedy);
+    list(
+        "environment variables",
+        server.getEnv().stream().map(EnvVar::getName).filter(SETTING_VARIABLE.negate()),
+        remedy);
+    list(
+        "pod fields",
+        fields.keySet().stream()
+            .filter(key ->
+                !COPIED.contains(key)
+                    && !HANDLED.contains(key)
+                    && !fields.get(key).equals(KUBERNETES_DEFAULTS.get(key))),
+        remedy);
+  }
+
+  private void list(String subject, Stream<String> names, String remedy) {
+    var all = names.toList();
+    if (!all.isEmpty()) {
+      notes.add("%s %s: %s".formatted(subject, String.join(", ", all), remedy));
+    }
+  }
+}

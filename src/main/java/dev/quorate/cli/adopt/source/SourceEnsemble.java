@@ -1,0 +1,72 @@
+package dev.quorate.cli.adopt.source;
+
+import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.QuorumConfig;
+import dev.quorate.model.ServerLine;
+import dev.quorate.zookeeper.AclSample;
+import dev.quorate.zookeeper.SrvrReport;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The observed state of a source ensemble: an ensemble that runs without Quorate and that {@code
+ * adopt check} examines for a takeover.
+ *
+ * @param objects its Kubernetes objects; empty if it runs outside of Kubernetes
+ * @param members what each server reports about itself, by pod name or address
+ * @param unread what could not be read, each with the reason and what to do
+ */
+public record SourceEnsemble(
+    String namespace,
+    String name,
+    SourceInstaller installer,
+    ServerSettings settings,
+    Optional<SourceObjects> objects,
+    Map<String, Probed<SourceServer>> members,
+    AclSample acls,
+    List<String> unread) {
+
+  public Stream<SourceServer> servingMembers() {
+    return members.values().stream().flatMap(member -> member.ifKnown().stream());
+  }
+
+  /** Returns the distinct ZooKeeper versions that the serving members report. */
+  public List<String> versions() {
+    return servingMembers().map(SourceServer::version).distinct().sorted().toList();
+  }
+
+  public boolean isStandalone() {
+    return servingMembers().anyMatch(member -> member.mode() == SrvrReport.Mode.STANDALONE);
+  }
+
+  /** Returns the server list that the leader reports. */
+  public Probed<SourceMembership> membership() {
+    return servingMembers()
+        .filter(member -> member.mode() == SrvrReport.Mode.LEADER)
+        .findFirst()
+        .map(SourceServer::membership)
+        .orElse(Probed.unknown("no server is the leader; restore the quorum first"));
+  }
+
+  public boolean isHierarchical() {
+    return membership()
+        .ifKnown()
+        .filter(membership -> !membership.hierarchy().isEmpty())
+        .isPresent();
+  }
+
+  public Optional<QuorumConfig> committedConfig() {
+    return membership().ifKnown().map(SourceMembership::config);
+  }
+
+  public List<ServerLine> servers() {
+    return committedConfig().map(QuorumConfig::servers).orElse(List.of());
+  }
+
+  /** Returns whether all servers can accept new members, and report what the operator needs. */
+  public boolean isPrepared() {
+    return servingMembers().allMatch(SourceServer::isPrepared);
+  }
+}

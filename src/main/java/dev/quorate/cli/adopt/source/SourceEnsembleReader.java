@@ -1,0 +1,187 @@
+package dev.quorate.cli.adopt.source;
+
+import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.cluster.MemberScript;
+import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.Labels;
+import dev.quorate.model.ServerLine;
+import dev.quorate.zookeeper.AclSample;
+import dev.quorate.zookeeper.ConfReport;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Reads one {@link SourceEnsemble}: its Kubernetes objects, its settings and its servers' reports.
+ */
+public final class SourceEnsembleReader {
+  private static final String COPY_BY_HAND =
+      "Compare the manifest with the servers' zoo.cfg and JVM options. Members need the same jute.maxbuffer and"
+          + " extendedTypesEnabled in spec.config, and enough spec.jvm.heap and spec.storage.";
+
+  private final KubernetesClient client;
+  private final String namespace;
+  private final SourcePods pods;
+  private final List<String> unread = new ArrayList<>();
+
+  public SourceEnsembleReader(ApiConnection apiConnection, SourcePods pods) {
+    this.client = apiConnection.client();
+    this.namespace = apiConnection.namespace();
+    this.pods = pods;
+  }
+
+  /** Reads a StatefulSet. Throws if it does not exist or is already managed by Quorate. */
+  public static StatefulSet requireUnmanagedStatefulSet(
+      KubernetesClient client, String namespace, String name) {
+    StatefulSet statefulSet =
+        client.apps().statefulSets().inNamespace(namespace).withName(name).get();
+    if (statefulSet == null) {
+      throw new CommandException(
+          ("There is no StatefulSet %s in namespace %s. To list all"
+                  + " StatefulSets: kubectl get statefulsets -A")
+              .formatted(name, namespace));
+    }
+    if (Labels.MANAGER.equals(statefulSet.getMetadata().getLabels().get(Labels.MANAGED_BY))) {
+      throw new CommandException(
+          "Quorate already manages %s in namespace %s. To see its status: kubectl zk status %s -n %s"
+              .formatted(name, namespace, name, namespace));
+    }
+    return statefulSet;
+  }
+
+  /** Returns the plaintext client port that the pod template configures. */
+  public static int clientPort(StatefulSetSettings template) {
+    return clientPort(template.read());
+  }
+
+  public static int clientPort(ServerSettings settings) {
+    return (int) ConfReport.number(settings.config(), "clientPort").orElse(ServerLine.CLIENT_PORT);
+  }
+
+  /**
+   * Reads the ensemble that the StatefulSet with this name runs.
+   *
+   * @param targetNamespace the namespace of the new ZookeeperCluster
+   */
+  public SourceEnsemble read(String name, String targetNamespace) {
+    var statefulSet = requireUnmanagedStatefulSet(client, namespace, name);
+    var objects = new SourceObjectsReader(client, statefulSet, unread).read(targetNamespace);
+    var settings = readSettings(objects.template());
+    int port = clientPort(settings);
+    Map<String, Probed<SourceServer>> members = new TreeMap<>();
+    for (int n = 0; n < objects.replicas(); n++) {
+      members.put(name + "-" + n, pods.query(pod(name + "-" + n), port, SourceServer::probe));
+    }
+    var acls =
+        firstServing(members)
+            .map(pod -> pods.query(pod(pod), port, SourceEnsembleReader::readAcls));
+    return build(
+        name, SourceInstaller.of(statefulSet), settings, Optional.of(objects), members, acls);
+  }
+
+  /**
+   * Reads an ensemble outside of Kubernetes by querying its servers directly.
+   *
+   * @param addresses the addresses of the servers, as in a connect string
+   */
+  public SourceEnsemble read(String name, List<String> addresses) {
+    Map<String, Probed<SourceServer>> members = new TreeMap<>();
+    addresses.stream()
+        .map(SourceEnsembleReader::parseAddress)
+        .forEach(server ->
+            members.put(server.address(), SourceServer.probe(server.host(), server.number())));
+    unread.add("External servers report only a few of their settings. " + COPY_BY_HAND);
+    var acls =
+        firstServing(members)
+            .map(SourceEnsembleReader::parseAddress)
+            .map(server -> readAcls(server.host(), server.number()));
+    return build(
+        name,
+        SourceInstaller.MACHINES,
+        ServerSettings.of(Map.of(), List.of()),
+        Optional.empty(),
+        members,
+        acls);
+  }
+
+  private static ServerLine.ClientPort parseAddress(String address) {
+    return ServerLine.ClientPort.parse(
+            address.matches(".*:\\d+") ? address : address + ":" + ServerLine.CLIENT_PORT)
+        .orElseThrow(() ->
+            new CommandException(
+                "--servers: %s is not a valid address. Use HOST:PORT, such as zk1.example.com:2181."
+                    .formatted(address)));
+  }
+
+  private Pod pod(String name) {
+    return client.pods().inNamespace(namespace).withName(name).get();
+  }
+
+  private ServerSettings readSettings(StatefulSetSettings template) {
+    var statefulSet = template.statefulSet();
+    var target =
+        new MemberScript.Target(
+            client,
+            namespace,
+            statefulSet.getMetadata().getName() + "-0",
+            StatefulSetSettings.serverContainer(statefulSet).getName());
+    return switch (ServerProcess.read(target)) {
+      case Probed.Known<ServerSettings>(var settings) -> settings;
+      case Probed.Unknown<ServerSettings>(String reason) -> {
+        unread.add(
+            ("The settings of the running server could not be read with exec (%s). The manifest is based on the pod template, and"
+                    + " lacks what start scripts and Secrets add. %s")
+                .formatted(reason, COPY_BY_HAND));
+        yield template.read();
+      }
+    };
+  }
+
+  private static Optional<String> firstServing(Map<String, Probed<SourceServer>> members) {
+    return members.keySet().stream()
+        .filter(name -> members.get(name).ifKnown().isPresent())
+        .findFirst();
+  }
+
+  private static Probed<AclSample> readAcls(String host, int port) {
+    return SourceServer.serving(AclSample.read(host, port, SourceServer.TIMEOUT));
+  }
+
+  private SourceEnsemble build(
+      String name,
+      SourceInstaller installer,
+      ServerSettings settings,
+      Optional<SourceObjects> objects,
+      Map<String, Probed<SourceServer>> members,
+      Optional<Probed<AclSample>> acls) {
+    if (acls.orElse(null) instanceof Probed.Unknown<AclSample>(String reason)) {
+      unread.add("It is unknown whether znodes have sasl ACLs: " + reason + ".");
+    }
+    var sample = acls.flatMap(Probed::ifKnown).orElse(new AclSample(List.of(), List.of()));
+    if (!sample.denied().isEmpty()) {
+      unread.add(
+          "The ACLs of %s require a login. If they or any deeper ACLs use the sasl scheme, clients will get NoAuth."
+              .formatted(String.join(", ", sample.denied())));
+    }
+    var reported =
+        firstServing(members)
+            .flatMap(server -> members.get(server).ifKnown())
+            .map(SourceServer::settings)
+            .orElse(Map.of());
+    return new SourceEnsemble(
+        namespace,
+        name,
+        installer,
+        settings.withOverrides(reported),
+        objects,
+        members,
+        sample,
+        List.copyOf(unread));
+  }
+}

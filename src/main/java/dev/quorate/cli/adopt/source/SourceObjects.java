@@ -1,0 +1,133 @@
+package dev.quorate.cli.adopt.source;
+
+import dev.quorate.model.Labels;
+import dev.quorate.model.ServerPort;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The StatefulSet of a source ensemble, and the Kubernetes objects around it.
+ *
+ * @param pravegaResource the Pravega ZookeeperCluster, if it still exists
+ * @param ignoresFsGroup whether its volumes are of a type to which Kubernetes does not apply {@code
+ *     fsGroup}
+ * @param neighbors all Services, PDBs and NetworkPolicies of the namespace, all Prometheus
+ *     monitors, and the NetworkPolicies of the namespace that it migrates to
+ */
+public record SourceObjects(
+    StatefulSetSettings template,
+    SourceOwner owner,
+    Optional<GenericKubernetesResource> pravegaResource,
+    List<PersistentVolumeClaim> pvcs,
+    boolean ignoresFsGroup,
+    List<HasMetadata> neighbors) {
+
+  /**
+   * Where a directory of the server is stored.
+   *
+   * @param path relative to the root of the volume
+   */
+  public record VolumePath(String volume, String path) {}
+
+  public StatefulSet statefulSet() {
+    return template.statefulSet();
+  }
+
+  public int replicas() {
+    return Objects.requireNonNullElse(statefulSet().getSpec().getReplicas(), 1);
+  }
+
+  public Map<String, String> podLabels() {
+    return statefulSet().getSpec().getTemplate().getMetadata().getLabels();
+  }
+
+  /** Returns the names of the volume claim templates; empty if the data is ephemeral. */
+  public List<String> pvcTemplateNames() {
+    return statefulSet().getSpec().getVolumeClaimTemplates().stream()
+        .map(t -> t.getMetadata().getName())
+        .toList();
+  }
+
+  /** Returns whether a PVC was created from a volume claim template of the StatefulSet. */
+  public static boolean isPvcOf(StatefulSet statefulSet, PersistentVolumeClaim pvc) {
+    return statefulSet.getSpec().getVolumeClaimTemplates().stream()
+        .anyMatch(t -> isPvcOf(statefulSet, t.getMetadata().getName(), pvc));
+  }
+
+  public static boolean isPvcOf(
+      StatefulSet statefulSet, String template, PersistentVolumeClaim pvc) {
+    return pvc.getMetadata()
+        .getName()
+        .matches(Pattern.quote(template + "-" + statefulSet.getMetadata().getName()) + "-\\d+");
+  }
+
+  public <T extends HasMetadata> Stream<T> neighborsOfType(Class<T> type) {
+    return neighbors.stream().filter(type::isInstance).map(type::cast);
+  }
+
+  /** Returns the Services that select at least one of its pods. */
+  public Stream<Service> services() {
+    return neighborsOfType(Service.class)
+        .filter(service -> selects(service, podLabels(), statefulSet().getMetadata().getName()));
+  }
+
+  /** Finds the innermost mount that contains a directory. */
+  public Optional<VolumePath> locate(String directory) {
+    return StatefulSetSettings.serverContainer(statefulSet()).getVolumeMounts().stream()
+        .filter(mount -> (directory + "/").startsWith(mountPoint(mount) + "/"))
+        .max(Comparator.comparingInt(mount -> mountPoint(mount).length()))
+        .map(mount ->
+            new VolumePath(
+                mount.getName(),
+                (Objects.requireNonNullElse(mount.getSubPath(), "")
+                        + directory.substring(mountPoint(mount).length()))
+                    .replaceAll("^/+|/+$", "")));
+  }
+
+  private static String mountPoint(VolumeMount mount) {
+    return mount.getMountPath().replaceFirst("/+$", "");
+  }
+
+  /** Returns whether a Service routes clients to all pods of the StatefulSet. */
+  public static boolean isClientService(Service service, StatefulSet statefulSet) {
+    var selector = service.getSpec().getSelector();
+    return !selector.isEmpty()
+        && statefulSet
+            .getSpec()
+            .getTemplate()
+            .getMetadata()
+            .getLabels()
+            .entrySet()
+            .containsAll(selector.entrySet())
+        && ServerPort.findClientPort(service).isPresent();
+  }
+
+  /**
+   * Returns whether a Service selects any pod of a StatefulSet, also by the labels that Kubernetes
+   * adds to each pod.
+   */
+  public static boolean selects(
+      Service service, Map<String, String> podLabels, String statefulSet) {
+    var selector = new TreeMap<>(service.getSpec().getSelector());
+    selector.remove("apps.kubernetes.io/pod-index");
+    selector
+        .entrySet()
+        .removeIf(label ->
+            label.getKey().equals(Labels.POD_NAME)
+                && label.getValue().matches(Pattern.quote(statefulSet) + "-\\d+"));
+    return !service.getSpec().getSelector().isEmpty()
+        && podLabels.entrySet().containsAll(selector.entrySet());
+  }
+}

@@ -1,0 +1,214 @@
+package dev.quorate.cli.adopt.source;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Changes the pod template of a source so that its servers can share an ensemble with Quorate's
+ * members: they allow dynamic reconfiguration and the commands {@code conf} and {@code mntr}, and
+ * use a majority quorum. They also get shorter election timeouts. All other settings stay as they
+ * are.
+ */
+public final class SourcePreparation {
+  /** What to do for a source whose pod template cannot be changed automatically. */
+  public static final String MANUAL_STEPS =
+      "add reconfigEnabled=true to each zoo.cfg, add srvr, conf and mntr to 4lw.commands.whitelist, make the directory of"
+          + " zoo.cfg writable for the server, and restart the servers one at a time, the leader last";
+
+  private static final String RECONFIG = "reconfigEnabled=true";
+
+  /**
+   * By default, a follower gives up on a new leader after half a second. A slower leader then waits
+   * for it for all of initLimit, and no client can write. Members have the same two settings.
+   */
+  public static final List<String> FAST_ELECTION =
+      List.of("leaderConnectDelayDuringRetryMs=200", "leader.maxTimeToWaitForEpoch=2000");
+
+  private static final String WRITABLE_CONFIG = "writable-config";
+  private static final String WHITELIST_VARIABLE = "ZOO_4LW_COMMANDS_WHITELIST";
+  private static final Pattern WRITTEN_CONFIG = Pattern.compile(">\\s*\"?(/[\\w/.-]*zoo\\.cfg)");
+  private static final Pattern SERVER_START =
+      Pattern.compile("(exec\\s+)?[\\w/.-]*zkServer\\.sh\\s+start-foreground");
+
+  private final StatefulSetSettings source;
+  private final ServerSettings settings;
+  private final StatefulSet changed;
+  private final Container server;
+
+  private SourcePreparation(StatefulSetSettings source) {
+    this.source = source;
+    settings = source.read();
+    changed = new StatefulSetBuilder(source.statefulSet()).build();
+    server = StatefulSetSettings.serverContainer(changed);
+  }
+
+  /**
+   * Returns the prepared template, which is the current one if it is prepared already. Returns
+   * empty if it is unknown how the image is configured.
+   */
+  public static Optional<PodTemplateSpec> prepare(StatefulSetSettings source) {
+    var preparation = new SourcePreparation(source);
+    return preparation.isPrepared() || preparation.change()
+        ? Optional.of(preparation.changed.getSpec().getTemplate())
+        : Optional.empty();
+  }
+
+  private boolean isPrepared() {
+    return SourceInstaller.of(changed) == SourceInstaller.PRAVEGA
+        || server.getVolumeMounts().stream()
+            .anyMatch(mount -> mount.getName().equals(WRITABLE_CONFIG))
+        || (settings.isEnabled("reconfigEnabled")
+            && whitelist().equals(String.join(",", settings.whitelist())));
+  }
+
+  /** The probes of a chart may need any of the commands that it allows. */
+  private String whitelist() {
+    var current = settings.whitelist();
+    return Stream.concat(
+            current.stream(), Stream.of("srvr", "conf", "mntr").filter(_ -> !current.contains("*")))
+        .distinct()
+        .collect(Collectors.joining(","));
+  }
+
+  private boolean change() {
+    var mounted = source.findMountedConfig();
+    if (mounted.isPresent()) {
+      copyConfigDirectory(mounted.get().directory());
+      return true;
+    }
+    return switch (SourceInstaller.of(changed)) {
+      case BITNAMI -> {
+        addFastElectionOptions("SERVER_JVMFLAGS");
+        yield setVariables("ZOO_RECONFIG_ENABLED", "yes", WHITELIST_VARIABLE);
+      }
+      case PULSAR -> {
+        addFastElectionOptions("OPTS");
+        yield setVariables(
+            "PULSAR_PREFIX_reconfigEnabled", "true", "PULSAR_PREFIX_" + ServerSettings.WHITELIST);
+      }
+      case OFFICIAL_IMAGE ->
+          extendScript()
+              || (isReadable("ZOO_CFG_EXTRA")
+                  && setVariables("ZOO_CFG_EXTRA", extraConfig(), WHITELIST_VARIABLE));
+      default -> extendScript();
+    };
+  }
+
+  /** The options only shorten the election, so a variable that cannot be read stays as it is. */
+  private void addFastElectionOptions(String variable) {
+    if (isReadable(variable)) {
+      String options =
+          FAST_ELECTION.stream()
+              .map(setting -> " -Dzookeeper." + setting)
+              .collect(Collectors.joining());
+      setVariable(variable, (source.environment().getOrDefault(variable, "") + options).strip());
+    }
+  }
+
+  /** The image writes these lines last, so they override a whitelist that they already contain. */
+  private String extraConfig() {
+    String current = source.environment().getOrDefault("ZOO_CFG_EXTRA", "");
+    String override = current.contains(ServerSettings.WHITELIST) ? " " + whitelistLine() : "";
+    return (current + " " + RECONFIG + " " + String.join(" ", FAST_ELECTION) + override).strip();
+  }
+
+  private String whitelistLine() {
+    return ServerSettings.WHITELIST + "=" + whitelist();
+  }
+
+  private boolean setVariables(String name, String value, String whitelistVariable) {
+    setVariable(name, value);
+    if (!settings.whitelist().contains("*")) {
+      setVariable(whitelistVariable, whitelist());
+    }
+    return settings.whitelist().contains("*") || isReadable(whitelistVariable);
+  }
+
+  /** A value that may come from a Secret or a reference cannot be extended, only replaced. */
+  private boolean isReadable(String name) {
+    var original = StatefulSetSettings.serverContainer(source.statefulSet());
+    return original.getEnv().stream()
+        .filter(variable -> variable.getName().equals(name))
+        .findFirst()
+        .map(variable -> variable.getValueFrom() == null)
+        .orElseGet(
+            () -> original.getEnvFrom().stream().allMatch(from -> from.getSecretRef() == null));
+  }
+
+  private void setVariable(String name, String value) {
+    server.getEnv().removeIf(variable -> variable.getName().equals(name));
+    server.getEnv().add(new EnvVar(name, value, null));
+  }
+
+  /** Handles a start script that writes zoo.cfg itself, as in Altinity's manifests. */
+  private boolean extendScript() {
+    var file = WRITTEN_CONFIG.matcher(StatefulSetSettings.script(server));
+    if (!file.find()
+        || SERVER_START.matcher(StatefulSetSettings.script(server)).results().count() != 1) {
+      return false;
+    }
+    String commands =
+        "sed -i '/^group\\./d; /^weight\\./d' %s && %s && "
+            .formatted(file.group(1), appendSettings(file.group(1)));
+    for (var words : List.of(server.getCommand(), server.getArgs())) {
+      words.replaceAll(word ->
+          SERVER_START.matcher(word).replaceFirst(Matcher.quoteReplacement(commands) + "$0"));
+    }
+    return !changed.equals(source.statefulSet());
+  }
+
+  private String appendSettings(String file) {
+    return "printf '\\n%%s\\n' '%s' '%s' %s >>%s"
+        .formatted(
+            RECONFIG, whitelistLine().replace("'", ""), String.join(" ", FAST_ELECTION), file);
+  }
+
+  /**
+   * With dynamic reconfiguration, a server writes files next to zoo.cfg, and exits if it cannot. An
+   * init container therefore copies the directory to a writable volume.
+   */
+  private void copyConfigDirectory(String directory) {
+    String copy = "/" + WRITABLE_CONFIG;
+    var pod = changed.getSpec().getTemplate().getSpec();
+    pod.getVolumes()
+        .add(new VolumeBuilder().withName(WRITABLE_CONFIG).withNewEmptyDir().endEmptyDir().build());
+    pod.getInitContainers()
+        .add(
+            new ContainerBuilder()
+                .withName(WRITABLE_CONFIG)
+                .withImage(server.getImage())
+                .withImagePullPolicy(server.getImagePullPolicy())
+                .withSecurityContext(server.getSecurityContext())
+                .withResources(server.getResources())
+                .withCommand(
+                    "/bin/sh",
+                    "-c",
+                    "cp -RL \"$0\"/* %1$s && chmod -R a+rwX %1$s/* && %2$s"
+                        .formatted(copy, appendSettings(copy + "/zoo.cfg")),
+                    directory)
+                .withVolumeMounts(server.getVolumeMounts())
+                .addNewVolumeMount()
+                .withName(WRITABLE_CONFIG)
+                .withMountPath(copy)
+                .endVolumeMount()
+                .build());
+    server
+        .getVolumeMounts()
+        .removeIf(mount -> (mount.getMountPath() + "/").startsWith(directory + "/"));
+    server
+        .getVolumeMounts()
+        .add(new VolumeMountBuilder().withName(WRITABLE_CONFIG).withMountPath(directory).build());
+  }
+}

@@ -1,0 +1,102 @@
+package dev.quorate.cli.adopt.source;
+
+import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.DataSize;
+import dev.quorate.zookeeper.ConfReport;
+import dev.quorate.zookeeper.ConfigZnodeReader;
+import dev.quorate.zookeeper.FourLetterClient;
+import dev.quorate.zookeeper.MemberProbe;
+import dev.quorate.zookeeper.MemberReports;
+import dev.quorate.zookeeper.MntrGauge;
+import dev.quorate.zookeeper.ParsedResponse;
+import dev.quorate.zookeeper.SrvrReport;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * What a serving source server reports to any client.
+ *
+ * @param answersConfAndMntr whether it allows the {@code conf} and {@code mntr} commands
+ * @param settings the zoo.cfg settings that {@code conf} reports
+ * @param dataSize without {@code mntr}, only the number of znodes
+ */
+public record SourceServer(
+    String version,
+    SrvrReport.Mode mode,
+    Probed<SourceMembership> membership,
+    boolean answersConfAndMntr,
+    Map<String, String> settings,
+    DataSize dataSize) {
+  static final Duration TIMEOUT = Duration.ofSeconds(6);
+
+  /** Some versions report the two directories swapped, so they are not among these keys. */
+  private static final String REPORTED_SETTINGS =
+      "(secureC|c)lientPort|tickTime|maxClientCnxns|(min|max)SessionTimeout|(init|sync)Limit|clientPortListenBacklog";
+
+  /** Only a server with {@code reconfigEnabled} ever has a non-zero config version. */
+  boolean isPrepared() {
+    return answersConfAndMntr
+        && membership.ifKnown().filter(m -> m.config().version() != 0).isPresent();
+  }
+
+  /** Queries a server; unknown, with the reason, unless it is serving. */
+  static Probed<SourceServer> probe(String host, int port) {
+    var reports = new MemberProbe(new FourLetterClient(TIMEOUT)).probe(host, port, TIMEOUT);
+    return serving(reports.srvr())
+        .map(srvr ->
+            new SourceServer(
+                srvr.version(),
+                srvr.mode(),
+                readMembership(reports, srvr, host, port),
+                !(reports.conf() instanceof ParsedResponse.Unanswered)
+                    && !(reports.mntr() instanceof ParsedResponse.Unanswered),
+                reportedSettings(reports),
+                new DataSize(
+                    srvr.nodeCount(),
+                    serving(reports.mntr())
+                        .ifKnown()
+                        .map(m -> m.count(MntrGauge.APPROXIMATE_DATA_SIZE).orElse(0))
+                        .orElse(0L),
+                    0)));
+  }
+
+  private static Map<String, String> reportedSettings(MemberReports reports) {
+    var settings =
+        new TreeMap<>(serving(reports.conf()).ifKnown().map(ConfReport::settings).orElse(Map.of()));
+    settings.keySet().removeIf(key -> !key.matches(REPORTED_SETTINGS));
+    return settings;
+  }
+
+  private static Probed<SourceMembership> readMembership(
+      MemberReports reports, SrvrReport srvr, String host, int port) {
+    var reported = serving(reports.conf()).ifKnown().flatMap(ConfReport::membership);
+    if (reported.isPresent()) {
+      return Probed.known(new SourceMembership(reported.get(), Map.of()));
+    }
+    if (srvr.mode() != SrvrReport.Mode.LEADER) {
+      return Probed.unknown("the server does not report its server list");
+    }
+    return switch (serving(ConfigZnodeReader.readText(host, port, TIMEOUT))
+        .map(SourceMembership::parse)) {
+      case Probed.Unknown<Optional<SourceMembership>>(String reason) -> Probed.unknown(reason);
+      case Probed.Known<Optional<SourceMembership>>(var parsed) ->
+          parsed
+              .map(Probed::known)
+              .orElse(
+                  Probed.unknown(
+                      "/zookeeper/config has a line that Quorate does not support, such as a server with several addresses or an ID above 254"));
+    };
+  }
+
+  static <T> Probed<T> serving(ParsedResponse<T> response) {
+    return switch (response) {
+      case ParsedResponse.Report<T>(T report) -> Probed.known(report);
+      case ParsedResponse.NotServing<T> _ ->
+          Probed.unknown("it is running, but is not part of a quorum");
+      case ParsedResponse.Unreadable<T>(String reason) -> Probed.unknown(reason);
+      case ParsedResponse.Unanswered<T>(var failure) -> Probed.unknown(failure.message());
+    };
+  }
+}

@@ -1,0 +1,293 @@
+package dev.quorate.cli.adopt.steps;
+
+import dev.quorate.cli.adopt.SourceNameRedirector;
+import dev.quorate.cli.adopt.source.HelmRelease;
+import dev.quorate.cli.adopt.source.SourceObjects;
+import dev.quorate.cli.adopt.source.SourceOwner;
+import dev.quorate.ensemble.validation.context.LabelSelectors;
+import dev.quorate.model.Labels;
+import dev.quorate.model.ResourceNames;
+import dev.quorate.model.ServerLine;
+import dev.quorate.model.ServerPort;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Detaches what a migrated ensemble still uses from the tools that installed its source, so that
+ * they can neither delete nor revert it.
+ */
+public record Finish(Steps steps, Takeover takeover) {
+  /**
+   * The admission policy zookeeper-protect-migrated guards the selectors of objects with this
+   * label.
+   */
+  static final String MIGRATED_TO = Labels.GROUP + "/migrated-to";
+
+  private static final Map<String, String> KEEP_ANNOTATIONS =
+      Map.of(
+          "helm.sh/resource-policy", "keep",
+          "argocd.argoproj.io/sync-options", "Prune=false,Delete=false",
+          "argocd.argoproj.io/compare-options", "IgnoreExtraneous",
+          "kustomize.toolkit.fluxcd.io/prune", "disabled",
+          "kustomize.toolkit.fluxcd.io/reconcile", "disabled");
+
+  /** Finishes an adoption in place or a migration. */
+  public void run(boolean deleteOldVolumes) {
+    if (!takeover.isMigration() && !names().isAdopted()) {
+      steps.say(
+          "%s has neither spec.adopt nor spec.migrateFrom, so there is nothing left to finish."
+              .formatted(names().cluster()));
+      return;
+    }
+    takeover
+        .progress()
+        .findRemainingWork()
+        .ifPresent(work -> {
+          throw new Steps.Stopped(
+              "Nothing was changed, because the ensemble is not ready: %s. First complete: %s"
+                  .formatted(work, takeover.command(takeover.isMigration() ? "cutover" : "start")));
+        });
+    if (takeover.isMigration()) {
+      finishMigration(deleteOldVolumes);
+    } else {
+      finishAdoption();
+    }
+    steps.conclude(
+        "The migration is finished. Keep the ZookeeperCluster with your manifests: kubectl get zkc %s -n %s -o yaml"
+            .formatted(names().cluster(), names().namespace()));
+  }
+
+  private ResourceNames names() {
+    return takeover.names();
+  }
+
+  private void finishAdoption() {
+    var statefulSet =
+        steps.resource(StatefulSet.class, names().namespace(), names().cluster()).require();
+    var services =
+        Stream.concat(
+                names().origin().previousServices().stream(),
+                Stream.of(names().clientService(), names().membersService()))
+            .map(name -> steps.resource(Service.class, names().namespace(), name).get())
+            .filter(Objects::nonNull)
+            .toList();
+    List<HasMetadata> kept = new ArrayList<>(services);
+    kept.add(statefulSet);
+    Stream.<Class<? extends HasMetadata>>of(PodDisruptionBudget.class, ServiceAccount.class)
+        .map(type -> steps.resource(type, names().namespace(), names().cluster()).get())
+        .filter(Objects::nonNull)
+        .forEach(kept::add);
+    // Under a default-deny policy, the members depend on the chart's own policy.
+    steps
+        .client()
+        .network()
+        .networkPolicies()
+        .inNamespace(names().namespace())
+        .list()
+        .getItems()
+        .stream()
+        .filter(policy ->
+            policy.getMetadata().getName().startsWith(names().cluster())
+                && policy.getMetadata().getOwnerReferences().isEmpty())
+        .filter(policy ->
+            LabelSelectors.matches(
+                policy.getSpec().getPodSelector(),
+                statefulSet.getSpec().getTemplate().getMetadata().getLabels()))
+        .forEach(kept::add);
+    var saved = SavedObjects.read(steps, names());
+    detach(
+        saved.map(objects -> installed(objects.statefulSet())).orElse(services.getLast()),
+        kept,
+        services.getFirst());
+    if (!names().origin().isAdoptedStatefulSet()) {
+      new PravegaOwnership(steps, statefulSet).leftovers().forEach(this::delete);
+    }
+    saved.ifPresent(_ ->
+        steps.change(
+            "Delete Secret %s; you cannot roll back without it".formatted(names().rollbackSecret()),
+            () -> SavedObjects.secret(steps, names()).delete()));
+  }
+
+  /** Returns the object that a chart or a GitOps tool has applied. */
+  private HasMetadata installed(StatefulSet source) {
+    return new PravegaOwnership(steps, source)
+        .savedResource()
+        .<HasMetadata>map(resource -> resource)
+        .orElse(source);
+  }
+
+  private void finishMigration(boolean deleteOldVolumes) {
+    var source = takeover.sourceStatefulSet();
+    source
+        .filter(statefulSet -> !isPlaceholder(statefulSet))
+        .ifPresent(statefulSet -> retire(statefulSet, deleteOldVolumes));
+    // Without a StatefulSet, only a detached headless Service shows that the source ran in this
+    // Kubernetes cluster.
+    takeover
+        .source()
+        .filter(place ->
+            source
+                .map(statefulSet -> !isPlaceholder(statefulSet))
+                .orElseGet(() -> takeover.readAtSource(this::hasDetachedService).orElse(false)))
+        .ifPresent(place ->
+            steps.change(
+                "Create an empty StatefulSet %s with a different selector, so that the old manifests cannot start the old servers"
+                    .formatted(place.name()),
+                () -> steps.client().resource(placeholder(place)).create()));
+    steps.change(
+        "Remove spec.migrateFrom", () -> takeover.patch("{\"spec\":{\"migrateFrom\":null}}"));
+  }
+
+  private boolean hasDetachedService(Takeover.Source place) {
+    return !steps
+        .client()
+        .services()
+        .inNamespace(place.namespace())
+        .withLabel(MIGRATED_TO, names().cluster())
+        .list()
+        .getItems()
+        .isEmpty();
+  }
+
+  private void retire(StatefulSet source, boolean deleteOldVolumes) {
+    String namespace = source.getMetadata().getNamespace();
+    if (source.getSpec().getReplicas() > 0) {
+      throw new Steps.Stopped(
+          "Nothing was changed, because the source still has pods, which may have formed a second ensemble with old data. Stop them: "
+              + takeover.command("cutover"));
+    }
+    List<Service> services =
+        new SourceNameRedirector(steps.client(), source)
+            .clientServices()
+            .collect(Collectors.toCollection(ArrayList::new));
+    services.add(
+        steps.resource(Service.class, namespace, source.getSpec().getServiceName()).require());
+    detach(
+        installed(source),
+        Stream.<HasMetadata>concat(services.stream(), Stream.of(source)).toList(),
+        services.getFirst());
+    var pvcs =
+        steps.client().persistentVolumeClaims().inNamespace(namespace).list().getItems().stream()
+            .filter(pvc -> SourceObjects.isPvcOf(source, pvc))
+            .toList();
+    if (deleteOldVolumes) {
+      pvcs.forEach(this::delete);
+    } else if (!pvcs.isEmpty()) {
+      steps.say(
+          "The old volumes remain. To delete them: kubectl -n %s delete pvc %s"
+              .formatted(
+                  namespace,
+                  pvcs.stream()
+                      .map(pvc -> pvc.getMetadata().getName())
+                      .collect(Collectors.joining(" "))));
+    }
+    var resource = steps.client().resource(source);
+    steps.change(
+        "Delete the source's StatefulSet",
+        () -> resource.withPropagationPolicy(DeletionPropagation.ORPHAN).delete());
+    steps.await(
+        () -> Optional.ofNullable(resource.get()).map(_ -> "the StatefulSet is being deleted"));
+  }
+
+  private static boolean isPlaceholder(StatefulSet statefulSet) {
+    return statefulSet.getSpec().getSelector().getMatchLabels().containsKey(MIGRATED_TO);
+  }
+
+  /** The selector of a StatefulSet cannot be changed, so Kubernetes rejects the old manifest. */
+  private StatefulSet placeholder(Takeover.Source place) {
+    var labels = Map.of(MIGRATED_TO, names().cluster());
+    return new StatefulSetBuilder()
+        .withNewMetadata()
+        .withNamespace(place.namespace())
+        .withName(place.name())
+        .withLabels(labels)
+        .withAnnotations(KEEP_ANNOTATIONS)
+        .endMetadata()
+        .withNewSpec()
+        .withReplicas(0)
+        .withServiceName(place.name())
+        .withNewSelector()
+        .withMatchLabels(labels)
+        .endSelector()
+        .withNewTemplate()
+        .withNewMetadata()
+        .withLabels(labels)
+        .endMetadata()
+        .withNewSpec()
+        .addNewContainer()
+        .withName("none")
+        .withImage("none")
+        .withImagePullPolicy("Never")
+        .endContainer()
+        .endSpec()
+        .endTemplate()
+        .endSpec()
+        .build();
+  }
+
+  /**
+   * Detaches the objects, and prints what the user must do with the old release.
+   *
+   * @param installed an object that shows who installed the source
+   */
+  private void detach(HasMetadata installed, List<HasMetadata> kept, Service clientService) {
+    var revisions = HelmRelease.revisionsOf(steps.client(), installed);
+    for (var revision : revisions) {
+      revision
+          .without(kept)
+          .ifPresent(secret ->
+              steps.change(
+                  "Remove the objects that stay in use from Helm's record "
+                      + secret.getMetadata().getName(),
+                  () -> steps.client().resource(secret).update()));
+    }
+    for (var object : kept) {
+      if (!(object instanceof StatefulSet)
+          && !object.getMetadata().getLabels().containsKey(MIGRATED_TO)) {
+        steps.change(
+            "Detach %s %s from its old owner"
+                .formatted(object.getKind(), object.getMetadata().getName()),
+            () -> steps.edit(object, this::markAsKept));
+      }
+    }
+    int port =
+        ServerPort.findClientPort(clientService)
+            .map(ServicePort::getPort)
+            .orElse(ServerLine.CLIENT_PORT);
+    new OldReleaseAdvice(
+            SourceOwner.of(installed, revisions),
+            revisions.reversed().stream().findFirst(),
+            clientService,
+            port)
+        .lines()
+        .forEach(steps::say);
+  }
+
+  /** Helm refuses to create or take over an object that lacks its ownership metadata. */
+  private void markAsKept(HasMetadata object) {
+    var metadata = object.getMetadata();
+    metadata.getLabels().remove(Labels.MANAGED_BY, "Helm");
+    metadata.getLabels().put(MIGRATED_TO, names().cluster());
+    metadata.getAnnotations().keySet().removeIf(key -> key.startsWith("meta.helm.sh/"));
+    metadata.getAnnotations().putAll(KEEP_ANNOTATIONS);
+  }
+
+  private void delete(HasMetadata object) {
+    steps.change(
+        "Delete %s %s".formatted(object.getKind(), object.getMetadata().getName()),
+        () -> steps.client().resource(object).delete());
+  }
+}

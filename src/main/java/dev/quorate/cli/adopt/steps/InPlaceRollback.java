@@ -1,0 +1,268 @@
+package dev.quorate.cli.adopt.steps;
+
+import dev.quorate.api.ZookeeperClusterSpec;
+import dev.quorate.cli.adopt.SourceNameRedirector;
+import dev.quorate.cli.adopt.source.SourceInstaller;
+import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.cluster.MemberScript;
+import dev.quorate.model.ConditionType;
+import dev.quorate.model.Labels;
+import dev.quorate.model.Reason;
+import dev.quorate.model.ResourceNames;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Returns an ensemble that was adopted in place to its previous StatefulSet. The pods keep running
+ * while they change their owner, and are then replaced with a {@link SourceRestart}.
+ *
+ * @param image replaces the previous image of the servers
+ */
+public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String> image) {
+  /**
+   * A chart keeps no server list on the volume. One that stayed there would be out of date in a
+   * later adoption.
+   */
+  private static final MemberScript REMOVE_CONFIGURATION =
+      new MemberScript("rm -rf \"${QUORATE_DATA_DIR:?}/conf\"");
+
+  private Takeover takeover() {
+    return new Takeover(steps, names);
+  }
+
+  /** Rolls back to the objects that the operator has saved. */
+  public void run() {
+    run(SavedObjects.read(steps, names));
+  }
+
+  /** Rolls back to the source's manifests in a file. */
+  public void run(Path file) {
+    run(Optional.of(SavedObjects.read(steps, names, file)));
+  }
+
+  private void run(Optional<SavedObjects> found) {
+    var cluster = Optional.ofNullable(takeover().resource().get());
+    requireNotFinishedOrRedirected();
+    if (found.isEmpty()) {
+      giveUpUnstartedAdoption(cluster.isPresent());
+      return;
+    }
+    var saved = found.get();
+    cluster.ifPresent(resource -> requireUnchangedLayout(resource.getSpec(), saved.statefulSet()));
+    previousStatefulSet(saved); // fails before anything is changed if the image is unknown
+    cluster.ifPresent(_ -> deleteCluster());
+    var objects = new AdoptedObjects(steps, names, saved);
+    detachPods(objects);
+    var previous = previousStatefulSet(saved);
+    if (statefulSet().get() == null || steps.isDryRun()) {
+      steps.change(
+          "Recreate the previous StatefulSet, without restarting its pods",
+          () -> steps.client().resource(previous).create());
+    } else if (image.isPresent()) {
+      steps.change(
+          "Change the image in the pod template",
+          () ->
+              steps.edit(
+                  previous,
+                  live ->
+                      SourceRestart.begin(
+                          live,
+                          Preparation.withImage(live, image).getSpec().getTemplate(),
+                          steps.client().getKubernetesSerialization())));
+    }
+    var pravega = new PravegaOwnership(steps, saved.statefulSet());
+    pravega.shortenElections();
+    new SourceRestart(steps, previous, Optional.empty())
+        .run(pod -> removeConfiguration(saved, pod));
+    steps.change(
+        "Restore the previous Services and PodDisruptionBudget, and delete the operator's objects",
+        objects::restore);
+    pravega.restore();
+    steps.change(
+        "Delete Secret " + names.rollbackSecret(),
+        () -> SavedObjects.secret(steps, names).delete());
+    steps.conclude(
+        names.cluster()
+            + " runs with its previous StatefulSet again. Before you apply its old manifests, read \"After a rollback\" in docs/how-to/migrate-in-place.md.");
+  }
+
+  private void requireNotFinishedOrRedirected() {
+    var services = steps.client().services().inNamespace(names.namespace());
+    if (!services.withLabel(Finish.MIGRATED_TO, names.cluster()).list().getItems().isEmpty()) {
+      throw new CommandException(
+          "The migration of %s is finished, so it cannot be rolled back."
+              .formatted(names.cluster()));
+    }
+    if (Optional.ofNullable(statefulSet().get())
+        .filter(live -> SourceNameRedirector.isRedirected(steps.client(), live))
+        .isPresent()) {
+      throw new CommandException(
+          "%s is the source of a migration. Run the command with the name and the namespace of the new ZookeeperCluster."
+              .formatted(names.cluster()));
+    }
+  }
+
+  private Resource<StatefulSet> statefulSet() {
+    return steps.resource(StatefulSet.class, names.namespace(), names.cluster());
+  }
+
+  /** The operator saves the objects before it changes any pod or Service. */
+  private void giveUpUnstartedAdoption(boolean hasCluster) {
+    var live = Optional.ofNullable(statefulSet().get());
+    if (live.isEmpty() || Takeover.isManaged(live.get())) {
+      throw new CommandException(
+          ("There is no Secret %s in namespace %s, so there is no adoption to roll back, or it is finished. If an earlier operator"
+                  + " release adopted the ensemble, give the source's manifests with --from-file.")
+              .formatted(names.rollbackSecret(), names.namespace()));
+    }
+    if (hasCluster) {
+      requireAdopted(takeover().resource().require().getSpec());
+      deleteCluster();
+    }
+    if (SavedObjects.secret(steps, names).get() != null) {
+      throw new Steps.Stopped(
+          "The operator has continued the adoption in the meantime. Run the same command again.");
+    }
+    steps.change(
+        "Remove the operator's labels from the PVCs",
+        () -> AdoptedObjects.releasePvcs(steps, names));
+    new PravegaOwnership(steps, live.get()).restore();
+    steps.conclude(
+        "%s runs with its own StatefulSet. No pod was restarted.".formatted(names.cluster()));
+  }
+
+  private void requireAdopted(ZookeeperClusterSpec spec) {
+    if (spec.adopt() == null) {
+      throw new CommandException(
+          "%s has neither spec.adopt nor spec.migrateFrom, so there is nothing to roll back."
+              .formatted(names.cluster()));
+    }
+  }
+
+  /** The previous servers know neither other members nor Quorate's certificates. */
+  private void requireUnchangedLayout(ZookeeperClusterSpec spec, StatefulSet previous) {
+    requireAdopted(spec);
+    int replicas = Optional.ofNullable(previous.getSpec().getReplicas()).orElse(1);
+    boolean hasTls =
+        spec.tls() != null
+            || pods().stream()
+                .anyMatch(pod -> pod.getMetadata().getAnnotations().containsKey(Labels.TLS));
+    boolean isScaled =
+        takeover().memberPods().size() > replicas
+            || Optional.ofNullable(spec.replicas()).orElse(3) != replicas;
+    if (hasTls || isScaled) {
+      throw new CommandException(
+          ("Nothing was changed. The source had %d servers, no observers and no TLS. Return spec.replicas, spec.observers and spec.tls"
+                  + " to that state, and wait until the operator has finished.")
+              .formatted(replicas));
+    }
+  }
+
+  private void deleteCluster() {
+    steps.change(
+        "Pause the operator for this ensemble",
+        () ->
+            takeover()
+                .patch(
+                    "{\"metadata\":{\"annotations\":{\"%s/allow-deletion\":\"true\"}},\"spec\":{\"paused\":true}}"
+                        .formatted(Labels.GROUP)));
+    steps.await(
+        () -> Optional.of("the operator has not confirmed the pause").filter(_ -> !hasStopped()));
+    steps.change(
+        "Delete the ZookeeperCluster, and keep its pods, Services and volumes",
+        () -> takeover().resource().withPropagationPolicy(DeletionPropagation.ORPHAN).delete());
+    steps.await(() ->
+        Optional.ofNullable(takeover().resource().get())
+            .map(_ -> "the ZookeeperCluster is being deleted"));
+  }
+
+  /** The operator reports no pause for a spec that is invalid, or that it has never seen. */
+  private boolean hasStopped() {
+    var progress = takeover().progress();
+    return progress.resource().isMarkedForDeletion()
+        || progress.resource().getStatus() == null
+        || progress
+            .condition(ConditionType.PAUSED)
+            .filter(paused -> paused.status().equals("True"))
+            .isPresent()
+        || progress
+            .condition(ConditionType.READY)
+            .filter(ready -> Takeover.is(ready, Reason.INVALID_SPEC))
+            .isPresent();
+  }
+
+  private void detachPods(AdoptedObjects objects) {
+    if (Optional.ofNullable(statefulSet().get()).filter(Takeover::isManaged).isPresent()) {
+      steps.change(
+          "Delete the operator's StatefulSet, and keep its pods",
+          () -> statefulSet().withPropagationPolicy(DeletionPropagation.ORPHAN).delete());
+      steps.await(() ->
+          Optional.ofNullable(statefulSet().get()).map(_ -> "the StatefulSet is being deleted"));
+    }
+    steps.change(
+        "Give the pods their previous labels, and select them by those",
+        () -> objects.relabel(pods()));
+  }
+
+  private List<Pod> pods() {
+    return steps.client().pods().inNamespace(names.namespace()).list().getItems().stream()
+        .filter(
+            pod -> pod.getMetadata().getName().matches(Pattern.quote(names.cluster()) + "-\\d+"))
+        .toList();
+  }
+
+  private static boolean isMember(Pod pod) {
+    return pod.getMetadata().getAnnotations().containsKey(Labels.REVISION);
+  }
+
+  /** A server without dynamic reconfiguration may not find a leader among members that use it. */
+  private StatefulSet previousStatefulSet(SavedObjects saved) {
+    var source = saved.statefulSet();
+    var previous =
+        new StatefulSetBuilder(source)
+            .withStatus(null)
+            .withMetadata(
+                new ObjectMetaBuilder()
+                    .withName(names.cluster())
+                    .withNamespace(names.namespace())
+                    .withLabels(source.getMetadata().getLabels())
+                    .withAnnotations(source.getMetadata().getAnnotations())
+                    .build())
+            .editSpec()
+            .withReplicas(Optional.ofNullable(source.getSpec().getReplicas()).orElse(1))
+            .endSpec()
+            .build();
+    boolean sharesEnsemble =
+        previous.getSpec().getReplicas() > 1 && pods().stream().anyMatch(InPlaceRollback::isMember);
+    var template =
+        sharesEnsemble
+            ? Preparation.preparedTemplate(steps, previous, image)
+            : Preparation.withImage(previous, image).getSpec().getTemplate();
+    SourceRestart.begin(previous, template, steps.client().getKubernetesSerialization());
+    return previous;
+  }
+
+  private void removeConfiguration(SavedObjects saved, Pod pod) {
+    if (isMember(pod) && SourceInstaller.of(saved.statefulSet()) != SourceInstaller.PRAVEGA) {
+      try {
+        REMOVE_CONFIGURATION.run(
+            new MemberScript.Target(steps.client(), names.namespace(), pod.getMetadata().getName()),
+            InputStream::readAllBytes);
+      } catch (CommandException | KubernetesClientException e) {
+        steps.say(
+            "Delete the directory conf next to version-2 on the volume before you adopt the ensemble again. "
+                + e.getMessage());
+      }
+    }
+  }
+}

@@ -1,0 +1,215 @@
+package dev.quorate.cli.adopt.steps;
+
+import dev.quorate.cli.adopt.source.PravegaResource;
+import dev.quorate.cli.adopt.source.SourceInstaller;
+import dev.quorate.cli.adopt.source.SourceObjects;
+import dev.quorate.cli.adopt.source.SourcePreparation;
+import dev.quorate.model.Labels;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Takes a source away from the Pravega operator, and gives it back. In between, its resource is
+ * kept in an annotation of the StatefulSet. For other sources, nothing happens.
+ */
+record PravegaOwnership(Steps steps, StatefulSet statefulSet) {
+  private static final String SAVED_RESOURCE = Labels.GROUP + "/previous-owner";
+
+  /** Deletes the Pravega resource, and keeps everything that it owns. */
+  void release() {
+    var resource = PravegaResource.of(steps.client(), statefulSet);
+    var owner = isPravega() ? resource.get() : null;
+    if (owner == null) {
+      return;
+    }
+    if (!owner.getMetadata().getOwnerReferences().isEmpty()) {
+      throw new Steps.Stopped(
+          "A controller owns the Pravega resource and would recreate it; kubectl zk adopt check shows what to do.");
+    }
+    steps.change(
+        "Release the ensemble from the Pravega operator, and keep its resource for a rollback",
+        () -> {
+          if (!owner.isMarkedForDeletion()) {
+            steps.edit(
+                statefulSet,
+                live ->
+                    live.getMetadata().getAnnotations().putIfAbsent(SAVED_RESOURCE, toJson(owner)));
+          }
+          // That operator reads PVCs from a cache, so it may not see in time that they lose the
+          // label by
+          // which it deletes them. But it cannot see the deletion of its resource without this
+          // change.
+          if (owner.get("spec", "persistence") != null) {
+            resource.patch(
+                PatchContext.of(PatchType.JSON_MERGE),
+                "{\"spec\":{\"persistence\":{\"reclaimPolicy\":\"Retain\"}}}");
+          }
+          steps
+              .client()
+              .persistentVolumeClaims()
+              .inNamespace(namespace())
+              .withLabel("uid")
+              .list()
+              .getItems()
+              .stream()
+              .filter(pvc -> SourceObjects.isPvcOf(statefulSet, pvc))
+              .forEach(
+                  pvc -> steps.edit(pvc, live -> live.getMetadata().getLabels().remove("uid")));
+          resource.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
+        });
+    steps.await(() -> {
+      // That operator may be gone. Kubernetes' own finalizer must stay, because it keeps the pods.
+      Optional.ofNullable(resource.get())
+          .filter(live -> live.getFinalizers().stream().anyMatch(PravegaOwnership::isPravegas))
+          .ifPresent(live -> {
+            live.getMetadata().getFinalizers().removeIf(PravegaOwnership::isPravegas);
+            steps
+                .client()
+                .genericKubernetesResources(PravegaResource.KIND)
+                .inNamespace(namespace())
+                .resource(live)
+                .lockResourceVersion()
+                .update();
+          });
+      return Optional.ofNullable(resource.get()).map(_ -> "the Pravega resource is being deleted");
+    });
+  }
+
+  private static boolean isPravegas(String finalizer) {
+    return finalizer.equals("cleanUpZookeeperPVC");
+  }
+
+  private String toJson(GenericKubernetesResource owner) {
+    var copy = new GenericKubernetesResource();
+    copy.setApiVersion(owner.getApiVersion());
+    copy.setKind(owner.getKind());
+    var metadata = owner.getMetadata();
+    copy.setMetadata(
+        new ObjectMetaBuilder()
+            .withName(metadata.getName())
+            .withNamespace(metadata.getNamespace())
+            .withLabels(metadata.getLabels())
+            .withAnnotations(metadata.getAnnotations())
+            .build());
+    copy.setAdditionalProperty("spec", owner.get("spec"));
+    return steps.client().getKubernetesSerialization().asJson(copy);
+  }
+
+  /** Returns the Pravega resource as it was when it was released. */
+  Optional<GenericKubernetesResource> savedResource() {
+    return Optional.ofNullable(statefulSet.getMetadata().getAnnotations().get(SAVED_RESOURCE))
+        .map(json ->
+            steps
+                .client()
+                .getKubernetesSerialization()
+                .unmarshal(json, GenericKubernetesResource.class));
+  }
+
+  /** Recreates the Pravega resource, and makes it the owner of its objects again. */
+  void restore() {
+    var saved = savedResource();
+    var resource = PravegaResource.of(steps.client(), statefulSet);
+    if (saved.isEmpty()) {
+      if (isPravega() && resource.get() == null) {
+        steps.say("The Pravega resource was not saved. Create it again from your own copy.");
+      }
+      return;
+    }
+    steps.change(
+        "Recreate the Pravega resource",
+        () -> {
+          var owner =
+              Optional.ofNullable(resource.get())
+                  .orElseGet(() ->
+                      steps
+                          .client()
+                          .genericKubernetesResources(PravegaResource.KIND)
+                          .inNamespace(namespace())
+                          .resource(saved.get())
+                          .create());
+          var reference =
+              new OwnerReferenceBuilder()
+                  .withApiVersion(owner.getApiVersion())
+                  .withKind(owner.getKind())
+                  .withName(name())
+                  .withUid(owner.getMetadata().getUid())
+                  .withController(true)
+                  .withBlockOwnerDeletion(true)
+                  .build();
+          Stream.concat(
+                  leftovers().stream(),
+                  existing(
+                      find(Service.class, "-headless"),
+                      find(Service.class, "-client"),
+                      find(PodDisruptionBudget.class, "")))
+              .forEach(object ->
+                  steps.edit(
+                      object, live -> live.getMetadata().setOwnerReferences(List.of(reference))));
+          steps.edit(
+              statefulSet,
+              live -> {
+                live.getMetadata().setOwnerReferences(List.of(reference));
+                live.getMetadata().getAnnotations().remove(SAVED_RESOURCE);
+              });
+        });
+  }
+
+  /**
+   * Gives the returning servers the members' election timeouts. They go into the ConfigMap, which
+   * the Pravega operator later resets without a restart, unlike the pod template.
+   */
+  void shortenElections() {
+    String settings = String.join("\n", SourcePreparation.FAST_ELECTION) + "\n";
+    if (isPravega() && find(ConfigMap.class, "-configmap") instanceof ConfigMap configMap) {
+      steps.change(
+          "Shorten the election timeouts in ConfigMap " + configMap.getMetadata().getName(),
+          () ->
+              steps.edit(
+                  configMap,
+                  live ->
+                      live.getData()
+                          .computeIfPresent(
+                              "zoo.cfg",
+                              (_, text) -> text.startsWith(settings) ? text : settings + text)));
+    }
+  }
+
+  /** Returns the objects of the Pravega operator that members do not use. */
+  List<HasMetadata> leftovers() {
+    return existing(find(ConfigMap.class, "-configmap"), find(Service.class, "-admin-server"))
+        .toList();
+  }
+
+  private static Stream<HasMetadata> existing(HasMetadata... objects) {
+    return Stream.of(objects).filter(Objects::nonNull);
+  }
+
+  private HasMetadata find(Class<? extends HasMetadata> type, String suffix) {
+    return steps.resource(type, namespace(), name() + suffix).get();
+  }
+
+  private boolean isPravega() {
+    return SourceInstaller.of(statefulSet) == SourceInstaller.PRAVEGA;
+  }
+
+  private String name() {
+    return statefulSet.getMetadata().getName();
+  }
+
+  private String namespace() {
+    return statefulSet.getMetadata().getNamespace();
+  }
+}

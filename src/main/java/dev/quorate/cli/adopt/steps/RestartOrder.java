@@ -1,0 +1,55 @@
+package dev.quorate.cli.adopt.steps;
+
+import dev.quorate.ensemble.state.Probed;
+import dev.quorate.zookeeper.SrvrReport.Mode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides which pod of a source restarts next. Readiness alone is not enough, because the probes of
+ * most charts also succeed for a server without a quorum.
+ */
+record RestartOrder(List<Server> servers) {
+
+  /**
+   * The state of one pod.
+   *
+   * @param mode unknown, with the reason, unless the server is serving and its pod is ready
+   * @param dominant whether its weight makes it a quorum on its own
+   */
+  record Server(String pod, boolean outdated, Probed<Mode> mode, boolean dominant) {
+    boolean leads() {
+      return mode.equals(Probed.known(Mode.LEADER)) || mode.equals(Probed.known(Mode.STANDALONE));
+    }
+  }
+
+  /**
+   * Returns the outdated servers: first those that serve nobody or dominate, and the leader last.
+   */
+  List<Server> remaining() {
+    return servers.stream()
+        .filter(Server::outdated)
+        .sorted(
+            Comparator.comparing((Server server) -> server.mode().ifKnown().isPresent())
+                .thenComparing(server -> !server.dominant())
+                .thenComparing(Server::leads))
+        .toList();
+  }
+
+  /**
+   * Returns why the next server may not restart or, if there is none, why the restart is not over.
+   */
+  Optional<String> findBlocker() {
+    var next = remaining().stream().findFirst();
+    for (var server : servers) {
+      if (!next.equals(Optional.of(server))
+          && server.mode() instanceof Probed.Unknown<Mode>(String reason)) {
+        return Optional.of("%s is not serving: %s".formatted(server.pod(), reason));
+      }
+    }
+    long leaders = servers.stream().filter(Server::leads).count();
+    return Optional.of("%d servers report that they are the leader".formatted(leaders))
+        .filter(_ -> leaders != 1 && servers.size() > 1);
+  }
+}

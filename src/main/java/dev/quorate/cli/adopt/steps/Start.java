@@ -1,0 +1,89 @@
+package dev.quorate.cli.adopt.steps;
+
+import dev.quorate.cli.adopt.AdoptionCheck;
+import dev.quorate.cli.cluster.ChangeProgress;
+import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.model.Reason;
+import dev.quorate.model.ResourceNames;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Creates the ZookeeperCluster for a source, and waits until it is adopted or followed. */
+public record Start(Steps steps) {
+
+  /**
+   * Continues with the cluster if it exists, which lets users apply an edited manifest first.
+   *
+   * @param source the name that the user has given
+   * @param check examines the source
+   */
+  public void run(String source, ResourceNames target, Supplier<AdoptionCheck> check) {
+    var takeover =
+        Takeover.find(steps, target.namespace(), target.cluster())
+            .orElseGet(() -> create(check.get()));
+    if (!takeover.names().cluster().equals(source)
+        && takeover.source().filter(place -> place.name().equals(source)).isEmpty()) {
+      throw new CommandException(
+          "The ZookeeperCluster %s exists, and does not migrate from %s. Choose a different name with --to."
+              .formatted(takeover.names().qualifiedName(), source));
+    }
+    if (takeover.isMigration()) {
+      follow(takeover);
+    } else if (takeover.names().isAdopted()) {
+      adopt(takeover);
+    } else {
+      throw new CommandException(
+          "The ZookeeperCluster %s exists, and has neither spec.adopt nor spec.migrateFrom. Choose a different name with --to."
+              .formatted(takeover.names().qualifiedName()));
+    }
+  }
+
+  private Takeover create(AdoptionCheck check) {
+    if (!check.blockers().isEmpty()) {
+      throw new Steps.Stopped(
+          "Nothing was changed. Fix these problems first:\n- "
+              + String.join("\n- ", check.blockers()));
+    }
+    check.warnings().forEach(warning -> steps.say("Warning: " + warning));
+    check.source().unread().forEach(warning -> steps.say("Warning: " + warning));
+    var cluster = check.manifest().resource();
+    var takeover = Takeover.of(steps, cluster);
+    steps.change(
+        "Create the ZookeeperCluster %s that kubectl zk adopt check prints"
+            .formatted(takeover.names().qualifiedName()),
+        () -> steps.client().resource(cluster).create());
+    return takeover;
+  }
+
+  private void adopt(Takeover takeover) {
+    var names = takeover.names();
+    Optional.ofNullable(steps.resource(StatefulSet.class, names.namespace(), names.cluster()).get())
+        .filter(statefulSet -> !Takeover.isManaged(statefulSet))
+        .ifPresent(statefulSet -> new PravegaOwnership(steps, statefulSet).release());
+    steps.change("Let the operator restart the members, one at a time", () -> {});
+    steps.await(() -> {
+      var ready = takeover.ready();
+      return ready.status().equals("True")
+          ? takeover.progress().findRemainingWork()
+          : Optional.of(ChangeProgress.describe(ready));
+    });
+    steps.conclude(
+        "%s is adopted. Check your applications, and then run one of:\n  %s\n  %s"
+            .formatted(names.cluster(), takeover.command("finish"), takeover.command("rollback")));
+  }
+
+  private void follow(Takeover takeover) {
+    steps.change("Let the new members copy the data", () -> {});
+    steps.await(() ->
+        Optional.of(takeover.ready())
+            .filter(ready ->
+                !Takeover.is(ready, Reason.FOLLOWING_SOURCE)
+                    && !takeover.names().origin().migration().orElseThrow().forward())
+            .map(ChangeProgress::describe));
+    new Cutover(steps, takeover).withoutPodNames().redirectClients();
+    steps.conclude(
+        "The members of %s follow the source and serve clients. Next: %s"
+            .formatted(takeover.names().cluster(), takeover.command("cutover")));
+  }
+}

@@ -1,0 +1,142 @@
+package dev.quorate.cli.adopt.steps;
+
+import dev.quorate.cli.adopt.source.SourcePods;
+import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.cluster.CommandContext;
+import dev.quorate.cli.text.ProgressPrinter;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Runs the steps of one command: prints each, skips changes in a dry run, and enforces the timeout.
+ */
+public final class Steps {
+  /** How long Java caches the address of a host name, in servers and in clients. */
+  static final Duration DNS_CACHE_TIME = Duration.ofSeconds(30);
+
+  private static final int MAX_ATTEMPTS = 10;
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  private final ApiConnection api;
+  private final SourcePods servers;
+  private final ProgressPrinter printer;
+  private final boolean dryRun;
+  private final long deadline;
+
+  /** The command cannot continue now. What it has done so far is safe to leave as it is. */
+  public static final class Stopped extends RuntimeException {
+    Stopped(String message) {
+      super(message, null, false, false);
+    }
+  }
+
+  public Steps(ApiConnection api, CommandContext context, boolean dryRun, Duration timeout) {
+    this.api = api;
+    this.servers = new SourcePods(api.client(), context.routes());
+    this.printer = new ProgressPrinter(context.out());
+    this.dryRun = dryRun;
+    this.deadline = System.nanoTime() + timeout.toNanos();
+  }
+
+  public ApiConnection api() {
+    return api;
+  }
+
+  KubernetesClient client() {
+    return api.client();
+  }
+
+  SourcePods servers() {
+    return servers;
+  }
+
+  boolean isDryRun() {
+    return dryRun;
+  }
+
+  <T extends HasMetadata> Resource<T> resource(Class<T> type, String namespace, String name) {
+    return client().resources(type).inNamespace(namespace).withName(name);
+  }
+
+  /**
+   * Patches an object with the changes that the function makes to its current state. Controllers
+   * update the status of these objects all the time, so a conflict is retried.
+   */
+  <T extends HasMetadata> void edit(T object, Consumer<T> change) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        var resource = client().resource(object);
+        client().resource(resource.require()).accept(change);
+        return;
+      } catch (KubernetesClientException e) {
+        if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == MAX_ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  void say(String text) {
+    printer.print(text);
+  }
+
+  /** Prints the result of the command, which is not true after a dry run. */
+  void conclude(String text) {
+    say(dryRun ? "This was a dry run. Nothing was changed." : text);
+  }
+
+  void change(String description, Runnable change) {
+    say((dryRun ? "[dry run] " : "") + description);
+    if (!dryRun) {
+      change.run();
+    }
+  }
+
+  /**
+   * Waits until a condition holds. A dry run does not wait.
+   *
+   * @param pending returns what the command is waiting for; empty once the condition holds
+   */
+  void await(Supplier<Optional<String>> pending) {
+    while (!dryRun) {
+      var reason = tryCheck(pending);
+      if (reason.isEmpty()) {
+        return;
+      }
+      say("Waiting: " + reason.get());
+      if (deadline - System.nanoTime() <= 0) {
+        throw new Stopped("The timeout has expired. To continue, run the same command again.");
+      }
+      pause();
+    }
+  }
+
+  private Optional<String> tryCheck(Supplier<Optional<String>> pending) {
+    try {
+      return pending.get();
+    } catch (KubernetesClientException e) {
+      boolean isRejected =
+          e.getCode() >= HttpURLConnection.HTTP_BAD_REQUEST
+              && e.getCode() < HttpURLConnection.HTTP_NOT_FOUND;
+      if (isRejected) {
+        throw e;
+      }
+      return Optional.of("a request failed and is repeated. " + api.explain(e));
+    }
+  }
+
+  private static void pause() {
+    LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    if (Thread.currentThread().isInterrupted()) {
+      throw new Stopped("Interrupted. To continue, run the same command again.");
+    }
+  }
+}

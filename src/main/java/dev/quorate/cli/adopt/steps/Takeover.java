@@ -1,0 +1,210 @@
+package dev.quorate.cli.adopt.steps;
+
+import dev.quorate.api.Condition;
+import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.cli.cluster.ChangeProgress;
+import dev.quorate.cli.cluster.ClusterFinder;
+import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.text.CommandHints;
+import dev.quorate.ensemble.validation.OriginMapper;
+import dev.quorate.model.ConditionType;
+import dev.quorate.model.Labels;
+import dev.quorate.model.Reason;
+import dev.quorate.model.ResourceNames;
+import dev.quorate.model.ServerLine;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A ZookeeperCluster that adopts a source or migrates from it, and what the operator reports about
+ * it.
+ */
+public record Takeover(Steps steps, ResourceNames names) {
+  private static final Pattern POD_HOST =
+      Pattern.compile("([^.]+)-\\d+\\.[^.]+\\.([^.]+)(\\.svc(\\..+)?)?");
+
+  /** The place of the source's StatefulSet. It does not exist if the source runs elsewhere. */
+  record Source(String namespace, String name) {}
+
+  static Takeover of(Steps steps, ZookeeperCluster cluster) {
+    var metadata = cluster.getMetadata();
+    return new Takeover(
+        steps,
+        new ResourceNames(
+            metadata.getNamespace(),
+            metadata.getName(),
+            clusterDomain(cluster),
+            OriginMapper.toOrigin(cluster.getSpec())));
+  }
+
+  /**
+   * Finds the cluster with this name, or else the one that migrates from the StatefulSet with it.
+   */
+  public static Optional<Takeover> find(Steps steps, String namespace, String name) {
+    var all =
+        steps
+            .client()
+            .resources(ZookeeperCluster.class)
+            .inNamespace(namespace)
+            .list()
+            .getItems()
+            .stream()
+            .map(cluster -> of(steps, cluster))
+            .toList();
+    return Stream.concat(
+            all.stream().filter(takeover -> takeover.names().cluster().equals(name)),
+            all.stream()
+                .filter(
+                    takeover -> takeover.source().equals(Optional.of(new Source(namespace, name)))))
+        .findFirst();
+  }
+
+  /**
+   * Like {@link #find} in the command's namespace, but fails with a list of the existing clusters.
+   */
+  public static Takeover require(Steps steps, String name) {
+    return find(steps, steps.api().namespace(), name)
+        .orElseGet(() -> of(steps, new ClusterFinder(steps.api()).require(name)));
+  }
+
+  /** Returns an empty text until the operator has reported an address. */
+  private static String clusterDomain(ZookeeperCluster cluster) {
+    return Optional.ofNullable(cluster.getStatus())
+        .map(status -> status.endpoint())
+        .orElse("")
+        .replaceAll("^.*?\\.svc\\.|:\\d+$", "");
+  }
+
+  public boolean isMigration() {
+    return names.origin().migration().isPresent();
+  }
+
+  List<ServerLine> sourceServers() {
+    return names.origin().migration().map(migration -> migration.servers()).orElse(List.of());
+  }
+
+  Optional<Source> source() {
+    return sourceServers().stream()
+        .limit(1)
+        .map(server -> POD_HOST.matcher(server.host()))
+        .filter(host -> host.matches())
+        .filter(host ->
+            host.group(4) == null
+                || names.clusterDomain().isEmpty()
+                || host.group(4).equals("." + names.clusterDomain()))
+        .map(host -> new Source(host.group(2), host.group(1)))
+        .findFirst();
+  }
+
+  /** Returns the source's StatefulSet, unless the source runs elsewhere or Quorate manages it. */
+  Optional<StatefulSet> sourceStatefulSet() {
+    return readAtSource(
+            source -> steps.resource(StatefulSet.class, source.namespace(), source.name()).get())
+        .filter(set -> !isManaged(set));
+  }
+
+  /**
+   * An external host such as zk-1.example.com looks like a pod in a namespace that the user may not
+   * read.
+   */
+  <T> Optional<T> readAtSource(Function<Source, T> read) {
+    try {
+      return source().map(read);
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN
+          || sourceServers().getFirst().host().contains(".svc")) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  static boolean isManaged(StatefulSet statefulSet) {
+    return Labels.MANAGER.equals(statefulSet.getMetadata().getLabels().get(Labels.MANAGED_BY));
+  }
+
+  Resource<ZookeeperCluster> resource() {
+    return steps.resource(ZookeeperCluster.class, names.namespace(), names.cluster());
+  }
+
+  void patch(String json) {
+    resource().patch(PatchContext.of(PatchType.JSON_MERGE), json);
+  }
+
+  List<Pod> memberPods() {
+    return steps
+        .client()
+        .pods()
+        .inNamespace(names.namespace())
+        .withLabels(Labels.clusterSelector(names.cluster()))
+        .withLabel(Labels.ROLE)
+        .list()
+        .getItems();
+  }
+
+  ChangeProgress progress() {
+    var pods = memberPods();
+    var cluster = resource().get();
+    if (cluster == null) {
+      throw new CommandException(
+          "The ZookeeperCluster %s was deleted.".formatted(names.qualifiedName()));
+    }
+    return new ChangeProgress(cluster, pods, List.of());
+  }
+
+  /** Returns the Ready condition for the current spec. Fails if waiting longer cannot help. */
+  Condition ready() {
+    var progress = progress();
+    progress
+        .findStalledOrPaused()
+        .filter(
+            condition -> !is(condition, Reason.ADOPTION_HELD) && !is(condition, Reason.MOVE_HELD))
+        .ifPresent(condition -> {
+          throw new Steps.Stopped(
+              "The operator cannot continue. %s. For details: %s"
+                  .formatted(ChangeProgress.describe(condition), hints().doctor()));
+        });
+    return readyIn(progress);
+  }
+
+  /** Returns the Ready condition for the current spec, also of a stalled ensemble. */
+  Condition readyEvenIfStalled() {
+    return readyIn(progress());
+  }
+
+  private static Condition readyIn(ChangeProgress progress) {
+    return progress
+        .condition(ConditionType.READY)
+        .orElse(
+            new Condition(
+                ConditionType.READY.text(),
+                "Unknown",
+                "Pending",
+                "the operator has not reconciled the current spec yet",
+                null,
+                null));
+  }
+
+  static boolean is(Condition condition, Reason reason) {
+    return reason.text().equals(condition.reason());
+  }
+
+  CommandHints hints() {
+    return new CommandHints(names.namespace(), names.cluster());
+  }
+
+  /** Returns the command line of an {@code adopt} subcommand for this cluster. */
+  String command(String subcommand) {
+    return hints().command("adopt " + subcommand);
+  }
+}

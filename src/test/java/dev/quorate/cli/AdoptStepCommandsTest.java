@@ -1,0 +1,215 @@
+package dev.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.api.ZookeeperClusterStatus;
+import dev.quorate.cli.adopt.source.PravegaResource;
+import dev.quorate.testing.Manifests;
+import dev.quorate.testing.SourceKind;
+import dev.quorate.testing.Yaml;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests when the {@code adopt} commands refuse a step, with a source {@code old} and no operator.
+ */
+class AdoptStepCommandsTest {
+  private static final String OBJECTS =
+      """
+      apiVersion: zookeeper.quorate.dev/v1alpha1
+      kind: ZookeeperCluster
+      metadata: {name: zk}
+      spec:
+        storage: {data: {size: 1Gi}}
+        firstServerId: 11
+        migrateFrom:
+          servers:
+            - server.1=old-0.old-headless.default:2888:3888
+            - server.2=old-1.old-headless.default:2888:3888
+            - server.3=old-2.old-headless.default:2888:3888
+      ---
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: old, annotations: {argocd.argoproj.io/tracking-id: app}}
+      spec:
+        replicas: 3
+        serviceName: old-headless
+        selector: {matchLabels: {app: old}}
+        template: {metadata: {labels: {app: old}}, spec: {containers: [{name: zookeeper, image: zookeeper}]}}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata: {name: old, labels: {app.kubernetes.io/managed-by: Helm}, annotations: {meta.helm.sh/release-name: app}}
+      spec: {selector: {app: old}, ports: [{port: 2182, targetPort: client}]}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata: {name: old-headless}
+      spec: {clusterIP: None, selector: {app: old}, ports: [{port: 2888}]}
+      """;
+
+  @AutoClose private ApiServerFixture served;
+  private KubernetesClient client;
+  private CliRunner cli;
+
+  @BeforeEach
+  void createObjects(@TempDir Path folder) throws IOException {
+    served = new ApiServerFixture().withCrds();
+    client = served.client();
+    client.resourceList(OBJECTS).inNamespace("default").create();
+    cli = CliRunner.using(served.kubeconfig(folder));
+  }
+
+  private ZookeeperCluster cluster() {
+    return client.resources(ZookeeperCluster.class).inNamespace("default").withName("zk").get();
+  }
+
+  private StatefulSet source() {
+    return client.apps().statefulSets().inNamespace("default").withName("old").get();
+  }
+
+  private Service service() {
+    return client.services().inNamespace("default").withName("old").get();
+  }
+
+  private void scaleSource(int replicas) {
+    client.resource(source()).accept(statefulSet -> statefulSet.getSpec().setReplicas(replicas));
+  }
+
+  private void report(String type, String status, String reason) {
+    var cluster = cluster();
+    cluster.setStatus(
+        Yaml.parse(
+            ZookeeperClusterStatus.class,
+            "{observedGeneration: %d, conditions: [{type: %s, status: '%s', reason: %s, message: text, lastTransitionTime: '2026-01-01T00:00:00Z'}]}",
+            cluster.getMetadata().getGeneration(),
+            type,
+            status,
+            reason));
+    client.resource(cluster).updateStatus();
+  }
+
+  @Test
+  void finishWaitsForTheCutoverAndForTheOldPods() {
+    report("Ready", "False", "FollowingSource");
+    assertThat(cli.run("adopt", "finish", "zk").err())
+        .contains("Nothing was changed", "adopt cutover zk");
+
+    report("Ready", "True", "EnsembleReady");
+    assertThat(cli.run("adopt", "finish", "zk").err()).contains("the source still has pods");
+    assertThat(cluster().getSpec().migrateFrom()).isNotNull();
+  }
+
+  @Test
+  void finishDetachesTheServicesAndResumesAfterTheSourceIsDeleted() {
+    scaleSource(0);
+    report("Ready", "True", "EnsembleReady");
+    var before = service();
+    assertThat(cli.run("adopt", "finish", "old", "--dry-run").out())
+        .contains("Detach Service old ", "Argo CD", "old:2182");
+    assertThat(service()).isEqualTo(before);
+
+    var spec = cluster().getSpec();
+    assertThat(cli.run("adopt", "finish", "old").exitCode()).isZero();
+    // This is the state after an interruption just before the placeholder is created.
+    client.resource(source()).delete();
+    client.resource(cluster()).accept(cluster -> cluster.setSpec(spec));
+    report("Ready", "True", "EnsembleReady");
+    assertThat(cli.run("adopt", "finish", "old").exitCode()).isZero();
+
+    assertThat(service().getMetadata().getUid()).isEqualTo(before.getMetadata().getUid());
+    assertThat(service().getMetadata().getLabels())
+        .containsOnlyKeys("zookeeper.quorate.dev/migrated-to");
+    assertThat(service().getMetadata().getAnnotations())
+        .doesNotContainKey("meta.helm.sh/release-name")
+        .containsKey("argocd.argoproj.io/sync-options");
+    assertThat(source().getSpec().getSelector().getMatchLabels()).doesNotContainKey("app");
+    assertThat(cluster().getSpec().migrateFrom()).isNull();
+    assertThat(cli.run("adopt", "rollback", "zk").err()).contains("is finished");
+  }
+
+  @Test
+  void rollbackIsRefusedAfterTheLastServerHasStopped() {
+    scaleSource(0);
+
+    assertThat(cli.run("adopt", "rollback", "zk").err()).contains("cannot be rolled back");
+  }
+
+  @Test
+  void rollbackStartsEvenIfTheNewEnsembleIsStalled() {
+    report("Stalled", "True", "ImageUnavailable");
+
+    assertThat(cli.run("adopt", "rollback", "zk", "--timeout", "0s").out())
+        .contains("Route the source's Services to its own pods");
+  }
+
+  @Test
+  void startDoesNotContinueTheMigrationOfAnotherSource() {
+    assertThat(cli.run("adopt", "start", "other", "--to", "zk").err())
+        .contains("does not migrate from other");
+  }
+
+  /** With a stale cache, Adobe's operator deletes the PVCs although they have lost its label. */
+  @Test
+  void pravegaResourceRetainsItsVolumesWhenItIsDeleted() {
+    var kind = SourceKind.PRAVEGA;
+    client.resource(kind.manifest("pravega-definition", "default", "adobe")).create();
+    var resources = client.genericKubernetesResources(PravegaResource.KIND).inNamespace("default");
+    resources
+        .resource(
+            Yaml.parse(
+                GenericKubernetesResource.class,
+                kind.manifest("pravega-resource", "default", "adobe")
+                    .replace("cleanUpZookeeperPVC", "cleanUpZookeeperPVC, example.com/stays")))
+        .create();
+    client
+        .resourceList(
+            kind.manifests("default", "adobe").replace(", @OWNER@", "").replace("@UID@", "1"))
+        .inNamespace("default")
+        .create();
+    client
+        .resource(Manifests.ensemble("adobe", 3, "adopt: {from: PravegaOperator}"))
+        .inNamespace("default")
+        .create();
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThat(cli.run("adopt", "start", "adobe", "--timeout", "0s").exitCode()).isOne();
+    }
+
+    var deleted = resources.withName("adobe").require();
+    assertThat(deleted.isMarkedForDeletion()).isTrue();
+    assertThat(deleted.getFinalizers()).doesNotContain("cleanUpZookeeperPVC");
+    assertThat(deleted.<String>get("spec", "persistence", "reclaimPolicy")).isEqualTo("Retain");
+    assertThat(
+            client
+                .apps()
+                .statefulSets()
+                .inNamespace("default")
+                .withName("adobe")
+                .require()
+                .getMetadata()
+                .getAnnotations())
+        .hasEntrySatisfying(
+            "zookeeper.quorate.dev/previous-owner", saved -> assertThat(saved).contains("Delete"));
+  }
+
+  @Test
+  void prepareRestartsNothingWithoutAQuorum() {
+    var before = source();
+
+    var output = cli.run("adopt", "prepare", "old");
+
+    assertThat(output.exitCode()).isOne();
+    assertThat(output.err()).contains("Nothing was changed", "restore the quorum");
+    assertThat(source()).isEqualTo(before);
+  }
+}

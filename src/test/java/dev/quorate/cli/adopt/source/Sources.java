@@ -1,0 +1,230 @@
+package dev.quorate.cli.adopt.source;
+
+import dev.quorate.cli.adopt.AdoptionCheck;
+import dev.quorate.cli.adopt.manifest.AdoptionMode;
+import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.DataSize;
+import dev.quorate.testing.SourceKind;
+import dev.quorate.testing.Yaml;
+import dev.quorate.zookeeper.AclSample;
+import dev.quorate.zookeeper.SrvrReport.Mode;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Builds a serving source {@code zk} in the namespace {@code ns} from the imitations that the
+ * end-to-end tests run. Its servers have a static configuration and answer only {@code srvr}.
+ */
+public final class Sources {
+  public static final KubernetesSerialization JSON = new KubernetesSerialization();
+
+  private final SourceKind kind;
+  private final List<HasMetadata> objects = new ArrayList<>();
+  private Optional<ServerSettings> process = Optional.empty();
+  private Optional<GenericKubernetesResource> pravegaResource = Optional.empty();
+  private AclSample acls = new AclSample(List.of(), List.of());
+  private DataSize data = new DataSize(10, 0, 0);
+  private String version = "3.9.5";
+  private boolean prepared;
+
+  private Sources(SourceKind kind) {
+    this.kind = kind;
+    Stream.of(kind.manifests("ns", "zk").replace(", @OWNER@", "").split("(?m)^---\n"))
+        .forEach(this::with);
+  }
+
+  public static Sources of(SourceKind kind) {
+    return new Sources(kind);
+  }
+
+  /** Adds an object, with the defaults that matter here. */
+  public Sources with(String yaml) {
+    HasMetadata object = JSON.unmarshal("---\n" + yaml);
+    object
+        .getMetadata()
+        .setNamespace(Optional.ofNullable(object.getMetadata().getNamespace()).orElse("ns"));
+    if (object instanceof Service service && service.getSpec().getType() == null) {
+      service.getSpec().setType("ClusterIP");
+    }
+    objects.removeIf(other ->
+        other.getKind().equals(object.getKind())
+            && other.getMetadata().getName().equals(object.getMetadata().getName()));
+    objects.add(object);
+    return this;
+  }
+
+  public StatefulSet statefulSet() {
+    return ofType(StatefulSet.class).findFirst().orElseThrow();
+  }
+
+  public Sources edit(Consumer<StatefulSet> change) {
+    change.accept(statefulSet());
+    return this;
+  }
+
+  public Sources server(Consumer<Container> change) {
+    return edit(statefulSet -> change.accept(StatefulSetSettings.serverContainer(statefulSet)));
+  }
+
+  public Sources env(String name, String value) {
+    return server(container -> {
+      container.getEnv().removeIf(variable -> variable.getName().equals(name));
+      container.getEnv().add(new EnvVar(name, value, null));
+    });
+  }
+
+  /** Merges fields into the pod spec. */
+  public Sources pod(String yaml) {
+    return edit(statefulSet -> {
+      var template = statefulSet.getSpec().getTemplate();
+      Map<Object, Object> fields =
+          new TreeMap<>(JSON.<Map<?, ?>>convertValue(template.getSpec(), castMap()));
+      fields.putAll(Yaml.parse(castMap(), yaml));
+      template.setSpec(JSON.convertValue(fields, template.getSpec().getClass()));
+    });
+  }
+
+  @SuppressWarnings("unchecked") // There is no class literal for a generic type.
+  private static Class<Map<?, ?>> castMap() {
+    return (Class<Map<?, ?>>) (Class<?>) Map.class;
+  }
+
+  /** Sets what the running server has, in addition to its directories. */
+  public Sources process(String commandLine, String zooCfg) {
+    var fromTemplate = template().read();
+    String directories =
+        "dataDir=%s\ndataLogDir=%s\n".formatted(fromTemplate.dataDir(), fromTemplate.dataLogDir());
+    process =
+        ServerProcess.parse(
+                commandLine.replace(' ', '\n') + "\n-- configuration\n" + directories + zooCfg)
+            .ifKnown();
+    return this;
+  }
+
+  public Sources pravegaResource(String yaml) {
+    pravegaResource = Optional.of(Yaml.parse(GenericKubernetesResource.class, yaml));
+    return this;
+  }
+
+  public Sources acls(List<String> withSasl, List<String> denied) {
+    acls = new AclSample(withSasl, denied);
+    return this;
+  }
+
+  public Sources data(DataSize size) {
+    data = size;
+    return this;
+  }
+
+  public Sources version(String release) {
+    version = release;
+    return this;
+  }
+
+  public Sources prepared() {
+    prepared = true;
+    return this;
+  }
+
+  StatefulSetSettings template() {
+    return new StatefulSetSettings(
+        statefulSet(),
+        name ->
+            ofType(ConfigMap.class)
+                .filter(map -> map.getMetadata().getName().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .getData());
+  }
+
+  public AdoptionCheck check() {
+    var source = build();
+    return AdoptionCheck.of(source, AdoptionMode.of(source), JSON);
+  }
+
+  public AdoptionCheck checkMigrationTo(String target) {
+    var source = build();
+    return AdoptionCheck.of(source, AdoptionMode.migrateTo(source, target), JSON);
+  }
+
+  private SourceEnsemble build() {
+    int replicas = statefulSet().getSpec().getReplicas();
+    Map<String, Probed<SourceServer>> members = new TreeMap<>();
+    for (int n = 0; n < replicas; n++) {
+      var mode = n == 0 ? Mode.LEADER : Mode.FOLLOWER;
+      members.put(
+          "zk-" + n,
+          Probed.known(
+              new SourceServer(
+                  version,
+                  kind == SourceKind.STANDALONE ? Mode.STANDALONE : mode,
+                  Probed.known(membership(replicas)),
+                  prepared,
+                  Map.of(),
+                  data)));
+    }
+    var sourceObjects =
+        new SourceObjects(
+            template(),
+            SourceOwner.of(statefulSet(), List.of()),
+            pravegaResource,
+            pvcs(),
+            false,
+            objects);
+    return new SourceEnsemble(
+        "ns",
+        "zk",
+        SourceInstaller.of(statefulSet()),
+        process.orElseGet(template()::read),
+        Optional.of(sourceObjects),
+        members,
+        acls,
+        List.of());
+  }
+
+  private SourceMembership membership(int replicas) {
+    int firstId = kind == SourceKind.CLOUD_PIRATES ? 0 : 1;
+    String domain = kind == SourceKind.OFFICIAL_IMAGE ? "" : ".svc.cluster.local";
+    return SourceMembership.parse(
+            IntStream.range(0, replicas)
+                    .mapToObj(n ->
+                        "server.%d=zk-%d.zk-headless.ns%s:2888:3888\n"
+                            .formatted(firstId + n, n, domain))
+                    .collect(Collectors.joining())
+                + (kind == SourceKind.WEIGHTED && !prepared ? "group.1=1:2:3\nweight.1=10\n" : "")
+                + (prepared ? "version=100000000" : "version=0"))
+        .orElseThrow();
+  }
+
+  private List<PersistentVolumeClaim> pvcs() {
+    return statefulSet().getSpec().getVolumeClaimTemplates().stream()
+        .map(claim ->
+            claim
+                .edit()
+                .editMetadata()
+                .withName(claim.getMetadata().getName() + "-zk-0")
+                .endMetadata()
+                .build())
+        .toList();
+  }
+
+  private <T> Stream<T> ofType(Class<T> type) {
+    return objects.stream().filter(type::isInstance).map(type::cast);
+  }
+}
