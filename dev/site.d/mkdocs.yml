@@ -78,6 +78,7 @@ nav:
           - "Choose a method": docs/how-to/migrate.md
           - "Adopt in place": docs/how-to/migrate-in-place.md
           - "Migrate to new members": docs/how-to/migrate-new-members.md
+          - "Migrate offline": docs/how-to/migrate-offline.md
       - Example manifests: deploy/examples/README.md
   - Troubleshooting:
       - "Find your symptom": docs/troubleshooting/README.md
