@@ -90,7 +90,7 @@ record JvmCarryOver(
           "heap size: the source's %s is kept, but its data occupies about %s; set spec.jvm.heap to at least %s"
               .formatted(
                   mebibytes(heap),
-                  HumanFormat.bytes(data.heapBytes()),
+                  HumanFormat.bytes((double) data.heapBytes()),
                   mebibytes(data.recommendedHeapBytes())));
     }
   }

@@ -48,10 +48,8 @@ record PravegaOwnership(Steps steps, StatefulSet statefulSet) {
                 live ->
                     live.getMetadata().getAnnotations().putIfAbsent(SAVED_RESOURCE, toJson(owner)));
           }
-          // That operator reads PVCs from a cache, so it may not see in time that they lose the
-          // label by
-          // which it deletes them. But it cannot see the deletion of its resource without this
-          // change.
+          // That operator deletes PVCs by a label, and its cache may miss that we remove the label.
+          // It cannot miss this change, because it sees the deletion in the same resource.
           if (owner.get("spec", "persistence") != null) {
             resource.patch(
                 PatchContext.of(PatchType.JSON_MERGE),
