@@ -241,3 +241,4 @@ nav:
           - docs/decisions/0058-startup-and-election-tuning.md
           - docs/decisions/0059-write-pause-of-large-ensembles.md
           - docs/decisions/0060-localhost-relay.md
+          - docs/decisions/0061-migration-commands.md
