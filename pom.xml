@@ -373,6 +373,13 @@
       <version>${google-java-format.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- The ZooKeeper classes that src/member extends refer to it. -->
+    <dependency>
+      <groupId>javax.servlet</groupId>
+      <artifactId>javax.servlet-api</artifactId>
+      <version>3.1.0</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
   <build>
     <defaultGoal>verify</defaultGoal>
@@ -536,6 +543,19 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
+        <executions>
+          <!-- The extension that members with SASL load. The operator's jar has its classes as resources. -->
+          <execution>
+            <id>member-extension</id>
+            <phase>process-classes</phase>
+            <goals><goal>compile</goal></goals>
+            <configuration>
+              <release>11</release>
+              <compileSourceRoots><root>${project.basedir}/src/member/java</root></compileSourceRoots>
+              <outputDirectory>${project.build.outputDirectory}/META-INF/member-extension</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-checkstyle-plugin</artifactId>
@@ -549,6 +569,10 @@
         </dependencies>
         <configuration>
           <configLocation>${project.basedir}/dev/checkstyle.xml</configLocation>
+          <sourceDirectories>
+            <directory>src/main/java</directory>
+            <directory>src/member/java</directory>
+          </sourceDirectories>
           <includeTestSourceDirectory>true</includeTestSourceDirectory>
           <consoleOutput>true</consoleOutput>
           <violationSeverity>warning</violationSeverity>

@@ -14,7 +14,7 @@ if [[ ${1:-} == --config ]]; then
   shift 2
 fi
 printf -v jars '%s:' "$home"/lib/*.jar
-java=("${JAVA_HOME:+$JAVA_HOME/bin/}java" -cp "$jars$config" "-Dzookeeper.log.dir=${ZOO_LOG_DIR:-$home/logs}")
+java=("${JAVA_HOME:+$JAVA_HOME/bin/}java" -cp "$jars$config${CLASSPATH:+:$CLASSPATH}" "-Dzookeeper.log.dir=${ZOO_LOG_DIR:-$home/logs}")
 
 if [[ ${0##*/} == zkCli.sh ]]; then
   read -rd '' -a flags <<<"-Xmx${ZK_CLIENT_HEAP:-256}m ${CLIENT_JVMFLAGS:-} ${JVMFLAGS:-}" || true

@@ -3,6 +3,8 @@ package dev.quorate.api;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
@@ -31,4 +33,27 @@ public record AdoptSpec(
                 + " members. Default: none.")
         @Size(max = 10)
         @Change(Cost.LIVE)
-        List<String> services) {}
+        List<String> services,
+    @JsonPropertyDescription(
+            "Keeps the members compatible with previous servers that use TLS or SASL, so that you can"
+                + " roll back. Requires spec.tls. When you remove this object, the members switch to the operator's"
+                + " certificates in up to five rolling restarts.")
+        AdoptedMembersSpec members,
+    @JsonPropertyDescription(
+            "The TLS port of the previous servers. Members also accept TLS on this port, and"
+                + " spec.tls.certificate need not cover the operator's host names. Default: none.")
+        @Min(1024)
+        @Max(65535)
+        @Change(Cost.ROLLING_RESTART)
+        Integer tlsClientPort,
+    @JsonPropertyDescription(
+            "The DIGEST-MD5 logins of the previous servers. The adoption waits until a ZookeeperUser"
+                + " provides each of them. Default: none.")
+        @Size(max = 200)
+        @Change(Cost.NOTHING)
+        List<String> logins) {
+  /** Creates a spec for an ensemble without TLS and SASL. */
+  public AdoptSpec(AdoptionSource from, String subPath, List<String> services) {
+    this(from, subPath, services, null, null, null);
+  }
+}

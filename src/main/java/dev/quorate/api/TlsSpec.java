@@ -45,4 +45,15 @@ public record TlsSpec(
                 + " or Required (TLS only). Accepted and Required need ZooKeeper 3.10. Default:"
                 + " Plaintext.")
         @Change(Cost.ROLLING_RESTART)
-        TlsMetrics metrics) {}
+        TlsMetrics metrics,
+    @JsonPropertyDescription(
+            "Additional CAs whose client certificates members accept. Such a CA can issue a certificate"
+                + " for any identity. Default: none.")
+        @Size(max = 10)
+        List<TrustedCaSpec> trustedCAs) {
+  /** Creates a spec without additional CAs. */
+  public TlsSpec(
+      TlsClients clients, List<String> names, CertificateSpec certificate, TlsMetrics metrics) {
+    this(clients, names, certificate, metrics, null);
+  }
+}

@@ -9,5 +9,8 @@ public enum UserType {
   CERTIFICATE,
   /** With a user name and a password. */
   @JsonProperty("Password")
-  PASSWORD
+  PASSWORD,
+  /** With SASL: a password (DIGEST-MD5) or a Kerberos principal. */
+  @JsonProperty("Sasl")
+  SASL
 }

@@ -98,6 +98,10 @@ public record ZookeeperClusterSpec(
                 + " unset, all traffic is plaintext, including passwords.")
         TlsSpec tls,
     @JsonPropertyDescription(
+            "Enables SASL authentication of clients, with DIGEST-MD5 or Kerberos. Adding or removing"
+                + " this object causes a rolling restart. If unset, clients cannot log in with SASL.")
+        SaslSpec sasl,
+    @JsonPropertyDescription(
             "Creates a NetworkPolicy that restricts access to the members. Members and the"
                 + " operator's namespace always have access. Access is not restricted if this object"
                 + " is empty, or while external servers are part of the ensemble.")
@@ -236,6 +240,57 @@ public record ZookeeperClusterSpec(
         unreadable);
   }
 
+  /** Creates a spec without SASL. */
+  @SuppressWarnings("checkstyle:ParameterNumber")
+  public ZookeeperClusterSpec(
+      String version,
+      String image,
+      Integer replicas,
+      ObserversSpec observers,
+      Map<String, String> config,
+      JvmSpec jvm,
+      LoggingSpec logging,
+      StorageSpec storage,
+      ClientServiceSpec clientService,
+      TlsSpec tls,
+      NetworkPolicySpec networkPolicy,
+      ApplicationsSpec applications,
+      RestoreSpec restoreFrom,
+      AdoptSpec adopt,
+      MigrationSpec migrateFrom,
+      Integer firstServerId,
+      PodSettingsSpec pod,
+      RolloutSpec rollout,
+      DiagnosisSpec diagnosis,
+      Boolean paused,
+      Boolean stopped,
+      List<String> unreadable) {
+    this(
+        version,
+        image,
+        replicas,
+        observers,
+        config,
+        jvm,
+        logging,
+        storage,
+        clientService,
+        tls,
+        null,
+        networkPolicy,
+        applications,
+        restoreFrom,
+        adopt,
+        migrateFrom,
+        firstServerId,
+        pod,
+        rollout,
+        diagnosis,
+        paused,
+        stopped,
+        unreadable);
+  }
+
   /** Returns a copy that lists the values that could not be read. */
   ZookeeperClusterSpec withUnreadable(List<String> values) {
     return new ZookeeperClusterSpec(
@@ -249,6 +304,7 @@ public record ZookeeperClusterSpec(
         storage,
         clientService,
         tls,
+        sasl,
         networkPolicy,
         applications,
         restoreFrom,

@@ -59,7 +59,9 @@ public record ZookeeperClusterStatus(
                 + " it.")
         OperatorStatus operator,
     @JsonPropertyDescription("Expected write pause and duration of changes, with the current data.")
-        EstimatesStatus estimates) {
+        EstimatesStatus estimates,
+    @JsonPropertyDescription("SASL stage and Kerberos names. Absent if SASL is disabled.")
+        SaslStatus sasl) {
   /** Treats a status that cannot be read as absent. */
   static final class Reader extends StatusReader<ZookeeperClusterStatus> {
     Reader() {
@@ -67,7 +69,7 @@ public record ZookeeperClusterStatus(
     }
   }
 
-  /** Creates a status without {@code estimates}. */
+  /** Creates a status without {@code estimates} and {@code sasl}. */
   @SuppressWarnings("checkstyle:ParameterNumber")
   public ZookeeperClusterStatus(
       Long observedGeneration,
@@ -111,6 +113,7 @@ public record ZookeeperClusterStatus(
         problems,
         advisories,
         operator,
+        null,
         null);
   }
 
@@ -235,6 +238,7 @@ public record ZookeeperClusterStatus(
         problems,
         advisories,
         newOperator,
-        newEstimates);
+        newEstimates,
+        sasl);
   }
 }

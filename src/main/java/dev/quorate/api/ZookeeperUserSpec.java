@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
 /**
@@ -22,9 +23,20 @@ public record ZookeeperUserSpec(
             "How the user authenticates. Certificate: with a client certificate (mTLS);"
                 + " requires spec.tls in the ZookeeperCluster. Password: with a user name and"
                 + " password, which are sent in plaintext unless the client uses TLS; not allowed if"
-                + " the ZookeeperCluster has tls.clients: Required.")
+                + " the ZookeeperCluster has tls.clients: Required. Sasl: with DIGEST-MD5"
+                + " or Kerberos; requires spec.sasl in the ZookeeperCluster.")
         @Required
         UserType type,
+    @JsonPropertyDescription(
+            "Login of a Sasl user; with Kerberos, its principal, which is required. Only a user in"
+                + " the namespace of the ZookeeperCluster can set it. Default: <name>.<namespace>.")
+        @Size(max = 180)
+        String login,
+    @JsonPropertyDescription(
+            "Name of a Secret whose key password has the DIGEST-MD5 password of a Sasl user."
+                + " A change of that Secret rotates the password. If unset, the operator generates the password.")
+        @Size(max = 253)
+        String passwordSecretName,
     List<String> unreadable) {
   /** Omits and reports values of the wrong type. */
   static final class Reader extends SpecReader<ZookeeperUserSpec> {
@@ -33,7 +45,13 @@ public record ZookeeperUserSpec(
     }
   }
 
+  /** Creates a spec without a chosen login or password. */
+  public ZookeeperUserSpec(
+      ClusterReferenceSpec clusterRef, UserType type, List<String> unreadable) {
+    this(clusterRef, type, null, null, unreadable);
+  }
+
   private ZookeeperUserSpec withUnreadable(List<String> values) {
-    return new ZookeeperUserSpec(clusterRef, type, List.copyOf(values));
+    return new ZookeeperUserSpec(clusterRef, type, login, passwordSecretName, List.copyOf(values));
   }
 }

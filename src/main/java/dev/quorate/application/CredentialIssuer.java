@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 
 /**
  * Issues the credentials of a ZookeeperUser and rotates them on request, either to a new password
- * or between password and certificate. ZooKeeper knows users only through ACLs, so the new login
- * (ACL identity) is added to all ACLs before the Secret switches to it. The previous login stays
- * valid for one day, so that applications have time to restart.
+ * or to a different type. ZooKeeper knows users only through ACLs, so the new login (ACL identity)
+ * is added to all ACLs before the Secret switches to it. The previous login stays valid for one
+ * day, so that applications have time to restart.
  *
  * @param name the name by which servers identify the user
  * @param passwordGenerator generates a random password
@@ -37,10 +37,12 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
    *
    * @param rotationId the value of the annotation that requests a rotation; empty if the annotation
    *     is absent
+   * @param sasl the login of a Sasl user, which the members already accept
    */
-  record Request(UserType type, String rotationId, CaMaterial caMaterial) {
-    private boolean isCertificate() {
-      return type == UserType.CERTIFICATE;
+  record Request(
+      UserType type, String rotationId, CaMaterial caMaterial, Optional<SaslCredentials> sasl) {
+    private boolean isPassword() {
+      return type == UserType.PASSWORD;
     }
   }
 
@@ -87,10 +89,13 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
         !request.rotationId().isEmpty()
             && !request.rotationId().equals(secret.completedRotationId());
     boolean hasRequestedType =
-        UserIdentity.isCertificate(history.current()) == request.isCertificate();
+        request
+            .sasl()
+            .map(sasl -> sasl.aclLogin().equals(history.current()))
+            .orElse(UserIdentity.typeOf(history.current()) == request.type());
     boolean needsRotation =
         !hasRequestedType
-            || (!request.isCertificate()
+            || (request.isPassword()
                 && (isRotationRequested || secret.pendingPassword().isPresent()));
     if (needsRotation) {
       return rotate(request, secret, history, acls, now);
@@ -116,9 +121,11 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
   }
 
   private String loginOf(Request request, String password) {
-    return request.isCertificate()
-        ? UserIdentity.certificateLogin(name)
-        : UserIdentity.passwordLogin(name, password);
+    return switch (request.type()) {
+      case CERTIFICATE -> UserIdentity.certificateLogin(name);
+      case PASSWORD -> UserIdentity.passwordLogin(name, password);
+      case SASL -> request.sasl().orElseThrow().aclLogin();
+    };
   }
 
   private IssuedCredentials rotate(
@@ -136,7 +143,7 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
     var logins = new TreeSet<>(history.toIdentity(name, Optional.of(login), now).logins());
     // Save a new password in the Secret before it is added to an ACL. Otherwise the next
     // reconciliation would generate a different one.
-    boolean isPersisted = request.isCertificate() || secret.pendingPassword().isPresent();
+    boolean isPersisted = !request.isPassword() || secret.pendingPassword().isPresent();
     if (isPersisted && acls.allContain(logins)) {
       return toCredentials(
           new DesiredLogin(
@@ -157,7 +164,7 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
                         + " the ACLs of all znodes of this user also accept the new ones")),
             now);
     var data = new TreeMap<>(waiting.data());
-    if (!request.isCertificate()) {
+    if (request.isPassword()) {
       data.putAll(SecretData.encode(Map.of(NEXT_PASSWORD_KEY, password)));
     }
     return new IssuedCredentials(
@@ -198,29 +205,53 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
   private SortedMap<String, String> buildSecretData(
       DesiredLogin desired, Request request, CurrentSecret secret, Instant now)
       throws GeneralSecurityException {
-    boolean isCertificate = UserIdentity.isCertificate(desired.history().current());
+    var type = UserIdentity.typeOf(desired.history().current());
     var data = new TreeMap<String, String>();
-    if (desired.history().hasPreviousOfType(!isCertificate)) {
-      // Pods that restart with their old configuration still need the keys of the previous type.
-      data.putAll(secret.data());
-      data.keySet().retainAll(isCertificate ? PASSWORD_KEYS : ClientCertificateIssuer.SECRET_KEYS);
-    }
-    if (isCertificate) {
-      boolean isRotationRequested =
-          request.isCertificate()
-              && !desired.completedRotationId().equals(secret.completedRotationId());
-      data.putAll(
-          new ClientCertificateIssuer(name, passwordGenerator)
-              .buildSecretData(secret.data(), isRotationRequested, request.caMaterial(), now));
-    } else {
-      data.putAll(
-          SecretData.encode(
-              Map.of(
-                  ResourceKeys.USERNAME,
-                  name,
-                  ResourceKeys.PASSWORD,
-                  desired.password().orElseThrow())));
+    // Pods that restart with their old configuration still need the keys of the previous type.
+    desired.history().previousTypes().forEach(previous -> data.putAll(entriesOf(previous, secret)));
+    data.putAll(
+        switch (type) {
+          case CERTIFICATE -> certificateEntries(desired, request, secret, now);
+          case PASSWORD ->
+              SecretData.encode(
+                  Map.of(
+                      ResourceKeys.USERNAME,
+                      name,
+                      ResourceKeys.PASSWORD,
+                      desired.password().orElseThrow()));
+          case SASL ->
+              request
+                  .sasl()
+                  .filter(sasl -> sasl.aclLogin().equals(desired.history().current()))
+                  .map(SaslCredentials::toSecretData)
+                  .orElseGet(() -> entriesOf(type, secret));
+        });
+    if (request.sasl().filter(SaslCredentials::needsCertificate).isPresent()) {
+      data.putAll(certificateEntries(desired, request, secret, now));
     }
     return data;
+  }
+
+  private static Map<String, String> entriesOf(UserType type, CurrentSecret secret) {
+    var entries = new TreeMap<>(secret.data());
+    entries
+        .keySet()
+        .retainAll(
+            switch (type) {
+              case CERTIFICATE -> ClientCertificateIssuer.SECRET_KEYS;
+              case PASSWORD -> PASSWORD_KEYS;
+              case SASL -> SaslCredentials.SECRET_KEYS;
+            });
+    return entries;
+  }
+
+  private Map<String, String> certificateEntries(
+      DesiredLogin desired, Request request, CurrentSecret secret, Instant now)
+      throws GeneralSecurityException {
+    boolean isRotationRequested =
+        !request.isPassword()
+            && !desired.completedRotationId().equals(secret.completedRotationId());
+    return new ClientCertificateIssuer(name, passwordGenerator)
+        .buildSecretData(secret.data(), isRotationRequested, request.caMaterial(), now);
   }
 }

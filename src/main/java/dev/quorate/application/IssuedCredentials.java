@@ -1,5 +1,6 @@
 package dev.quorate.application;
 
+import dev.quorate.api.UserType;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.certificate.CertificateReader;
 import dev.quorate.model.ClusterEvent;
@@ -40,10 +41,20 @@ record IssuedCredentials(
     annotations = Collections.unmodifiableSortedMap(new TreeMap<>(annotations));
   }
 
+  /** Returns a copy that also reports the rotation of a SASL password, which changes no ACL. */
+  IssuedCredentials withProgressOf(SaslCredentials sasl) {
+    return new IssuedCredentials(
+        userIdentity,
+        data,
+        annotations,
+        previousValidUntil.or(sasl::previousValidUntil),
+        sasl.condition().orElse(condition));
+  }
+
   /** Returns when the client certificate expires; empty if the user logs in with a password. */
   Optional<Instant> certificateExpiry() {
     return SecretData.decode(data, ResourceKeys.TLS_CERTIFICATE)
-        .filter(_ -> isCertificate())
+        .filter(_ -> UserIdentity.typeOf(userIdentity.currentLogin()) != UserType.PASSWORD)
         .flatMap(CertificateReader::findExpiry);
   }
 
@@ -61,6 +72,7 @@ record IssuedCredentials(
             .formatted(
                 secretName,
                 certificateExpiry()
+                    .filter(_ -> isCertificate())
                     .map(end -> "certificate, which expires at " + end)
                     .orElse("password"),
                 previousValidUntil

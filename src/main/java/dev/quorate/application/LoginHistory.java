@@ -1,5 +1,6 @@
 package dev.quorate.application;
 
+import dev.quorate.api.UserType;
 import dev.quorate.application.tree.SubtreeOwnership;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.model.Labels;
@@ -8,6 +9,7 @@ import dev.quorate.model.SecretData;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -69,6 +71,10 @@ record LoginHistory(String current, Instant changedAt, SortedMap<String, Instant
     var password = SecretData.decode(data, ResourceKeys.PASSWORD).filter(text -> !text.isBlank());
     var annotatedLogin =
         Optional.ofNullable(annotations.get(LOGIN_ANNOTATION)).filter(text -> !text.isEmpty());
+    if (annotatedLogin.filter(UserIdentity::isSasl).isPresent()) {
+      return Optional.of(fromAnnotations(annotatedLogin.get(), annotations))
+          .filter(_ -> data.containsKey(SaslCredentials.JAAS_KEY));
+    }
     boolean isCertificate =
         annotatedLogin
             .map(UserIdentity::isCertificate)
@@ -135,9 +141,13 @@ record LoginHistory(String current, Instant changedAt, SortedMap<String, Instant
     return previous.values().stream().max(Instant::compareTo);
   }
 
-  /** Returns whether a previous login is a certificate login (true) or a password login (false). */
-  boolean hasPreviousOfType(boolean certificate) {
-    return previous.keySet().stream().anyMatch(l -> UserIdentity.isCertificate(l) == certificate);
+  /** Returns the types of the previous logins that differ from the type of the current login. */
+  List<UserType> previousTypes() {
+    return previous.keySet().stream()
+        .map(UserIdentity::typeOf)
+        .filter(type -> type != UserIdentity.typeOf(current))
+        .distinct()
+        .toList();
   }
 
   /**

@@ -15,6 +15,7 @@ import dev.quorate.zookeeper.TreeSession;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -27,6 +28,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
   private final EnsembleCache ensembles;
   private final UserZnodeIndex index = new UserZnodeIndex();
   private final TreeWalkScheduler scheduler;
+  private final DeletedLoginRemover loginRemover;
   private final ControlLoop<ZookeeperUser> users;
   private final ControlLoop<ZookeeperZnode> znodes;
 
@@ -36,12 +38,14 @@ public final class UserAndZnodeControllers implements AutoCloseable {
    * @param installation the name that identifies this installation of the operator to other
    *     installations
    * @param sessionFactory opens a superuser session with an ensemble
+   * @param saslRevision returns the revision of the SASL logins that the member at an address has
    * @param passwordGenerator generates a random password
    */
   public record Dependencies(
       ControllerGroup.SharedContext loopContext,
       String installation,
       Function<CachedEnsemble, TreeSession> sessionFactory,
+      Function<String, OptionalLong> saslRevision,
       Supplier<String> passwordGenerator,
       InstantSource clock) {}
 
@@ -53,12 +57,17 @@ public final class UserAndZnodeControllers implements AutoCloseable {
     var lookup = new EnsembleLookup(ensembles, client, dependencies.installation());
     var statusReporter = new StatusReporter(new EventPublisher(client, clock, _ -> {}));
     scheduler = new TreeWalkScheduler(clock, this::requeueZnode);
+    var logins =
+        new SaslLogins(
+            client, dependencies.saslRevision(), dependencies.passwordGenerator(), clock);
+    loginRemover = new DeletedLoginRemover(ensembles, logins, this::isDeleted);
     users =
         loops.add(
             ZookeeperUser.class,
             new UserReconciler(
                 lookup,
-                new UserSecretWriter(client, index, dependencies.passwordGenerator(), clock),
+                new UserSecretWriter(
+                    client, index, logins, dependencies.passwordGenerator(), clock),
                 index,
                 statusReporter,
                 clock),
@@ -102,6 +111,17 @@ public final class UserAndZnodeControllers implements AutoCloseable {
         || users.resources().map(ResourceID::fromResource).anyMatch(user::equals);
   }
 
+  private boolean isDeleted(ResourceID cluster, String name) {
+    return users.isOpen()
+        && users
+            .resources()
+            .noneMatch(user ->
+                EnsembleLookup.format(ResourceID.fromResource(user)).equals(name)
+                    && (user.getSpec() == null
+                        || user.getSpec().unreadable() != null
+                        || EnsembleLookup.refersTo(cluster, user, user.getSpec().clusterRef())));
+  }
+
   private void requeueResourcesOf(ResourceID cluster) {
     users
         .resources()
@@ -115,6 +135,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
   /** Starts the controllers as soon as their CRDs are installed. Does not block. */
   public void start() {
     loops.startWhenCrdsExist(() -> ensembles.addListener(this::requeueResourcesOf));
+    loginRemover.start();
   }
 
   /** Returns the health of each controller. */
@@ -124,6 +145,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
 
   @Override
   public void close() {
+    loginRemover.close();
     loops.close();
     scheduler.close();
   }

@@ -7,6 +7,7 @@ import dev.quorate.api.ZookeeperUserStatus;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
+import dev.quorate.model.AuthSettings;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.runtime.resource.ConditionValue;
@@ -26,6 +27,7 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -38,6 +40,8 @@ import java.util.stream.Stream;
  */
 @ControllerConfiguration(name = "zookeeperuser", fieldManager = Labels.MANAGER)
 final class UserReconciler implements Reconciler<ZookeeperUser> {
+  private static final Duration PASSWORD_POLL_INTERVAL = Duration.ofSeconds(30);
+
   private final EnsembleLookup ensembles;
   private final UserSecretWriter secrets;
   private final UserZnodeIndex index;
@@ -112,7 +116,15 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
     if (spec == null || (spec.unreadable() == null && spec.type() == null)) {
       return Optional.of(
           ConditionValue.invalidSpec(
-              "spec.type: is required; set it to Certificate, or to Password for plaintext connections"));
+              "spec.type: is required; set it to Certificate, Sasl, or Password for plaintext connections"));
+    }
+    if (spec.unreadable() == null
+        && spec.type() != UserType.SASL
+        && (spec.login() != null || spec.passwordSecretName() != null)) {
+      return Optional.of(
+          ConditionValue.invalidSpec(
+              "spec.%s: is only used with spec.type Sasl; remove it, or set spec.type to Sasl"
+                  .formatted(spec.login() == null ? "passwordSecretName" : "login")));
     }
     return SpecTypeErrors.toCondition(spec.unreadable());
   }
@@ -161,6 +173,16 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
     var ensemble = cached.ensemble();
     var cluster =
         EnsembleLookup.format(EnsembleLookup.clusterId(user, user.getSpec().clusterRef()));
+    if (user.getSpec().type() == UserType.SASL) {
+      return Optional.empty();
+    }
+    if (user.getSpec().type() == UserType.PASSWORD
+        && ensemble.auth().sasl().filter(AuthSettings.Sasl::required).isPresent()) {
+      return Optional.of(
+          ConditionValue.invalidSpec(
+              "spec.type: ZookeeperCluster %s requires SASL or a client certificate; set spec.type to Sasl"
+                  .formatted(cluster)));
+    }
     if (user.getSpec().type() == UserType.PASSWORD) {
       return ensemble.tls().filter(tlsSettings -> tlsSettings.required()).isPresent()
           ? Optional.of(
@@ -202,8 +224,12 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
             ? credentials.get().certificateExpiry().map(Instant::toString)
             : identity.map(_ -> user.getStatus()).map(ZookeeperUserStatus::notAfter);
     updateStatus(user, identity, notAfter, condition, context);
+    // No informer watches the user's own password Secret.
+    boolean readsSecret = user.getSpec() != null && user.getSpec().passwordSecretName() != null;
+    var delay = ResourceRequeueDelays.forCondition(condition);
     return UpdateControl.<ZookeeperUser>noUpdate()
-        .rescheduleAfter(ResourceRequeueDelays.forCondition(condition));
+        .rescheduleAfter(
+            readsSecret ? ResourceRequeueDelays.min(delay, PASSWORD_POLL_INTERVAL) : delay);
   }
 
   /**

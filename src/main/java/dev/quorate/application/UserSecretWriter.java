@@ -6,6 +6,7 @@ import dev.quorate.api.ZookeeperUserStatus;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.desired.ConnectionDetails;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
+import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceKeys;
@@ -57,6 +58,7 @@ final class UserSecretWriter {
 
   private final KubernetesClient client;
   private final UserZnodeIndex index;
+  private final SaslLogins saslLogins;
   private final Supplier<String> passwordGenerator;
   private final InstantSource clock;
 
@@ -91,10 +93,12 @@ final class UserSecretWriter {
   UserSecretWriter(
       KubernetesClient client,
       UserZnodeIndex index,
+      SaslLogins saslLogins,
       Supplier<String> passwordGenerator,
       InstantSource clock) {
     this.client = client;
     this.index = index;
+    this.saslLogins = saslLogins;
     this.passwordGenerator = passwordGenerator;
     this.clock = clock;
   }
@@ -115,7 +119,12 @@ final class UserSecretWriter {
     }
     try {
       var id = ResourceID.fromResource(user);
-      var credentials = issue(user, existing, ensemble);
+      var sasl =
+          user.getSpec().type() == UserType.SASL
+              ? Optional.of(saslLogins.provide(user, ensemble, data(existing)))
+              : Optional.<SaslCredentials>empty();
+      var issued = issue(user, existing, ensemble, sasl);
+      var credentials = sasl.map(issued::withProgressOf).orElse(issued);
       if (existing.isEmpty()) {
         var earlier = pending.get(id);
         var since = earlier == null ? clock.instant() : earlier.since();
@@ -125,15 +134,18 @@ final class UserSecretWriter {
         }
       }
       pending.remove(id);
-      var data = new TreeMap<>(credentials.data());
-      data.putAll(connectionDetails(user, existing, ensemble, credentials));
-      if (ensemble.acceptsTlsClients()
-          && !UserIdentity.isCertificate(credentials.userIdentity().currentLogin())) {
-        data.putAll(trustData(ensemble, existing));
-      }
+      var data = secretData(user, existing, ensemble, credentials);
       write(user, existing, data, credentials.annotations());
+      saslLogins.removeUnused(
+          ensemble,
+          (owner, name) ->
+              owner.equals(EnsembleLookup.format(id))
+                  && !credentials.userIdentity().logins().contains(UserIdentity.saslLogin(name))
+                  && sasl.filter(desired -> desired.aclName().equals(name)).isEmpty());
       return new Result.Written(
           credentials, readyCondition(credentials, id, data), credentials.replaces(data(existing)));
+    } catch (SaslUserSpec.RejectedException e) {
+      return new Result.Rejected(e.condition());
     } catch (GeneralSecurityException e) {
       return new Result.Rejected(
           ConditionValue.ofFalse(
@@ -141,6 +153,20 @@ final class UserSecretWriter {
               "cannot issue the client certificate because the CA Secret %s cannot be read: %s"
                   .formatted(ensemble.ensemble().names().caSecret(), e.getMessage())));
     }
+  }
+
+  private SortedMap<String, String> secretData(
+      ZookeeperUser user,
+      Optional<Secret> existing,
+      CachedEnsemble ensemble,
+      IssuedCredentials credentials) {
+    var data = new TreeMap<>(credentials.data());
+    data.putAll(connectionDetails(user, existing, ensemble, credentials));
+    if (ensemble.acceptsTlsClients()
+        && !UserIdentity.isCertificate(credentials.userIdentity().currentLogin())) {
+      data.putAll(trustData(ensemble, existing));
+    }
+    return data;
   }
 
   /** Returns the identity in the user's existing Secret; empty if no credentials were issued. */
@@ -186,15 +212,19 @@ final class UserSecretWriter {
   }
 
   private IssuedCredentials issue(
-      ZookeeperUser user, Optional<Secret> secret, CachedEnsemble ensemble)
+      ZookeeperUser user,
+      Optional<Secret> secret,
+      CachedEnsemble ensemble,
+      Optional<SaslCredentials> sasl)
       throws GeneralSecurityException {
     var id = ResourceID.fromResource(user);
-    boolean isCertificate = user.getSpec().type() == UserType.CERTIFICATE;
     var earlier =
         Optional.ofNullable(pending.get(id))
             .map(PendingCredentials::credentials)
-            .filter(
-                l -> UserIdentity.isCertificate(l.userIdentity().currentLogin()) == isCertificate);
+            .filter(l ->
+                sasl.isEmpty()
+                    && UserIdentity.typeOf(l.userIdentity().currentLogin())
+                        == user.getSpec().type());
     var current =
         secret.isPresent()
             ? toCurrentSecret(secret)
@@ -208,7 +238,8 @@ final class UserSecretWriter {
             new CredentialIssuer.Request(
                 user.getSpec().type(),
                 OwnedObjectMetadata.annotation(user, Labels.ROTATE_AT),
-                readCaMaterial(ensemble)),
+                readCaMaterial(ensemble),
+                sasl),
             current,
             index.aclsOf(user),
             clock.instant());
@@ -221,7 +252,7 @@ final class UserSecretWriter {
         Optional.ofNullable(user.getStatus())
             .map(ZookeeperUserStatus::identity)
             .map(reported ->
-                UserIdentity.isCertificate(reported)
+                UserIdentity.typeOf(reported) != UserType.PASSWORD
                     ? reported
                     // After an operator restart the login is unknown. A random one stands in for
                     // it, so that the status still reports its expiry.
@@ -305,12 +336,20 @@ final class UserSecretWriter {
             .filter(ownedPaths::contains)
             .or(() -> ownedPaths.stream().findFirst())
             .or(() -> currentChroot);
-    var details =
-        UserIdentity.isCertificate(credentials.userIdentity().currentLogin())
+    var login = credentials.userIdentity().currentLogin();
+    boolean hasCertificate =
+        UserIdentity.isCertificate(login)
+            || (UserIdentity.isSasl(login) && ensemble.requiresClientCertificate());
+    var entries =
+        hasCertificate
             ? ConnectionDetails.tlsEntries(
                 ensemble.ensemble(), ensemble.topology(), path.orElse(""))
             : ConnectionDetails.entriesWithoutCertificate(
                 ensemble.ensemble(), ensemble.topology(), path.orElse(""));
+    var details =
+        UserIdentity.isSasl(login)
+            ? ConnectionDetails.withSaslLogin(entries, ensemble.ensemble().auth())
+            : entries;
     if (path.isEmpty()) {
       details.keySet().removeIf(key -> CHROOT_DEPENDENT_KEYS.stream().anyMatch(key::endsWith));
     }

@@ -26,6 +26,7 @@ import java.util.TreeSet;
  * @param restartAt the value of the restart annotation, whose change restarts all members
  * @param newHistory a request to continue from one member's data or from a backup
  * @param approval whether planned steps need manual approval
+ * @param auth SASL, additional CAs, and the credentials of adopted servers
  */
 public record Ensemble(
     ResourceNames names,
@@ -51,7 +52,8 @@ public record Ensemble(
     boolean stopped,
     Optional<String> restartAt,
     Optional<NewHistoryRequest> newHistory,
-    ApprovalSettings approval) {
+    ApprovalSettings approval,
+    AuthSettings auth) {
   public static final int MAX_VOTERS = 9;
   public static final String ALL_NAMESPACES = "*";
 
@@ -130,7 +132,8 @@ public record Ensemble(
             stopped,
             restartAt,
             newHistory,
-            approval);
+            approval,
+            auth);
   }
 
   public Ensemble withVoters(int voterCount) {
@@ -158,7 +161,8 @@ public record Ensemble(
         stopped,
         restartAt,
         newHistory,
-        approval);
+        approval,
+        auth);
   }
 
   /**
@@ -190,12 +194,21 @@ public record Ensemble(
         stopped,
         restartAt,
         newHistory,
-        ApprovalSettings.NOT_REQUIRED);
+        ApprovalSettings.NOT_REQUIRED,
+        auth.withoutDelays());
   }
 
-  /** Returns the TLS stage that members have when no change is in progress. */
+  /**
+   * Returns the TLS stage that members have when no change is in progress. Members that must stay
+   * compatible with plaintext servers only accept TLS.
+   */
   public TlsStage tlsStage() {
-    return tls.isPresent() ? TlsStage.REQUIRED : TlsStage.PLAIN;
+    if (tls.isEmpty()) {
+      return TlsStage.PLAIN;
+    }
+    return auth.previousServers().filter(servers -> servers.tlsSecret().isEmpty()).isPresent()
+        ? TlsStage.ACCEPTING
+        : TlsStage.REQUIRED;
   }
 
   private SortedSet<MemberId> ids(Role role, int count) {

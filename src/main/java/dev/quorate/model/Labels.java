@@ -47,6 +47,30 @@ public final class Labels {
 
   public static final String REFUSED = "refused";
 
+  /** Pod annotation: the server's {@link AuthStage.Sasl} stage; absent without SASL. */
+  public static final String SASL = GROUP + "/sasl";
+
+  /** Pod annotation: the SASL mechanism of the server. */
+  public static final String SASL_MECHANISM = GROUP + "/sasl-mechanism";
+
+  /** Pod annotation: the server's {@link AuthStage.PreviousCertificate} stage. */
+  public static final String MEMBER_CERTIFICATE = GROUP + "/member-certificate";
+
+  /** Pod annotation: the server's {@link AuthStage.PreviousLogin} stage. */
+  public static final String MEMBER_LOGIN = GROUP + "/member-login";
+
+  /**
+   * Pod annotation: the last revision of the SASL logins. A change makes the kubelet update the
+   * pod's Secret volumes immediately.
+   */
+  public static final String SASL_REVISION = GROUP + "/sasl-revision";
+
+  /**
+   * Annotation on the cluster resource: {@code "true"} requires or disables SASL even if that locks
+   * out clients.
+   */
+  public static final String FORCE_SASL_CHANGE = GROUP + "/force-sasl-change";
+
   /**
    * PVC annotation: the version (hex) of the dynamic configuration in which this PVC's member is a
    * current member.

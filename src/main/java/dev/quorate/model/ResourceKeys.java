@@ -142,5 +142,24 @@ public final class ResourceKeys {
    */
   public static final String ROLLBACK_OBJECTS = "objects.json";
 
+  /** The user's Kerberos Secret and the members' credentials Secret: the keytab. */
+  public static final String KEYTAB = "keytab";
+
+  public static final String KRB5_CONF = "krb5.conf";
+
+  /** Credentials Secret: the key and certificate of the servers of an adopted ensemble. */
+  public static final String PREVIOUS_MEMBER_PEM = "previous-member.pem";
+
+  public static final String PREVIOUS_CA = "previous-ca.pem";
+
+  /** Credentials Secret: the previous CA and the operator's member CAs, for backup pods. */
+  public static final String ALL_MEMBER_CAS = "all-member-cas.pem";
+
+  /** Credentials Secret: the JAAS sections with the login of the servers of an adopted ensemble. */
+  public static final String PREVIOUS_LOGIN = "previous-login.conf";
+
+  /** Credentials Secret: the prefix of the keys with additional CAs of client certificates. */
+  public static final String CLIENT_CA_PREFIX = "client-ca.";
+
   private ResourceKeys() {}
 }

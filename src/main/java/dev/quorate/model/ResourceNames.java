@@ -105,6 +105,19 @@ public record ResourceNames(
     return cluster + "-superuser";
   }
 
+  /**
+   * Returns the Secret with the checked copies of the credentials that the user provides for
+   * members.
+   */
+  public String credentialsSecret() {
+    return cluster + "-member-auth";
+  }
+
+  /** Returns the Secret with the SASL logins of the ZookeeperUsers. */
+  public String saslUsersSecret() {
+    return cluster + "-sasl-users";
+  }
+
   /** Returns the name of the Secret with the objects that the rollback of an adoption restores. */
   public String rollbackSecret() {
     return cluster + "-rollback";

@@ -31,6 +31,7 @@ import java.util.TreeMap;
  * @param lastRunningVersion the oldest ZooKeeper version among the members when a member last
  *     responded
  * @param podDnsMode what the DNS names of the voters' pods should resolve to
+ * @param auth the SASL stage of new pods, and what they do with the credentials of adopted servers
  */
 public record Topology(
     int voterReplicas,
@@ -46,7 +47,8 @@ public record Topology(
     boolean restoring,
     boolean adminOnLoopback,
     Optional<ZooKeeperVersion> lastRunningVersion,
-    PodDnsMode podDnsMode) {
+    PodDnsMode podDnsMode,
+    AuthStage auth) {
   public Topology {
     servers = List.copyOf(servers);
     addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));
@@ -76,7 +78,8 @@ public record Topology(
         false,
         false,
         Optional.empty(),
-        PodDnsMode.POD_ADDRESS);
+        PodDnsMode.POD_ADDRESS,
+        AuthStage.NONE);
   }
 
   /** Returns a copy whose PDB allows no eviction of a voter. */
@@ -95,7 +98,8 @@ public record Topology(
         restoring,
         adminOnLoopback,
         lastRunningVersion,
-        podDnsMode);
+        podDnsMode,
+        auth);
   }
 
   /**
@@ -118,7 +122,8 @@ public record Topology(
         restoring,
         adminOnLoopback,
         lastRunningVersion,
-        PodDnsMode.POD_ADDRESS);
+        PodDnsMode.POD_ADDRESS,
+        auth);
   }
 
   /** Returns the replica count of the StatefulSet of a role. */

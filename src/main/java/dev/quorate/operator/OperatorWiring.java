@@ -13,6 +13,7 @@ import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.monitor.ClusterMeters;
 import dev.quorate.ensemble.monitor.PerformanceProbe;
 import dev.quorate.ensemble.monitor.Sampler;
+import dev.quorate.ensemble.observe.AuthReader;
 import dev.quorate.ensemble.observe.ClientPodFinder;
 import dev.quorate.ensemble.observe.ClientSessionReader;
 import dev.quorate.ensemble.observe.FourLetterWordProbes;
@@ -51,6 +52,7 @@ import dev.quorate.zookeeper.FourLetterClient;
 import dev.quorate.zookeeper.HostResolver;
 import dev.quorate.zookeeper.Login;
 import dev.quorate.zookeeper.MemberProbe;
+import dev.quorate.zookeeper.SaslRevisionProbe;
 import dev.quorate.zookeeper.Timeouts;
 import dev.quorate.zookeeper.WriteCheck;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -119,6 +121,9 @@ public final class OperatorWiring {
                 superuserReader,
                 tls,
                 stableAddressReader(config),
+                new AuthReader(
+                    logs(config, client),
+                    new ClientPodFinder(client, config.namespaces())::findByAddress),
                 executor,
                 Clock.systemUTC()),
             new EnsembleValidator(validationTables),
@@ -225,11 +230,16 @@ public final class OperatorWiring {
     return new UserAndZnodeControllers.Dependencies(
         resourceLoopSettings(dependencies),
         installation(dependencies),
-        ensemble ->
-            admin.openTreeSession(
-                ensemble.connectAddresses(),
-                superuser(dependencies.client(), ensemble.ensemble().names())
-                    .orElseGet(Login.Anonymous::new)),
+        ensemble -> {
+          var session =
+              admin.openTreeSession(
+                  ensemble.connectAddresses(),
+                  superuser(dependencies.client(), ensemble.ensemble().names())
+                      .orElseGet(Login.Anonymous::new));
+          ensemble.ensemble().auth().sasl().ifPresent(_ -> session.keepScheme("sasl"));
+          return session;
+        },
+        new SaslRevisionProbe(dependencies.config().probeTimeout())::read,
         passwordGenerator(),
         Clock.systemUTC());
   }

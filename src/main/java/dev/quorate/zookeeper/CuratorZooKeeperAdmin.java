@@ -1,7 +1,6 @@
 package dev.quorate.zookeeper;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -71,9 +70,9 @@ public final class CuratorZooKeeperAdmin implements ZooKeeperAdmin {
             .retryPolicy(NO_RETRIES)
             .ensembleTracker(false)
             .zkClientConfig(ClientSettings.of(servers, login, timeouts.request()));
-    if (login instanceof Login.Superuser(var password, _)) {
-      builder.authorization("digest", ("super:" + password).getBytes(StandardCharsets.UTF_8));
-    }
+    login
+        .digestCredentials()
+        .ifPresent(credentials -> builder.authorization("digest", credentials));
     CuratorFramework client = builder.build();
     client.start();
     return client;

@@ -1,5 +1,7 @@
 package dev.quorate.zookeeper;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.SecretData;
 import java.util.Map;
@@ -13,6 +15,9 @@ public sealed interface Login {
 
   /** Returns the certificate to present to servers that use TLS. */
   Optional<ClientCertificate> certificate();
+
+  /** Returns what the session sends with the {@code digest} scheme. */
+  Optional<byte[]> digestCredentials();
 
   /**
    * The user who bypasses all ACLs. Every member has the digest of the password; the password
@@ -41,13 +46,39 @@ public sealed interface Login {
     }
 
     @Override
+    public Optional<byte[]> digestCredentials() {
+      return Optional.of(("super:" + password).getBytes(UTF_8));
+    }
+
+    @Override
     public String toString() {
       return "Superuser[password=…]";
     }
   }
 
-  /** An unauthenticated client, with the permissions of any client that can reach the port. */
-  record Anonymous(Optional<ClientCertificate> certificate) implements Login {
+  /**
+   * An unauthenticated client, with the permissions of any client that can reach the port.
+   *
+   * @param admission the superuser's password, with which members that require SASL admit the
+   *     session without granting it permissions
+   */
+  record Anonymous(Optional<ClientCertificate> certificate, Optional<String> admission)
+      implements Login {
+    /** Creates a login for members that do not require SASL. */
+    public Anonymous(Optional<ClientCertificate> certificate) {
+      this(certificate, Optional.empty());
+    }
+
+    @Override
+    public Optional<byte[]> digestCredentials() {
+      return admission.map(password -> ("guest:" + password).getBytes(UTF_8));
+    }
+
+    @Override
+    public String toString() {
+      return "Anonymous[…]";
+    }
+
     /** Creates a login without a TLS certificate. */
     public Anonymous() {
       this(Optional.empty());

@@ -2,7 +2,6 @@ package dev.quorate.zookeeper;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -51,9 +50,7 @@ public final class MeasuringSession implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    if (login instanceof Login.Superuser(var password, _)) {
-      client.addAuthInfo("digest", ("super:" + password).getBytes(StandardCharsets.UTF_8));
-    }
+    login.digestCredentials().ifPresent(credentials -> client.addAuthInfo("digest", credentials));
   }
 
   private void onStateChange(WatchedEvent event) {

@@ -3,6 +3,7 @@ package dev.quorate.zookeeper;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
@@ -28,15 +30,9 @@ import org.apache.zookeeper.data.Stat;
  * so it is safe to repeat: it specifies the desired state instead of a change.
  */
 public final class TreeSession implements AutoCloseable {
-  /**
-   * The sets of ACL schemes to fall back to if a server rejects an ACL with a scheme that it does
-   * not know. Servers know x509 only with TLS.
-   */
-  private static final List<Set<String>> FALLBACK_SCHEMES =
-      List.of(Set.of("world", "digest", "ip", "x509"), Set.of("world", "digest", "ip"));
-
   private final CuratorFramework client;
   private final Timeouts timeouts;
+  private final Set<String> keptSchemes = ConcurrentHashMap.newKeySet();
 
   TreeSession(CuratorFramework client, Timeouts timeouts) {
     this.client = client;
@@ -204,18 +200,46 @@ public final class TreeSession implements AutoCloseable {
     });
   }
 
+  /**
+   * Servers know x509 only with TLS, and sasl only with SASL. The first ACL that they accept drops
+   * as few entries as possible.
+   */
   private void setAcl(String path, int version, List<AclEntry> acl) throws Exception {
-    try {
-      client.setACL().withVersion(version).withACL(acls(acl)).forPath(path);
-    } catch (KeeperException.InvalidACLException e) {
-      var supported =
-          FALLBACK_SCHEMES.stream()
-              .map(schemes -> acl.stream().filter(a -> schemes.contains(a.scheme())).toList())
-              .filter(entries -> entries.size() < acl.size() && !entries.isEmpty())
-              .findFirst()
-              .orElseThrow(() -> e);
-      setAcl(path, version, supported);
+    var candidates =
+        Stream.of(
+                acl,
+                onlyWith(acl, "x509", "sasl"),
+                onlyWith(acl, "sasl"),
+                onlyWith(acl, "x509"),
+                onlyWith(acl))
+            .filter(entries -> !entries.isEmpty())
+            .distinct()
+            .iterator();
+    while (true) {
+      try {
+        client.setACL().withVersion(version).withACL(acls(candidates.next())).forPath(path);
+        return;
+      } catch (KeeperException.InvalidACLException e) {
+        if (!candidates.hasNext()) {
+          throw e;
+        }
+      }
     }
+  }
+
+  private List<AclEntry> onlyWith(List<AclEntry> acl, String... optionalSchemes) {
+    var schemes = new HashSet<>(List.of("world", "digest", "ip"));
+    schemes.addAll(List.of(optionalSchemes));
+    schemes.addAll(keptSchemes);
+    return acl.stream().filter(entry -> schemes.contains(entry.scheme())).toList();
+  }
+
+  /**
+   * Never drops the ACL entries of this scheme, because the servers that reject them are about to
+   * support it.
+   */
+  public void keepScheme(String scheme) {
+    keptSchemes.add(scheme);
   }
 
   /**

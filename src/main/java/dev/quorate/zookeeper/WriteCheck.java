@@ -15,7 +15,7 @@ import java.util.OptionalDouble;
  * does not prove the server's disk, because a server answers its client as soon as any majority has
  * logged the write, so the server must also report a new flush of its transaction log.
  *
- * <p>The write changes no data and needs no password.
+ * <p>The write changes no data and needs no permission.
  */
 public final class WriteCheck {
   private static final String FLUSH_METRIC = "sync_processor_queue_flush_time_ms";

@@ -5,13 +5,29 @@
 # does not notice. So ZooKeeper reads copies, and this script keeps them in sync with the mounted folder.
 tls_copy_dir=$QUORATE_RUN_DIR/quorate-tls
 
+# Prints the content of one copy. The user's credentials add CAs, and the certificate of the servers of an adopted ensemble.
+read_certificate() {
+  local files=("$QUORATE_TLS_DIR/$1")
+  case $1 in
+    ca.pem) [[ -z ${QUORATE_PREVIOUS_CERTIFICATE:-} ]] || files+=("$QUORATE_CREDENTIALS_DIR/previous-ca.pem") ;;
+    clients-ca.pem) [[ -z ${QUORATE_CLIENT_CAS:-} ]] || files+=("$QUORATE_CREDENTIALS_DIR"/client-ca.*) ;;
+    previous-member.pem) files=("$QUORATE_CREDENTIALS_DIR/$1") ;;
+  esac
+  cat "${files[@]}"
+}
+
+presents_previous_certificate() {
+  [[ ${QUORATE_PREVIOUS_CERTIFICATE:-} == PRESENTED ]]
+}
+
 # The CA certificates are copied first. A key and its certificate share one file, so that they always match.
 copy_certificates() {
   local file text
   [[ -d $tls_copy_dir ]] || mkdir -m 700 "$tls_copy_dir"
-  for file in ca.pem clients-ca.pem member.pem server.pem; do
+  for file in ca.pem clients-ca.pem member.pem previous-member.pem server.pem; do
+    [[ $file != previous-member.pem ]] || presents_previous_certificate || continue
     [[ $file != server.pem || -e $QUORATE_TLS_DIR/$file ]] || continue
-    text=$(<"$QUORATE_TLS_DIR/$file") || return 1
+    text=$(read_certificate "$file") || return 1
     [[ -r $tls_copy_dir/$file && $text == "$(<"$tls_copy_dir/$file")" ]] || (umask 077 && write_atomically "$tls_copy_dir/$file" <<<"$text")
   done
 }
@@ -47,11 +63,12 @@ prepare_certificates() {
 
 # The certificate for clients is in a separate file, server.pem, if it was not issued by the operator.
 tls_configuration() {
-  local server=$tls_copy_dir/server.pem
+  local server=$tls_copy_dir/server.pem member=$tls_copy_dir/member.pem
+  ! presents_previous_certificate || member=$tls_copy_dir/previous-member.pem
   [[ -e $server ]] || server=$tls_copy_dir/member.pem
   [[ -z $address ]] || printf '%s\n' "secureClientPortAddress=$address"
   printf '%s\n' "ssl.keyStore.location=$server" "ssl.trustStore.location=$tls_copy_dir/clients-ca.pem" \
-    "ssl.quorum.keyStore.location=$tls_copy_dir/member.pem" "ssl.quorum.trustStore.location=$tls_copy_dir/ca.pem"
+    "ssl.quorum.keyStore.location=$member" "ssl.quorum.trustStore.location=$tls_copy_dir/ca.pem"
   # Monitoring connects with names that only the member certificate contains. The server does not start without a trust store,
   # although none is needed here, or without the empty passwords.
   ! grep -q '^metricsProvider\.httpsPort=' "$QUORATE_CONFIG_DIR/zoo.cfg" ||

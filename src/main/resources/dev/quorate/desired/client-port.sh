@@ -18,7 +18,7 @@ unlisted_client_port() {
 }
 
 refuses_plaintext() {
-  grep -q '^enforce\.auth\.enabled=true' "$QUORATE_CONFIG_DIR/zoo.cfg"
+  grep -q '^enforce\.auth\.schemes=x509$' "$QUORATE_CONFIG_DIR/zoo.cfg"
 }
 
 # Prints the client port settings for zoo.cfg. Without a plaintext port, it creates a marker file that the probes check.

@@ -498,6 +498,7 @@ main() {
   write_identity
   prune_dynamic_configs
   ! speaks_tls || prepare_certificates
+  prepare_authentication
   write_configuration
   # The other members connect to the pod's IPv6 address. If the pod also has an IPv4 address, Java would listen on that one by
   # default.
@@ -505,6 +506,7 @@ main() {
   if [[ -n ${QUORATE_ADMIN_ADDRESS:-} ]]; then tell_clients & fi
   prepare_tool_configuration || say "zkServer.sh status will not work, because $QUORATE_RUN_DIR cannot be written"
   relay_from_localhost
+  relay_from_previous_tls_port
   say "starting ZooKeeper as server.$id"
   export ZOOCFGDIR=$conf
   run_server
@@ -516,6 +518,8 @@ source "${BASH_SOURCE[0]%/*}/client-port.sh"
 source "${BASH_SOURCE[0]%/*}/bootstrap.sh"
 # shellcheck source-path=SCRIPTDIR
 source "${BASH_SOURCE[0]%/*}/server.sh"
+# shellcheck source-path=SCRIPTDIR
+source "${BASH_SOURCE[0]%/*}/auth.sh"
 # shellcheck source-path=SCRIPTDIR
 source "${BASH_SOURCE[0]%/*}/tools.sh"
 # shellcheck source-path=SCRIPTDIR

@@ -39,8 +39,8 @@ refused:
   - often: [quorum.auth.enableSasl, authProvider.1, authProvider.sasl, enforce.auth.enabled, DigestAuthenticationProvider.superDigest, superUser, IPAuthenticationProvider.usexforwardedfor]
     prefixes: [quorum.auth., authProvider., DigestAuthenticationProvider., SASLAuthenticationProvider., X509AuthenticationProvider., IPAuthenticationProvider., enforce.auth., superUser, sasl., kerberos.]
     keys: [sessionRequireClientSASLAuth, allowSaslFailedClients, letAnySaslUserDoX, requireKerberosConfig, security.auth_to_local]
-    reason: configures authentication, which the operator manages (SASL is not supported)
-    remedy: remove it
+    reason: configures authentication, which the operator manages
+    remedy: remove it, and use spec.sasl or spec.tls
   - prefixes: [zookeeper.]
     often: [zookeeper.snapCount, zookeeper.forceSync]
     reason: has no effect, because ZooKeeper adds the "zookeeper." prefix itself

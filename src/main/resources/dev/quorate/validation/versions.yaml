@@ -50,7 +50,7 @@ advisories:
     kind: SECURITY
     about: SASL authorization between members can be bypassed
     fixed: [3.8.3, 3.9.1]
-    prevented: members do not use SASL with each other
+    prevented: members use SASL with each other only during an adoption, and never with Kerberos
   - id: CVE-2024-23944
     kind: SECURITY
     about: persistent watchers leak the paths of ACL-protected znodes
@@ -71,7 +71,7 @@ advisories:
     kind: SECURITY
     about: host names are verified by reverse DNS, which an attacker may control
     fixed: [3.8.6, 3.9.5]
-    prevented: members with TLS run in FIPS mode, which does not use reverse DNS
+    prevented: members with TLS run in FIPS mode, which does not use reverse DNS, or do not verify host names
   - id: CVE-2026-24308
     kind: SECURITY
     about: a client logs the passwords in its configuration
@@ -108,7 +108,7 @@ advisories:
     kind: SECURITY
     about: a SASL client can act under an identity that it has not authenticated as
     fixed: [3.8.8, 3.9.7]
-    prevented: members do not enable SASL
+    prevented: Kerberos is rejected on these releases, and members check the identity of DIGEST-MD5 logins themselves
   - id: CVE-2026-100300
     kind: AVAILABILITY
     about: a client with write access under /zookeeper/quota can stop all members permanently

@@ -10,6 +10,7 @@ import dev.quorate.ensemble.certificate.CertificateReader;
 import dev.quorate.ensemble.certificate.EnsembleCas;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleCache;
+import dev.quorate.ensemble.lookup.SaslState;
 import dev.quorate.ensemble.state.CertificateFacts;
 import dev.quorate.local.api.ApiServer;
 import dev.quorate.local.api.rest.RequestLog;
@@ -48,6 +49,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.core.ThrowingRunnable;
 
@@ -56,6 +58,9 @@ import org.awaitility.core.ThrowingRunnable;
  * The ensemble {@code zoo/zk} admits every namespace and accepts passwords and certificates.
  */
 final class UserZnodeFixture implements AutoCloseable {
+  /** The revision of the SASL logins that every member reports. */
+  final AtomicLong memberRevision = new AtomicLong(Long.MAX_VALUE);
+
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** A minimal CRD, because the controllers only check whether a ZookeeperCluster exists. */
@@ -197,6 +202,7 @@ final class UserZnodeFixture implements AutoCloseable {
                     _ -> {}),
                 "test",
                 _ -> server.superuserSession(),
+                _ -> OptionalLong.of(memberRevision.get()),
                 () -> UUID.randomUUID().toString(),
                 this::now),
             ensembles);
@@ -235,7 +241,8 @@ final class UserZnodeFixture implements AutoCloseable {
             memberCertificate,
             List.of(server.address()),
             OptionalLong.empty(),
-            true));
+            true,
+            SaslState.OFF));
   }
 
   void stopOperator() {

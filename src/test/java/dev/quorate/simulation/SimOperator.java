@@ -9,6 +9,7 @@ import dev.quorate.ensemble.planner.Planner;
 import dev.quorate.ensemble.planner.ReconcileIntervals;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.QuorumView;
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.MembershipChange;
@@ -141,7 +142,8 @@ final class SimOperator {
         false,
         false,
         Optional.empty(),
-        PodDnsMode.POD_ADDRESS);
+        PodDnsMode.POD_ADDRESS,
+        AuthStage.NONE);
   }
 
   private DesiredResources render(Ensemble ensemble, Topology topology) {

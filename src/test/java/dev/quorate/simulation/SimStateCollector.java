@@ -16,6 +16,7 @@ import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.SuperuserFacts;
 import dev.quorate.ensemble.state.TlsFacts;
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
@@ -216,7 +217,8 @@ record SimStateCollector(
         false,
         true,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        AuthStage.NONE);
   }
 
   static String address(MemberId id) {

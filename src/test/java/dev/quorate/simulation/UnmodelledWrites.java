@@ -32,6 +32,11 @@ interface UnmodelledWrites extends ClusterWriter {
   }
 
   @Override
+  default WriteResult copyCredentials(Action.CopyCredentials action) {
+    throw new AssertionError("nobody asked for TLS");
+  }
+
+  @Override
   default WriteResult retryStart(Action.RetryStart action) {
     throw new AssertionError("no time passes here");
   }

@@ -2,6 +2,7 @@ package dev.quorate.testing;
 
 import dev.quorate.model.Adoption;
 import dev.quorate.model.ApprovalSettings;
+import dev.quorate.model.AuthSettings;
 import dev.quorate.model.ClientServiceSettings;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.EnsembleOrigin;
@@ -278,7 +279,8 @@ public final class Ensembles {
         stopped,
         restartAt,
         newHistoryRequest,
-        approvalSettings);
+        approvalSettings,
+        AuthSettings.NONE);
   }
 
   /**

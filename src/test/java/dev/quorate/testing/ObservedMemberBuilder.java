@@ -17,6 +17,7 @@ import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.ensemble.state.ServerFacts.Sync;
 import dev.quorate.ensemble.state.ServerFacts.Totals;
 import dev.quorate.ensemble.state.WarningEvent;
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceNames;
@@ -255,7 +256,8 @@ public final class ObservedMemberBuilder {
                 rejectsPlaintext,
                 false,
                 podReadinessIssue,
-                problem))
+                problem,
+                AuthStage.NONE))
         : Optional.empty();
   }
 

@@ -1,5 +1,6 @@
 package dev.quorate.testing;
 
+import dev.quorate.ensemble.state.AuthFacts;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
@@ -332,7 +333,8 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
             externalServers.followerStates(config, resourceNames)),
         ServerIdMapping.DEFAULT,
         SourceEnsembleFacts.NONE,
-        podNames);
+        podNames,
+        AuthFacts.NONE);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.quorate.testing;
 
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.PodDnsMode;
 import dev.quorate.model.Role;
@@ -39,7 +40,8 @@ public final class Topologies {
         false,
         false,
         Optional.empty(),
-        PodDnsMode.POD_ADDRESS);
+        PodDnsMode.POD_ADDRESS,
+        AuthStage.NONE);
   }
 
   /** Returns a copy of the topology whose pods are at the given TLS stage. */
@@ -58,7 +60,8 @@ public final class Topologies {
         topology.restoring(),
         topology.adminOnLoopback(),
         topology.lastRunningVersion(),
-        PodDnsMode.POD_ADDRESS);
+        PodDnsMode.POD_ADDRESS,
+        AuthStage.NONE);
   }
 
   /** Returns the server line of each voter. */

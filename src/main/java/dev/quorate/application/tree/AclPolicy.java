@@ -91,7 +91,9 @@ public record AclPolicy(
     boolean dropsUnmanagedEntries =
         expiredOwners.contains(SubtreeOwnership.OTHERS) && hasKnownOwner(userIdentities);
     return computeAcl(
-        dropsUnmanagedEntries ? current.stream().filter(this::isManagedEntry).toList() : current,
+        dropsUnmanagedEntries
+            ? current.stream().filter(entry -> isManagedEntry(entry, userIdentities)).toList()
+            : current,
         userIdentities,
         true);
   }
@@ -114,7 +116,10 @@ public record AclPolicy(
       UserIdentities userIdentities) {
     var builder = new AclBuilder(userIdentities);
     current.stream()
-        .filter(entry -> UserIdentity.findUserName(entry).filter(isDeletedUser).isEmpty())
+        // A SASL login with a dot may belong to a client that is not a ZookeeperUser.
+        .filter(entry ->
+            UserIdentity.isSasl(entry.identity())
+                || UserIdentity.findUserName(entry).filter(isDeletedUser).isEmpty())
         .forEach(entry -> builder.retain(entry, entry.permissions()));
     builder.grant(owner, permissions);
     return builder.build();
@@ -132,8 +137,11 @@ public record AclPolicy(
     var builder = new AclBuilder(userIdentities);
     for (var entry : current) {
       builder.retain(
-          entry, mayRevoke ? remainingPermissions(entry, appliesGrants) : entry.permissions());
-      if (mayRevoke && isOwnerEntry(entry)) {
+          entry,
+          mayRevoke
+              ? remainingPermissions(entry, userIdentities, appliesGrants)
+              : entry.permissions());
+      if (mayRevoke && isOwnerEntry(entry, userIdentities)) {
         grantToOwners(builder, entry.permissions());
       }
     }
@@ -164,29 +172,32 @@ public record AclPolicy(
   }
 
   /** Returns whether the entry belongs to the current owner or to a previous owner. */
-  private boolean isOwnerEntry(AclEntry entry) {
+  private boolean isOwnerEntry(AclEntry entry, UserIdentities userIdentities) {
     return SubtreeOwnership.isUser(owner)
-        && UserIdentity.findUserName(entry)
+        && userIdentities
+            .findUserName(entry)
             .filter(name ->
                 name.equals(owner) || previousOwners.contains(name) || expiredOwners.contains(name))
             .isPresent();
   }
 
-  private boolean isManagedEntry(AclEntry entry) {
-    return UserIdentity.findUserName(entry)
+  private boolean isManagedEntry(AclEntry entry, UserIdentities userIdentities) {
+    return userIdentities
+        .findUserName(entry)
         .filter(
             name -> name.equals(owner) || previousOwners.contains(name) || access.containsKey(name))
         .isPresent();
   }
 
   /** Returns the permissions that an existing entry keeps. */
-  private Set<Permission> remainingPermissions(AclEntry entry, boolean appliesGrants) {
+  private Set<Permission> remainingPermissions(
+      AclEntry entry, UserIdentities userIdentities, boolean appliesGrants) {
     if (entry.isForAnyone()) {
       return appliesGrants && (protectsAll || expiredOwners.contains(SubtreeOwnership.EVERYBODY))
           ? NONE
           : entry.permissions();
     }
-    var name = UserIdentity.findUserName(entry).orElse("");
+    var name = userIdentities.findUserName(entry).orElse("");
     if (expiredOwners.contains(name)) {
       return NONE;
     }
@@ -231,7 +242,7 @@ public record AclPolicy(
 
     /** Keeps an existing entry and grants the same permissions to all valid logins of its user. */
     void retain(AclEntry entry, Set<Permission> granted) {
-      var user = UserIdentity.findUserName(entry).flatMap(userIdentities::find);
+      var user = userIdentities.findUserName(entry).flatMap(userIdentities::find);
       if (user.filter(UserIdentity::isSettled).isEmpty()) {
         add(entry.identity(), granted);
       }

@@ -126,7 +126,9 @@ public record SubtreeProvisioner(
         return updateAcls(tree, current.unused() ? RootZnodeOrigin.MADE : RootZnodeOrigin.FOUND);
       }
     }
-    if (!tree.isCrossNamespace() && !tree.adopt() && !aclContainsOwner(current, tree)) {
+    if (!tree.isCrossNamespace()
+        && !tree.adopt()
+        && !aclContainsOwner(current, tree, userIdentities)) {
       return rejected(
           Reason.PATH_TAKEN,
           ("znode %s already exists and contains data; set spec.adopt to true to manage it, or"
@@ -147,23 +149,27 @@ public record SubtreeProvisioner(
       return SubtreeOwnership.of(
           isOpen && !tree.adopt() ? SubtreeOwnership.EVERYBODY : SubtreeOwnership.OTHERS);
     }
-    if (tree.adopt() || aclContainsOwner(current, tree)) {
+    if (tree.adopt() || aclContainsOwner(current, tree, userIdentities)) {
       return desired;
     }
     var previousOwners =
         current.acl().stream()
             .filter(entry -> entry.permissions().equals(Permission.ALL))
-            .flatMap(entry -> UserIdentity.findUserName(entry).stream())
+            .flatMap(entry -> userIdentities.findUserName(entry).stream())
             .filter(name -> userIdentities.find(name).isPresent())
             .toList();
     return desired.withExpiringUnmanaged(previousOwners, now);
   }
 
   /** A deleted resource may have left the subtree to the same owner. */
-  private static boolean aclContainsOwner(ZnodeWithAcl current, DesiredSubtree tree) {
+  private static boolean aclContainsOwner(
+      ZnodeWithAcl current, DesiredSubtree tree, UserIdentities userIdentities) {
     return current.acl().stream()
         .anyMatch(entry ->
-            UserIdentity.findUserName(entry).filter(tree.ownership().owner()::equals).isPresent());
+            userIdentities
+                .findUserName(entry)
+                .filter(tree.ownership().owner()::equals)
+                .isPresent());
   }
 
   /**

@@ -165,7 +165,8 @@ final class TreeWalk {
   }
 
   private void recordUser(AclEntry entry) {
-    UserIdentity.findUserName(entry)
+    userIdentities
+        .findUserName(entry)
         .flatMap(userIdentities::find)
         .ifPresent(user -> {
           recordUser(user.name());

@@ -1,5 +1,6 @@
 package dev.quorate.application.tree;
 
+import dev.quorate.api.UserType;
 import dev.quorate.model.PasswordDigest;
 import dev.quorate.zookeeper.AclEntry;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -21,6 +22,7 @@ public record UserIdentity(
     String name, String currentLogin, SortedSet<String> logins, boolean isSettled) {
   private static final String X509_SCHEME = "x509";
   private static final String DIGEST_SCHEME = "digest";
+  private static final String SASL_SCHEME = "sasl";
   private static final String SUBJECT_PREFIX = "CN=";
 
   public UserIdentity {
@@ -46,6 +48,22 @@ public record UserIdentity(
     return DIGEST_SCHEME + ":" + PasswordDigest.of(name, password);
   }
 
+  public static String saslLogin(String aclName) {
+    return SASL_SCHEME + ":" + aclName;
+  }
+
+  public static boolean isSasl(String login) {
+    return login.startsWith(SASL_SCHEME + ":");
+  }
+
+  /** Returns the type of user that has this kind of login. */
+  public static UserType typeOf(String login) {
+    if (isSasl(login)) {
+      return UserType.SASL;
+    }
+    return isCertificate(login) ? UserType.CERTIFICATE : UserType.PASSWORD;
+  }
+
   public static boolean isCertificate(String login) {
     return login.startsWith(X509_SCHEME + ":");
   }
@@ -59,6 +77,7 @@ public record UserIdentity(
               .filter(i -> i.startsWith(SUBJECT_PREFIX))
               .map(i -> i.substring(SUBJECT_PREFIX.length()));
       case DIGEST_SCHEME -> Optional.of(id.split(":", 2)[0]);
+      case SASL_SCHEME -> Optional.of(id);
       default -> Optional.empty();
     };
   }
@@ -70,6 +89,6 @@ public record UserIdentity(
 
   /** Returns the current login for display, without the password digest. */
   public String toDisplayString() {
-    return isCertificate(currentLogin) ? currentLogin : DIGEST_SCHEME + ":" + name;
+    return typeOf(currentLogin) == UserType.PASSWORD ? DIGEST_SCHEME + ":" + name : currentLogin;
   }
 }

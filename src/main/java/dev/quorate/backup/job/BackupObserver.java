@@ -97,6 +97,8 @@ final class BackupObserver implements AutoCloseable {
     // which may have been before the configuration is parsed.
     ZooKeeperServer.setCloseSessionTxnEnabled(
         Boolean.parseBoolean(task.settings().getOrDefault("closeSessionTxn.enabled", "true")));
+    Optional.ofNullable(task.settings().get(BackupTask.JAAS_FILE_SETTING))
+        .ifPresent(file -> System.setProperty("java.security.auth.login.config", file));
     return new BackupObserver(
         buildConfig(task.servers(), task.settings(), address, dataDir),
         new ObserverMain(clock, lastContact));

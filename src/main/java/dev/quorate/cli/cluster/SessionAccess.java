@@ -1,6 +1,9 @@
 package dev.quorate.cli.cluster;
 
+import dev.quorate.api.SaslClients;
+import dev.quorate.api.ZookeeperClusterSpec;
 import dev.quorate.api.ZookeeperClusterStatus;
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ServerLine;
 import dev.quorate.zookeeper.ClientCertificate;
@@ -23,7 +26,9 @@ public record SessionAccess(int port, Login login) {
             .filter(endpoint -> endpoint.endsWith(":" + ServerLine.TLS_CLIENT_PORT))
             .isPresent();
     if (!encrypted) {
-      return new SessionAccess(ServerLine.CLIENT_PORT, new Login.Anonymous());
+      return new SessionAccess(
+          ServerLine.CLIENT_PORT,
+          new Login.Anonymous(Optional.empty(), admission(apiConnection, facts)));
     }
     var secretName =
         new ResourceNames(apiConnection.namespace(), facts.name(), "").clientTlsSecret();
@@ -38,17 +43,40 @@ public record SessionAccess(int port, Login login) {
         ServerLine.TLS_CLIENT_PORT, new Login.Anonymous(Optional.of(certificate)));
   }
 
+  /**
+   * The spec counts too, because the status shows Required only after the last member has
+   * restarted.
+   */
+  private static Optional<String> admission(ApiConnection apiConnection, ClusterFacts facts) {
+    boolean requiresSasl =
+        facts
+                .status()
+                .map(ZookeeperClusterStatus::sasl)
+                .filter(sasl -> AuthStage.Sasl.REQUIRED.text().equals(sasl.stage()))
+                .isPresent()
+            || Optional.ofNullable(facts.resource().getSpec())
+                .map(ZookeeperClusterSpec::sasl)
+                .filter(sasl -> sasl.clients() == SaslClients.REQUIRED)
+                .isPresent();
+    return requiresSasl
+        ? Optional.of(superuser(apiConnection, facts.name()).password())
+        : Optional.empty();
+  }
+
   /** Returns the same access with the superuser's password, which bypasses ACLs. */
   public SessionAccess asSuperuser(ApiConnection apiConnection, String name) {
+    return new SessionAccess(
+        port, new Login.Superuser(superuser(apiConnection, name).password(), login.certificate()));
+  }
+
+  private static Login.Superuser superuser(ApiConnection apiConnection, String name) {
     var secretName = new ResourceNames(apiConnection.namespace(), name, "").superuserSecret();
-    var superuser =
-        Login.Superuser.of(readSecretData(apiConnection, secretName))
-            .orElseThrow(() ->
-                new CommandException(
-                    ("Cannot authenticate as the superuser: the Secret %s is missing or"
-                            + " has no password. See docs/how-to/rotate-credentials.md.")
-                        .formatted(secretName)));
-    return new SessionAccess(port, new Login.Superuser(superuser.password(), login.certificate()));
+    return Login.Superuser.of(readSecretData(apiConnection, secretName))
+        .orElseThrow(() ->
+            new CommandException(
+                ("Cannot authenticate as the superuser: the Secret %s is missing or"
+                        + " has no password. See docs/how-to/rotate-credentials.md.")
+                    .formatted(secretName)));
   }
 
   private static Map<String, String> readSecretData(

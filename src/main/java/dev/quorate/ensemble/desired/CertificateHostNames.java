@@ -68,6 +68,10 @@ public final class CertificateHostNames {
    * @param isCovered whether the certificate is valid for a host
    */
   public static Optional<String> findUncoveredHost(Ensemble ensemble, Predicate<String> isCovered) {
+    // The clients of an adopted ensemble keep the names that its certificate was issued for.
+    if (ensemble.auth().previousTlsPort().isPresent()) {
+      return Optional.empty();
+    }
     var resourceNames = ensemble.names();
     return Stream.concat(
             Stream.of(resourceNames.endpoint()),

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.desired;
 
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
 import dev.quorate.ensemble.desired.object.PropertiesText;
+import dev.quorate.model.AuthSettings;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
@@ -12,6 +13,7 @@ import dev.quorate.model.Topology;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -48,6 +50,7 @@ public final class ConnectionDetails {
   private static final String CERTIFICATE_MOUNT_PATH = "/zookeeper-tls";
 
   private static final String KEY_STORE = "zookeeper.ssl.keyStore.location";
+  private static final String SASL_CLIENT = "zookeeper.sasl.client";
   private static final String JUTE_MAXBUFFER = "jute.maxbuffer";
 
   private ConnectionDetails() {}
@@ -192,10 +195,32 @@ public final class ConnectionDetails {
               + (topology.usesTrustStore() ? ResourceKeys.TRUST_STORE : ResourceKeys.MEMBERS_CA));
     }
     // Without this, a client first looks for a JAAS login context and warns if there is none.
-    properties.put("zookeeper.sasl.client", "false");
+    properties.put(SASL_CLIENT, "false");
     // A client with a lower limit closes its connection when a server sends a larger response.
     Optional.ofNullable(ensemble.config().get(JUTE_MAXBUFFER))
         .ifPresent(size -> properties.put(JUTE_MAXBUFFER, size));
     return PropertiesText.render(properties);
+  }
+
+  /**
+   * Returns the entries with the client settings for a SASL login instead of the one that disables
+   * SASL.
+   */
+  public static SortedMap<String, String> withSaslLogin(
+      SortedMap<String, String> entries, AuthSettings auth) {
+    var properties = new TreeMap<>(Map.of(SASL_CLIENT, "true"));
+    auth.kerberos()
+        .ifPresentOrElse(
+            kerberos ->
+                properties.put("zookeeper.server.principal", kerberos.principal().toString()),
+            // In FIPS mode, which is the default since ZooKeeper 3.9, the client does not use
+            // DIGEST-MD5.
+            () -> properties.put("zookeeper.fips-mode", "false"));
+    var changed = new TreeMap<>(entries);
+    changed.replaceAll((key, text) ->
+        key.endsWith(CLIENT_PROPERTIES)
+            ? text.replace(SASL_CLIENT + "=false\n", PropertiesText.render(properties))
+            : text);
+    return changed;
   }
 }

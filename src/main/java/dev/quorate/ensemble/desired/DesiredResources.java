@@ -75,7 +75,7 @@ public record DesiredResources(
    */
   public static DesiredResources of(
       Ensemble ensemble, Topology topology, Topology podTopology, MemberScripts memberScripts) {
-    var files = ConfigFiles.of(ensemble, topology.tls(), memberScripts);
+    var files = ConfigFiles.of(ensemble, topology.tls(), topology.auth(), memberScripts);
     var pods = RevisionedPodTemplate.of(ensemble, Role.VOTER, files, podTopology);
     var observers = ObserverResources.of(ensemble, podTopology, files);
     return new DesiredResources(

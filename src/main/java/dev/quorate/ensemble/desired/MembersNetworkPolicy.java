@@ -59,8 +59,11 @@ final class MembersNetworkPolicy {
     rules.add(
         rule(
             access.clients().isEmpty() ? applicationPeers(ensemble) : access.clients(),
-            ServerLine.CLIENT_PORT,
-            ServerLine.TLS_CLIENT_PORT));
+            IntStream.concat(
+                    IntStream.of(ServerLine.CLIENT_PORT, ServerLine.TLS_CLIENT_PORT),
+                    ensemble.auth().previousTlsPort().stream())
+                .distinct()
+                .toArray()));
     if (!access.monitoring().isEmpty()) {
       rules.add(rule(access.monitoring(), ServerPort.METRICS));
     }

@@ -12,6 +12,7 @@ final class ActionDescription {
           "apply %s %s".formatted(desired.getKind(), desired.getMetadata().getName());
       case Action.CreateSuperuser _ -> "create the superuser Secret";
       case Action.CreateCertificates _ -> "create the TLS Secrets";
+      case Action.CopyCredentials _ -> "copy the credentials for the members";
       case Action.AdvanceCaRotation _ -> "advance the CA rotation";
       case Action.AnnotatePvc a -> "annotate PVC " + a.pvc();
       case Action.SaveForRollback _ -> "save the previous StatefulSet and Services for a rollback";

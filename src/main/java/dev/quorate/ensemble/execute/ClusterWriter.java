@@ -19,6 +19,8 @@ public interface ClusterWriter {
 
   WriteResult rotateCas(Action.AdvanceCaRotation action);
 
+  WriteResult copyCredentials(Action.CopyCredentials action);
+
   WriteResult annotatePvc(Action.AnnotatePvc action);
 
   WriteResult saveForRollback(Action.SaveForRollback action);

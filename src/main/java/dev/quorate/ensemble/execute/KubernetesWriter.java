@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.execute;
 
+import dev.quorate.ensemble.desired.AuthSecrets;
 import dev.quorate.ensemble.desired.SuperuserSecret;
 import dev.quorate.ensemble.execute.apply.AdoptionLabelWriter;
 import dev.quorate.ensemble.execute.voters.RemainingVotersCheck;
@@ -11,6 +12,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.runtime.write.ApiRejection;
+import dev.quorate.runtime.write.ObjectWriter;
 import dev.quorate.zookeeper.ClientCertificate;
 import dev.quorate.zookeeper.Login;
 import io.fabric8.kubernetes.api.Pluralize;
@@ -140,6 +142,17 @@ final class KubernetesWriter implements ClusterWriter {
     return sign(action, CertificateWriter::advanceCaRotation);
   }
 
+  @Override
+  public WriteResult copyCredentials(Action.CopyCredentials action) {
+    return attempt(
+        action,
+        () -> {
+          new ObjectWriter(client)
+              .apply(AuthSecrets.credentials(ensemble, state.auth().credentials().data()));
+          return WriteResult.changed();
+        });
+  }
+
   private WriteResult sign(Action action, CertificateWriter.SigningOperation operation) {
     return attempt(
         action,
@@ -244,7 +257,9 @@ final class KubernetesWriter implements ClusterWriter {
   @Override
   public WriteResult checkRemainingVoters(Action action) {
     var certificate = ClientCertificate.ofOperator(secretData(ensemble.names().tlsSecret()));
-    var failures = votersCheck.findFailures(action, state, new Login.Anonymous(certificate));
+    var admission = superuserLogin().map(Login.Superuser::password);
+    var failures =
+        votersCheck.findFailures(action, state, new Login.Anonymous(certificate, admission));
     return failures.isEmpty()
         ? WriteResult.unchanged()
         : new WriteResult.Failed(

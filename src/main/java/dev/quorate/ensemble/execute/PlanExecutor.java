@@ -93,6 +93,7 @@ public final class PlanExecutor {
       case Action.Apply apply -> writer.apply(apply);
       case Action.CreateSuperuser create -> writer.createSuperuser(create);
       case Action.CreateCertificates create -> writer.createCertificates(create);
+      case Action.CopyCredentials copy -> writer.copyCredentials(copy);
       case Action.AdvanceCaRotation change -> writer.rotateCas(change);
       case Action.AnnotatePvc annotate -> writer.annotatePvc(annotate);
       case Action.SaveForRollback save -> writer.saveForRollback(save);

@@ -5,6 +5,7 @@ import dev.quorate.ensemble.state.CertificateFacts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
+import dev.quorate.model.TlsSettings;
 import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
 import java.util.List;
@@ -30,7 +31,8 @@ public record CachedEnsemble(
     Optional<CertificateFacts> memberCertificate,
     List<String> syncedMembers,
     OptionalLong dataSize,
-    boolean hasPods) {
+    boolean hasPods,
+    SaslState sasl) {
   public CachedEnsemble {
     syncedMembers = List.copyOf(syncedMembers);
   }
@@ -62,7 +64,7 @@ public record CachedEnsemble(
   /** Returns a copy with a newer spec and newer information about pods. */
   CachedEnsemble withSpecAndPods(Ensemble newer, boolean podsExist) {
     return new CachedEnsemble(
-        newer, topology, caFacts, memberCertificate, syncedMembers, dataSize, podsExist);
+        newer, topology, caFacts, memberCertificate, syncedMembers, dataSize, podsExist, sasl);
   }
 
   /** Returns whether both states result in the same connection details for applications. */
@@ -71,11 +73,17 @@ public record CachedEnsemble(
         && topology.equals(other.topology)
         && caFacts.equals(other.caFacts)
         && memberCertificate.equals(other.memberCertificate)
+        && sasl.hasSameLoginsAs(other.sasl)
         && isStopping() == other.isStopping();
   }
 
   /** Returns whether every member accepts TLS connections from clients. */
   public boolean acceptsTlsClients() {
     return topology.tls().compareTo(TlsStage.DIALLING) >= 0;
+  }
+
+  /** Returns whether clients need a certificate, or will as soon as they all use TLS. */
+  public boolean requiresClientCertificate() {
+    return acceptsTlsClients() && ensemble.tls().filter(TlsSettings::required).isPresent();
   }
 }

@@ -11,6 +11,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -26,7 +27,7 @@ public final class EnsembleCache {
   private final List<Consumer<ResourceID>> listeners = new CopyOnWriteArrayList<>();
 
   /** The values that are compared to skip a reconciliation that has found nothing new. */
-  private record Fingerprint(Plan plan, Ensemble ensemble, boolean hasPods) {}
+  private record Fingerprint(Plan plan, Ensemble ensemble, boolean hasPods, SaslState sasl) {}
 
   /** Registers a listener that is called with the ID of each ensemble that changes. */
   public void addListener(Consumer<ResourceID> listener) {
@@ -41,7 +42,10 @@ public final class EnsembleCache {
   public void onReconciled(ReconcileSummary reconcileSummary) {
     if (reconcileSummary instanceof ReconcileSummary.Planned planned) {
       boolean hasPods = planned.state().pods().findAny().isPresent();
-      var current = new Fingerprint(planned.plan(), planned.validated().ensemble(), hasPods);
+      var ensemble = planned.validated().ensemble();
+      var current =
+          new Fingerprint(
+              planned.plan(), ensemble, hasPods, SaslState.of(ensemble, planned.state()));
       if (!current.equals(fingerprints.put(clusterId(reconcileSummary), current))) {
         updateFrom(planned, hasPods);
       }
@@ -60,7 +64,8 @@ public final class EnsembleCache {
                 state.tls().memberCertificate(),
                 syncedMemberAddresses(pass),
                 state.dataSize(),
-                hasPods))
+                hasPods,
+                SaslState.of(ensemble, state)))
         // The admitted namespaces have to follow the spec even while the topology is unknown.
         .or(() ->
             find(clusterId(pass))
@@ -89,6 +94,11 @@ public final class EnsembleCache {
   private static ResourceID clusterId(ReconcileSummary reconcileSummary) {
     ResourceNames resourceNames = reconcileSummary.resourceNames();
     return new ResourceID(resourceNames.cluster(), resourceNames.namespace());
+  }
+
+  /** Returns the IDs of all cached ensembles. */
+  public Set<ResourceID> ids() {
+    return Set.copyOf(ensembles.keySet());
   }
 
   public Optional<CachedEnsemble> find(ResourceID cluster) {

@@ -74,6 +74,18 @@ public final class ClusterObjectReader {
         : all;
   }
 
+  /**
+   * Fetches the Secrets that the user provides. They lack the operator's labels, so no informer has
+   * them.
+   */
+  List<HasMetadata> readUserSecrets(
+      ResourceNames resourceNames, List<String> names, KubernetesClient client) {
+    return fetch(
+        names.stream().map(name -> new RequiredObject(Secret.class, name)).toList(),
+        resourceNames,
+        client);
+  }
+
   /** Reads only the informer caches. */
   static LiveObjects readCached(ResourceNames resourceNames, Context<?> context) {
     List<HasMetadata> objects = new ArrayList<>();
@@ -116,6 +128,12 @@ public final class ClusterObjectReader {
       Stream.of(
               resourceNames.caSecret(), resourceNames.tlsSecret(), resourceNames.clientTlsSecret())
           .forEach(name -> required.add(new RequiredObject(Secret.class, name)));
+    }
+    if (request.auth().sasl().isPresent()) {
+      required.add(new RequiredObject(Secret.class, resourceNames.saslUsersSecret()));
+    }
+    if (!request.auth().sourceSecrets().isEmpty()) {
+      required.add(new RequiredObject(Secret.class, resourceNames.credentialsSecret()));
     }
     if (request.hasObservers()) {
       required.add(new RequiredObject(StatefulSet.class, resourceNames.observersStatefulSet()));

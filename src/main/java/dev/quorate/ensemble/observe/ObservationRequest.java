@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.observe;
 
+import dev.quorate.model.AuthSettings;
 import dev.quorate.model.TlsSettings;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.Set;
  * @param hasNetworkPolicy whether the spec requests a NetworkPolicy
  * @param missingPods names of the pods that were missing when the status was written
  * @param publishedOutline the plan preview in the status; empty if there is none
+ * @param auth the authentication settings, which name the user's Secrets
  */
 public record ObservationRequest(
     boolean formed,
@@ -28,7 +30,8 @@ public record ObservationRequest(
     Optional<TlsSettings> tlsSettings,
     boolean hasNetworkPolicy,
     Set<String> missingPods,
-    List<String> publishedOutline) {
+    List<String> publishedOutline,
+    AuthSettings auth) {
   public ObservationRequest {
     missingPods = Set.copyOf(missingPods);
     publishedOutline = List.copyOf(publishedOutline);

@@ -8,6 +8,7 @@ import dev.quorate.ensemble.state.PodFacts.Phase;
 import dev.quorate.ensemble.state.PodFacts.Placement;
 import dev.quorate.ensemble.state.PodFacts.VolumeContent;
 import dev.quorate.model.AdminServerAddress;
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceKeys;
@@ -93,7 +94,8 @@ final class PodReader {
         annotation(pod, Labels.PLAINTEXT).filter(Labels.REFUSED::equals).isPresent(),
         AdminServerAddress.isLoopback(pod.getSpec()),
         PodReadinessIssueFinder.find(pod),
-        problem(pod));
+        problem(pod),
+        AuthStage.of(NullSafe.annotations(meta)));
   }
 
   /**

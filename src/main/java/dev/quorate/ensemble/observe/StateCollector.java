@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.observe;
 
+import dev.quorate.ensemble.state.AuthFacts;
 import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.ExternalCertificate;
 import dev.quorate.ensemble.state.ObservedMember;
@@ -45,6 +46,7 @@ public final class StateCollector {
   private final SuperuserReader superuserReader;
   private final TlsReader tlsReader;
   private final StableAddressReader stableAddressReader;
+  private final AuthReader authReader;
   private final Clock clock;
 
   public StateCollector(
@@ -52,6 +54,7 @@ public final class StateCollector {
       SuperuserReader superuserReader,
       TlsReader tlsReader,
       StableAddressReader stableAddressReader,
+      AuthReader authReader,
       ExecutorService executor,
       Clock clock) {
     this.objectReader = new ClusterObjectReader(executor);
@@ -59,6 +62,7 @@ public final class StateCollector {
     this.superuserReader = superuserReader;
     this.tlsReader = tlsReader;
     this.stableAddressReader = stableAddressReader;
+    this.authReader = authReader;
     this.clock = clock;
   }
 
@@ -81,9 +85,15 @@ public final class StateCollector {
                 ExternalCertificateLookup.read(
                     source, resourceNames, live, context.getClient(), clock.instant()))
             .orElseGet(ExternalCertificateLookup::none);
-    return new Observation(
+    var state =
         buildState(
-            resourceNames, request, live, pods, servers, warningReader, certificateLookup.facts()),
+            resourceNames, request, live, pods, servers, warningReader, certificateLookup.facts());
+    var userSecrets =
+        objectReader.readUserSecrets(
+            resourceNames, request.auth().sourceSecrets(), context.getClient());
+    return new Observation(
+        state.withAuth(
+            authReader.read(resourceNames, request.auth(), live.withObjects(userSecrets), state)),
         live.withObjects(certificateLookup.objects()));
   }
 
@@ -94,8 +104,10 @@ public final class StateCollector {
   public boolean isUnchanged(
       ResourceNames resourceNames, ObservedState previous, Context<?> context) {
     var cached = ClusterObjectReader.readCached(resourceNames, context).toFacts();
-    return cached.equals(previous.objects())
-        || Set.copyOf(cached).equals(Set.copyOf(previous.objects()));
+    boolean copiesUserSecrets = !previous.auth().credentials().equals(AuthFacts.Credentials.NONE);
+    return !copiesUserSecrets
+        && (cached.equals(previous.objects())
+            || Set.copyOf(cached).equals(Set.copyOf(previous.objects())));
   }
 
   private ObservedState buildState(
@@ -151,7 +163,8 @@ public final class StateCollector {
         quorum,
         resourceNames.serverIdMapping(),
         source,
-        stableAddressReader.read(resourceNames, live, pods));
+        stableAddressReader.read(resourceNames, live, pods),
+        AuthFacts.NONE);
   }
 
   /**

@@ -67,6 +67,12 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
   /** Performs the next step of a CA rotation. */
   record AdvanceCaRotation() implements Harmless {}
 
+  /**
+   * Writes the members' credentials Secret. The content is in the observed state, so that no plan
+   * contains it.
+   */
+  record CopyCredentials() implements Harmless {}
+
   /** Writes the operator's annotations to a member's PVC. */
   record AnnotatePvc(String pvc, String uid, Map<String, String> annotations) implements Harmless {}
 

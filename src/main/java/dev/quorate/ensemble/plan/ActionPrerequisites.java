@@ -7,6 +7,7 @@ import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -61,7 +62,7 @@ public record ActionPrerequisites(
    */
   private boolean isNeededByVoters(Action write) {
     return switch (write) {
-      case Action.CreateSuperuser _, Action.CreateCertificates _ -> true;
+      case Action.CreateSuperuser _, Action.CreateCertificates _, Action.CopyCredentials _ -> true;
       case Action.Apply(var object) -> isNeededByVoters(object);
       default -> false;
     };
@@ -70,6 +71,7 @@ public record ActionPrerequisites(
   private boolean isNeededByVoters(HasMetadata object) {
     String name = object.getMetadata().getName();
     return switch (object) {
+      case Secret _ -> true;
       case ServiceAccount _ -> !hasServiceAccount;
       case ConfigMap _ -> !name.equals(names.connectionConfigMap());
       case Service _ -> name.equals(names.membersService()) || previousServices.contains(name);

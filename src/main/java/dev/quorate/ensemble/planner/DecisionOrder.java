@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.planner;
 
+import dev.quorate.ensemble.desired.AuthSecrets;
 import dev.quorate.ensemble.desired.CertificateSecrets;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.Plan;
@@ -7,6 +8,9 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.planner.adoption.AdoptionPlanner;
 import dev.quorate.ensemble.planner.adoption.AdoptionRule;
+import dev.quorate.ensemble.planner.auth.AuthPreconditions;
+import dev.quorate.ensemble.planner.auth.AuthRule;
+import dev.quorate.ensemble.planner.auth.SaslClientCheck;
 import dev.quorate.ensemble.planner.membership.AddMemberRule;
 import dev.quorate.ensemble.planner.membership.AddressDriftRule;
 import dev.quorate.ensemble.planner.membership.NameConflictCheck;
@@ -75,7 +79,8 @@ final class DecisionOrder {
           input ->
               NameConflictCheck.findConflicts(input.ensemble(), input.state(), ownedObjects(input)),
           input -> StaleAddressCheck.findBlockers(input.ensemble(), input.state()),
-          DecisionOrder::changedVolumeLayout);
+          DecisionOrder::changedVolumeLayout,
+          AuthPreconditions::findBlockers);
 
   /** Step 3. It is declared before the rules because they use it. */
   private static final List<RestartGate.Check> RESTART_GATES =
@@ -85,6 +90,7 @@ final class DecisionOrder {
           (input, _) -> MemberAvailability.unavailableObserver(input),
           (input, _) -> ClientReconnectCheck.findBlocker(input),
           PlaintextClientCheck::findBlocker,
+          SaslClientCheck::findBlocker,
           CanaryCheck::findBlocker,
           DnsCacheGuard::findBlocker);
 
@@ -114,6 +120,7 @@ final class DecisionOrder {
               new VolumeExpansionRule(),
               new SuperuserSecretRule(),
               new CertificateRule(),
+              new AuthRule(),
               new UnmanagedServerRule(),
               new StorageClassMismatchRule(),
               RecoveryRule::reportIfUnneeded,
@@ -187,6 +194,7 @@ final class DecisionOrder {
     if (input.ensemble().tls().isPresent()) {
       objects.addAll(CertificateSecrets.emptySecrets(input.ensemble()));
     }
+    objects.addAll(AuthSecrets.mounted(input.ensemble(), input.topology()));
     return objects;
   }
 

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.planner;
 
+import dev.quorate.ensemble.desired.AuthSecrets;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.planner.membership.ContactPoints;
@@ -42,6 +43,7 @@ final class RoutineActions {
       actions.add(new Action.CreateSuperuser());
     }
     actions.addAll(certificateActions(input));
+    actions.addAll(authSecretActions(input));
 
     input.desired().inApplyOrder().stream()
         .filter(object -> !(object instanceof StatefulSet) || !isFirstReconcile(input))
@@ -70,6 +72,23 @@ final class RoutineActions {
       actions.add(new Action.CreateCertificates());
     } else if (CaRotation.isNextStepDue(certificateState)) {
       actions.add(new Action.AdvanceCaRotation());
+    }
+    return actions;
+  }
+
+  /**
+   * The Secret with the SASL logins is only created here, because the controller of the
+   * ZookeeperUsers writes its data.
+   */
+  private static List<Action> authSecretActions(PlanInput input) {
+    var state = input.state();
+    List<Action> actions = new ArrayList<>();
+    if (input.topology().auth().servesSasl()
+        && state.findObject("Secret", input.ensemble().names().saslUsersSecret()).isEmpty()) {
+      actions.add(new Action.Apply(AuthSecrets.emptyUsers(input.ensemble())));
+    }
+    if (!state.auth().credentials().isWritten()) {
+      actions.add(new Action.CopyCredentials());
     }
     return actions;
   }

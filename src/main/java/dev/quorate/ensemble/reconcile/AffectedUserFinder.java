@@ -6,6 +6,7 @@ import dev.quorate.api.ZookeeperUser;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.validation.context.UsersByAuthMethod;
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.TlsStage;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -19,9 +20,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Finds the {@code ZookeeperUser}s that a change of the TLS settings would lock out. Users are
- * listed only while such a change is requested. They are listed from the API server, because the
- * user controller may not have started yet.
+ * Finds the {@code ZookeeperUser}s that a change of the TLS or SASL settings would lock out. Users
+ * are listed only while such a change is requested. They are listed from the API server, because
+ * the user controller may not have started yet.
  *
  * @param namespaces the namespaces that the operator watches
  */
@@ -36,9 +37,15 @@ record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
                 && state
                     .expectedMembers()
                     .anyMatch(m -> m.pod().filter(PodFacts::rejectsPlaintext).isEmpty());
-    return tlsChangeRequested
-        ? listUsers(cluster, isPending(tls.isPresent(), state))
-        : UsersByAuthMethod.NONE;
+    if (tlsChangeRequested) {
+      return listUsers(cluster, isPending(tls.isPresent(), state));
+    }
+    // If the users cannot be listed, the check of the connected clients still protects them.
+    boolean removesSasl =
+        Optional.ofNullable(cluster.getSpec()).map(spec -> spec.sasl()).isEmpty()
+            && state.authStages().stream().anyMatch(AuthStage::servesSasl);
+    var bySasl = removesSasl ? listUsers(cluster, false).bySasl() : new TreeSet<String>();
+    return new UsersByAuthMethod(new TreeSet<>(), new TreeSet<>(), bySasl, Optional.empty());
   }
 
   /**
@@ -55,6 +62,7 @@ record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
   private UsersByAuthMethod listUsers(ZookeeperCluster cluster, boolean isPending) {
     var byCertificate = new TreeSet<String>();
     var byPassword = new TreeSet<String>();
+    var bySasl = new TreeSet<String>();
     var users = new ArrayList<ZookeeperUser>();
     var forbidden = new TreeSet<String>();
     for (var namespace : namespaces) {
@@ -67,8 +75,11 @@ record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
         var name = user.getMetadata().getNamespace() + "/" + user.getMetadata().getName();
         // Use the status, because after a change of spec.type the user still logs in as before for
         // a while.
-        boolean hasPassword = user.getStatus().identity().startsWith("digest:");
-        (hasPassword ? byPassword : byCertificate).add(name);
+        switch (user.getStatus().identity().split(":", 2)[0]) {
+          case "digest" -> byPassword.add(name);
+          case "sasl" -> bySasl.add(name);
+          default -> byCertificate.add(name);
+        }
       }
     }
     var unknown =
@@ -76,7 +87,7 @@ record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
                 "the operator has no RBAC permission to list ZookeeperUsers in "
                     + String.join(", ", forbidden))
             .filter(_ -> isPending && !forbidden.isEmpty());
-    return new UsersByAuthMethod(byCertificate, byPassword, unknown);
+    return new UsersByAuthMethod(byCertificate, byPassword, bySasl, unknown);
   }
 
   private static String describeNamespace(String namespace) {

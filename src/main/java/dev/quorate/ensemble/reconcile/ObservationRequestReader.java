@@ -7,6 +7,7 @@ import dev.quorate.api.ZookeeperClusterSpec;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.observe.ObservationRequest;
 import dev.quorate.ensemble.status.MissingPods;
+import dev.quorate.ensemble.validation.AuthMapper;
 import dev.quorate.ensemble.validation.TlsMapper;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceNames;
@@ -38,7 +39,8 @@ final class ObservationRequestReader {
         TlsMapper.fromCluster(cluster, resourceNames),
         spec.map(ZookeeperClusterSpec::networkPolicy).isPresent(),
         MissingPods.namesIn(status),
-        publishedOutline(status));
+        publishedOutline(status),
+        AuthMapper.toAuth(cluster.getSpec(), cluster.getMetadata()));
   }
 
   private static List<String> publishedOutline(ZookeeperClusterStatus status) {

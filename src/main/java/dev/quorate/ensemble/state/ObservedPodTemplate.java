@@ -1,8 +1,10 @@
 package dev.quorate.ensemble.state;
 
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.TlsStage;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +36,14 @@ public record ObservedPodTemplate(PodTemplateSpec pod, Map<String, String> confi
   /** The TLS stage of servers that are started from this template. */
   public TlsStage tlsStage() {
     return annotation(Labels.TLS).flatMap(TlsStage::parse).orElse(TlsStage.PLAIN);
+  }
+
+  /** The authentication stage of servers that are started from this template. */
+  public AuthStage authStage() {
+    return Optional.ofNullable(pod.getMetadata())
+        .map(ObjectMeta::getAnnotations)
+        .map(AuthStage::of)
+        .orElse(AuthStage.NONE);
   }
 
   private Optional<String> annotation(String key) {

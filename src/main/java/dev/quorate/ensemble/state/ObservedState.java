@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.state;
 
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
@@ -46,7 +47,8 @@ public record ObservedState(
     QuorumView quorum,
     ServerIdMapping numbering,
     SourceEnsembleFacts source,
-    StableAddressFacts podNames) {
+    StableAddressFacts podNames,
+    AuthFacts auth) {
 
   public ObservedState {
     objects = List.copyOf(objects);
@@ -81,7 +83,8 @@ public record ObservedState(
         quorum,
         ServerIdMapping.DEFAULT,
         SourceEnsembleFacts.NONE,
-        StableAddressFacts.DISABLED);
+        StableAddressFacts.DISABLED,
+        AuthFacts.NONE);
   }
 
   /**
@@ -104,7 +107,8 @@ public record ObservedState(
         quorum,
         numbering,
         source.withoutVolatileFields(),
-        podNames);
+        podNames,
+        auth);
   }
 
   /**
@@ -140,7 +144,26 @@ public record ObservedState(
         QuorumView.of(resourceNames, updatedMembers.values(), externalFollowing, updatedSource),
         numbering,
         updatedSource,
-        podNames);
+        podNames,
+        auth);
+  }
+
+  public ObservedState withAuth(AuthFacts facts) {
+    return new ObservedState(
+        now,
+        objects,
+        formedInStatus,
+        publishedOutline,
+        membership,
+        statefulSets,
+        superuser,
+        tls,
+        members,
+        quorum,
+        numbering,
+        source,
+        podNames,
+        facts);
   }
 
   /** Finds an object among those with a name that the cluster needs. */
@@ -212,10 +235,29 @@ public record ObservedState(
    * replicas are ignored.
    */
   public Stream<TlsStage> templateTlsStages() {
+    return templatesInUse().map(ObservedPodTemplate::tlsStage);
+  }
+
+  /** Like {@link #templateTlsStages}, for the authentication stages. */
+  public Stream<AuthStage> templateAuthStages() {
+    return templatesInUse().map(ObservedPodTemplate::authStage);
+  }
+
+  /**
+   * The authentication stages of all servers that run, or that the current pod templates would
+   * start.
+   */
+  public List<AuthStage> authStages() {
+    return Stream.concat(
+            pods().filter(pod -> !pod.isInTerminalPhase()).map(PodFacts::auth),
+            templateAuthStages())
+        .toList();
+  }
+
+  private Stream<ObservedPodTemplate> templatesInUse() {
     return statefulSets.values().stream()
         .filter(set -> set.replicas() > 0)
-        .flatMap(set -> set.template().stream())
-        .map(ObservedPodTemplate::tlsStage);
+        .flatMap(set -> set.template().stream());
   }
 
   /**

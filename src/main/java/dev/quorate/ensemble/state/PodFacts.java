@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.state;
 
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.HostName;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.TlsStage;
@@ -43,6 +44,8 @@ import java.util.OptionalLong;
  * @param readinessIssue what the pod is waiting for, or last waited for, other than the ZooKeeper
  *     container
  * @param problem why the pod cannot run, for example {@code Unschedulable: 0/3 nodes…}
+ * @param auth the SASL stage of the server, and what it does with the credentials of adopted
+ *     servers
  */
 public record PodFacts(
     String name,
@@ -74,7 +77,8 @@ public record PodFacts(
     boolean rejectsPlaintext,
     boolean adminOnLoopback,
     Optional<PodReadinessIssue> readinessIssue,
-    Optional<String> problem) {
+    Optional<String> problem,
+    AuthStage auth) {
 
   /**
    * Where a pod runs.

@@ -33,6 +33,12 @@ final class EncryptedCondition {
         && target.orElse(TlsStage.REQUIRED) == TlsStage.REQUIRED) {
       return Optional.of(evaluateEncrypted(input, stages.size()));
     }
+    if (target.equals(Optional.of(TlsStage.ACCEPTING))) {
+      return Optional.of(
+          ConditionResult.ofFalse(
+              Reason.SWITCHING_TLS,
+              "traffic between members stays in plaintext until you remove spec.adopt.members, so that you can roll back"));
+    }
     return Optional.of(evaluateSwitching(input, stages, target.orElse(TlsStage.REQUIRED)));
   }
 
@@ -41,7 +47,9 @@ final class EncryptedCondition {
    * date, although more restarts will follow.
    */
   static Optional<ConditionResult> findSwitchInProgress(ConditionInput input) {
-    return memberStages(input).isEmpty()
+    var stages = memberStages(input);
+    var heldAt = input.ensemble().map(Ensemble::tlsStage).filter(TlsStage.ACCEPTING::equals);
+    return stages.stream().allMatch(stage -> heldAt.equals(Optional.of(stage)))
         ? Optional.empty()
         : evaluate(input).filter(result -> !result.isTrue());
   }

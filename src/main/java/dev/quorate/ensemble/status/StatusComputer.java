@@ -101,7 +101,8 @@ public final class StatusComputer {
         advisories(summary, before).orElse(null),
         previous == null ? null : previous.operator(),
         Estimates.of(input, Optional.ofNullable(previous).map(ZookeeperClusterStatus::estimates))
-            .orElse(null));
+            .orElse(null),
+        SaslStatuses.of(input, previous).orElse(null));
   }
 
   /** Computes the status of an ensemble that has not been diagnosed yet. */

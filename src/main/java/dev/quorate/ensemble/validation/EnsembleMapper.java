@@ -100,7 +100,8 @@ final class EnsembleMapper {
         new ApprovalSettings(
             spec.rollout().approval() == ApprovalMode.MANUAL
                 || annotation(input, Labels.PLAN).filter("true"::equals).isPresent(),
-            annotation(input, Labels.APPROVE)));
+            annotation(input, Labels.APPROVE)),
+        AuthMapper.toAuth(spec, input.metadata()));
   }
 
   private static Optional<NewHistoryRequest> newHistoryRequest(

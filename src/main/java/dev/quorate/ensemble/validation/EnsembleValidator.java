@@ -29,6 +29,7 @@ import dev.quorate.ensemble.validation.rule.PodRules;
 import dev.quorate.ensemble.validation.rule.RecoveryRules;
 import dev.quorate.ensemble.validation.rule.ReplicaRules;
 import dev.quorate.ensemble.validation.rule.RolloutRules;
+import dev.quorate.ensemble.validation.rule.SaslRules;
 import dev.quorate.ensemble.validation.rule.SpecRule;
 import dev.quorate.ensemble.validation.rule.StorageRules;
 import dev.quorate.ensemble.validation.rule.ThresholdRules;
@@ -125,6 +126,11 @@ public final class EnsembleValidator {
           TlsRules::checkHostNames,
           TlsRules::checkMetricsTlsSupported,
           TlsRules::checkUsersNotLockedOut,
+          SaslRules::checkSasl,
+          SaslRules::checkUsersNotLockedOut,
+          SaslRules::checkTrustedCas,
+          SaslRules::checkPreviousServers,
+          SaslRules::checkPreviousClients,
           BackupStorageRules::checkRestoreOfNewCluster,
           MetadataRules::checkServiceMetadata,
           PerMemberServiceRules::check,

@@ -55,6 +55,7 @@ final class SpecDefaulter {
         storage(spec.storage(), RETAIN_ALL),
         orDefault(spec.clientService(), new ClientServiceSpec(null, null, null)),
         spec.tls(),
+        spec.sasl(),
         networkPolicy(orDefault(spec.networkPolicy(), new NetworkPolicySpec(null, null, null))),
         new ApplicationsSpec(
             spec.applications() == null

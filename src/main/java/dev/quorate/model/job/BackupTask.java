@@ -30,6 +30,11 @@ public record BackupTask(
     StorageLocation place,
     RetentionLimits keep,
     Instant ordered) {
+  /**
+   * The setting with the path of a JAAS file, if members require a SASL login from other servers.
+   */
+  public static final String JAAS_FILE_SETTING = "jaasFile";
+
   /** Retains the {@code last} newest backups, and all backups of the last {@code days} days. */
   public record RetentionLimits(int last, int days) {}
 

@@ -1,5 +1,6 @@
 package dev.quorate.runtime.write;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.model.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
@@ -58,6 +59,15 @@ public record ObjectWriter(KubernetesClient client) {
         .patch(
             PatchContext.of(PatchType.JSON_MERGE),
             client.getKubernetesSerialization().asJson(Map.of("metadata", metadata)));
+  }
+
+  /** Sends a JSON merge patch, in which null removes a key. */
+  public void mergePatch(HasMetadata object, Map<String, Object> patch) {
+    client
+        .resource(object)
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            new ObjectMapper().valueToTree(patch).toString());
   }
 
   /** Makes the kubelet terminate the pod when it has run longer than the deadline. */

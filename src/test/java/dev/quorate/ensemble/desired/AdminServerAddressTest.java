@@ -3,6 +3,7 @@ package dev.quorate.ensemble.desired;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.model.AdminServerAddress;
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.PodDnsMode;
 import dev.quorate.model.Topology;
@@ -43,7 +44,8 @@ class AdminServerAddressTest {
             formed.restoring(),
             loopbackByDefault,
             formed.lastRunningVersion(),
-            PodDnsMode.POD_ADDRESS),
+            PodDnsMode.POD_ADDRESS,
+            AuthStage.NONE),
         DesiredResourcesCase.SCRIPTS);
   }
 

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.desired;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.config.MemberScripts;
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.PodDnsMode;
 import dev.quorate.model.Topology;
@@ -53,6 +54,7 @@ class ConnectionAddressesTest {
         false,
         topology.adminOnLoopback(),
         topology.lastRunningVersion(),
-        PodDnsMode.POD_ADDRESS);
+        PodDnsMode.POD_ADDRESS,
+        AuthStage.NONE);
   }
 }

@@ -10,6 +10,7 @@ import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.UsersByAuthMethod;
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.PodDnsMode;
@@ -42,7 +43,7 @@ public record DesiredResourcesCase(Path folder) {
    * Short stubs for the scripts. The real scripts have their own tests and would bloat every golden
    * file.
    */
-  public static final MemberScripts SCRIPTS = new MemberScripts(stubs(), stubs());
+  public static final MemberScripts SCRIPTS = new MemberScripts(stubs(), stubs(), "stub");
 
   private static TreeMap<String, String> stubs() {
     return new TreeMap<>(Map.of("start.sh", "# start.sh\n", "probe.sh", "# probe.sh\n"));
@@ -137,7 +138,8 @@ public record DesiredResourcesCase(Path folder) {
         false,
         Optional.ofNullable(read.adminOnLoopback()).orElse(false),
         formed.lastRunningVersion(),
-        PodDnsMode.POD_ADDRESS);
+        PodDnsMode.POD_ADDRESS,
+        AuthStage.NONE);
   }
 
   private static SortedMap<MemberId, String> addresses(SortedMap<Integer, String> byId) {

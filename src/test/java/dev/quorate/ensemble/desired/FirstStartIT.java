@@ -8,6 +8,7 @@ import dev.quorate.ensemble.desired.config.ConfigFiles;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.desired.pod.JvmFlags;
 import dev.quorate.local.process.ZooKeeperDistribution;
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.TlsStage;
@@ -59,7 +60,8 @@ class FirstStartIT {
     ensemble = ScriptedEnsemble.of(release, folder.resolve(release.version()));
     var rendered = ensembleSpec(release);
     ensemble.writeConfigFiles(
-        ConfigFiles.of(rendered, TlsStage.PLAIN, MemberScripts.fromClasspath()).contents());
+        ConfigFiles.of(rendered, TlsStage.PLAIN, AuthStage.NONE, MemberScripts.fromClasspath())
+            .contents());
     var options =
         JvmFlags.of(rendered)
             .replace(MemberMount.CONFIG.path(), ensemble.configDir().toString())

@@ -139,7 +139,9 @@ class RevisionTest {
 
   private static MemberScripts memberScripts(String start, String revisionInput) {
     return new MemberScripts(
-        new TreeMap<>(Map.of("start.sh", start)), new TreeMap<>(Map.of("start.sh", revisionInput)));
+        new TreeMap<>(Map.of("start.sh", start)),
+        new TreeMap<>(Map.of("start.sh", revisionInput)),
+        "stub");
   }
 
   private static String revision(Ensemble ensemble) {

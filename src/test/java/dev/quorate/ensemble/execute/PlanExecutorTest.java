@@ -212,6 +212,11 @@ class PlanExecutorTest {
     }
 
     @Override
+    public WriteResult copyCredentials(Action.CopyCredentials action) {
+      return answer("change authorities");
+    }
+
+    @Override
     public WriteResult createCertificates(Action.CreateCertificates action) {
       return answer("create");
     }

@@ -60,7 +60,8 @@ class UserLockoutValidationTest {
   @Test
   void bothTlsChangesAreRejectedWhenUsersCannotBeListed() {
     var unknown =
-        new UsersByAuthMethod(new TreeSet<>(), new TreeSet<>(), Optional.of("no permission"));
+        new UsersByAuthMethod(
+            new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), Optional.of("no permission"));
 
     assertThat(violations("", unknown))
         .singleElement()

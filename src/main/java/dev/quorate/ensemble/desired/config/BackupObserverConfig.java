@@ -1,8 +1,10 @@
 package dev.quorate.ensemble.desired.config;
 
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.TlsStage;
+import dev.quorate.model.job.BackupTask;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -42,6 +44,27 @@ public final class BackupObserverConfig {
       keys.put(
           QUORUM_SSL_PREFIX + "trustStore.location",
           certificateDirectory + "/" + ResourceKeys.MEMBERS_CA);
+    }
+    return keys;
+  }
+
+  /**
+   * Returns the settings that override those of {@link #of} while members use the credentials of an
+   * adopted ensemble.
+   *
+   * @param credentialsDirectory the directory that contains these credentials
+   */
+  public static Map<String, String> forPreviousServers(
+      AuthStage stage, String credentialsDirectory) {
+    var keys = AuthConfig.betweenServers(stage);
+    if (stage.trustsPreviousCa()) {
+      keys.put(
+          QUORUM_SSL_PREFIX + "trustStore.location",
+          credentialsDirectory + "/" + ResourceKeys.ALL_MEMBER_CAS);
+    }
+    if (stage.acceptsPreviousLogin()) {
+      keys.put(
+          BackupTask.JAAS_FILE_SETTING, credentialsDirectory + "/" + ResourceKeys.PREVIOUS_LOGIN);
     }
     return keys;
   }

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.desired.config;
 import dev.quorate.ensemble.desired.object.Fingerprint;
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
 import dev.quorate.ensemble.desired.object.PropertiesText;
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.TlsStage;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -21,20 +22,28 @@ import java.util.TreeMap;
  */
 public record ConfigFiles(SortedMap<String, String> contents, String hash, String revisionHash) {
   public static final String ZOO_CFG = "zoo.cfg";
+  private static final String JAAS_CONF = "jaas.conf";
   static final String LOGBACK_XML = "logback.xml";
   public static final String JAVA_SECURITY = "java.security";
 
-  public static ConfigFiles of(Ensemble ensemble, TlsStage stage, MemberScripts memberScripts) {
+  public static ConfigFiles of(
+      Ensemble ensemble, TlsStage stage, AuthStage auth, MemberScripts memberScripts) {
     var contents =
         contents(
-            ZooCfg.of(ensemble, stage),
+            ZooCfg.of(ensemble, stage, auth),
             LogbackXml.of(ensemble.logging(), ensemble.config()),
             memberScripts.files());
     var revisionContents =
         contents(
-            ZooCfg.forRevision(ensemble, stage),
+            ZooCfg.forRevision(ensemble, stage, auth),
             LogbackXml.forRevision(ensemble.logging()),
             memberScripts.revisionInputs());
+    if (auth.servesSasl()) {
+      var jaas = AuthConfig.serverSection(ensemble);
+      contents.put(JAAS_CONF, jaas);
+      revisionContents.put(JAAS_CONF, jaas);
+      contents.put("extension.jar.base64", memberScripts.extension());
+    }
     return new ConfigFiles(contents, Fingerprint.of(contents), Fingerprint.of(revisionContents));
   }
 

@@ -2,12 +2,17 @@ package dev.quorate.ensemble.desired.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.LocalDateTime;
+import java.util.Base64;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 
 /**
  * The scripts that run in a member's containers, by file name. {@code start.sh} prepares the volume
@@ -17,19 +22,30 @@ import java.util.function.UnaryOperator;
  * @param revisionInputs a frozen copy of the first release's scripts, which enters the revision
  *     (the hash whose change restarts members) instead of the current ones. Any change to this copy
  *     restarts every member when the operator is upgraded
+ * @param extension the jar that members with SASL load, as Base64; it does not enter the revision
  */
 public record MemberScripts(
-    SortedMap<String, String> files, SortedMap<String, String> revisionInputs) {
+    SortedMap<String, String> files, SortedMap<String, String> revisionInputs, String extension) {
   public static final String START = "start.sh";
   public static final String PROBE_LOOP = "probe-loop.sh";
   private static final String PROBE = "probe.sh";
   private static final String RESOURCE_DIRECTORY = "/dev/quorate/desired/";
+  private static final List<String> EXTENSION_CLASSES =
+      List.of(
+          "DigestMd5Provider",
+          "DigestMd5Server",
+          "DigestResponse",
+          "OperatorAdmission",
+          "Passwords",
+          "SaslProvider",
+          "SessionsCommand");
 
   /** Loads the scripts from the operator's jar. This is the only I/O in this package. */
   public static MemberScripts fromClasspath() {
     var files =
         List.of(
             START,
+            "auth.sh",
             "bootstrap.sh",
             "certificates.sh",
             "client-port.sh",
@@ -41,21 +57,39 @@ public record MemberScripts(
             PROBE_LOOP);
     return new MemberScripts(
         readAll(files, name -> name),
-        readAll(List.of(START, PROBE), name -> "counted/" + name + ".txt"));
+        readAll(List.of(START, PROBE), name -> "counted/" + name + ".txt"),
+        extensionJar());
   }
 
   private static SortedMap<String, String> readAll(List<String> names, UnaryOperator<String> file) {
     var texts = new TreeMap<String, String>();
-    names.forEach(name -> texts.put(name, read(file.apply(name))));
+    names.forEach(
+        name -> texts.put(name, new String(read(RESOURCE_DIRECTORY + file.apply(name)), UTF_8)));
     return texts;
   }
 
-  private static String read(String name) {
-    try (var resource = MemberScripts.class.getResourceAsStream(RESOURCE_DIRECTORY + name)) {
+  /** The entries have a fixed time, so that the result depends only on the classes. */
+  private static String extensionJar() {
+    var bytes = new ByteArrayOutputStream();
+    try (var jar = new ZipOutputStream(bytes)) {
+      for (var name : EXTENSION_CLASSES) {
+        var entry = new ZipEntry("dev/quorate/member/" + name + ".class");
+        entry.setTimeLocal(LocalDateTime.of(2000, 1, 1, 0, 0));
+        jar.putNextEntry(entry);
+        jar.write(read("/META-INF/member-extension/" + entry.getName()));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return Base64.getEncoder().encodeToString(bytes.toByteArray());
+  }
+
+  private static byte[] read(String name) {
+    try (var resource = MemberScripts.class.getResourceAsStream(name)) {
       if (resource == null) {
         throw new IllegalStateException("resource is missing from the operator's JAR: " + name);
       }
-      return new String(resource.readAllBytes(), UTF_8);
+      return resource.readAllBytes();
     } catch (IOException e) {
       throw new UncheckedIOException(name, e);
     }

@@ -22,7 +22,7 @@ public final class TlsConfig {
    */
   private static final String PROTOCOLS = "TLSv1.3,TLSv1.2";
 
-  private static final String CIPHER_SUITES =
+  static final String CIPHER_SUITES =
       String.join(
           ",",
           "TLS_AES_256_GCM_SHA384",
@@ -33,7 +33,7 @@ public final class TlsConfig {
   private static final String CLIENT_CIPHER_SUITES_KEY = "ssl.ciphersuites";
 
   /** Needed for user-provided certificates with RSA keys. */
-  private static final String RSA_CIPHER_SUITES =
+  static final String RSA_CIPHER_SUITES =
       String.join(
           ",", "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256");
 
@@ -44,7 +44,7 @@ public final class TlsConfig {
   private static final String CLIENT_HOSTNAME_VERIFICATION_KEY =
       "ssl.quorum.clientHostnameVerification";
 
-  private static final String HOSTNAME_VERIFICATION_KEY = "ssl.quorum.hostnameVerification";
+  static final String HOSTNAME_VERIFICATION_KEY = "ssl.quorum.hostnameVerification";
 
   /**
    * The first version of each release series in which members verify host names even in FIPS mode.

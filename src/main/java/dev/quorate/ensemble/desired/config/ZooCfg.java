@@ -2,6 +2,7 @@ package dev.quorate.ensemble.desired.config;
 
 import dev.quorate.ensemble.desired.object.PropertiesText;
 import dev.quorate.model.AdminServerAddress;
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.RecordLimit;
 import dev.quorate.model.ServerPort;
@@ -87,16 +88,16 @@ public final class ZooCfg {
         .multipliedBy(Long.parseLong(userSettingsWithDefaults(ensemble).get("initLimit")));
   }
 
-  static String of(Ensemble ensemble, TlsStage stage) {
-    return PropertiesText.render(effectiveSettings(ensemble, stage));
+  static String of(Ensemble ensemble, TlsStage stage, AuthStage auth) {
+    return PropertiesText.render(effectiveSettings(ensemble, stage, auth));
   }
 
   /**
    * Renders only the settings that enter the revision hash, and therefore restart members when they
    * change.
    */
-  static String forRevision(Ensemble ensemble, TlsStage stage) {
-    var keys = effectiveSettings(ensemble, stage);
+  static String forRevision(Ensemble ensemble, TlsStage stage, AuthStage auth) {
+    var keys = effectiveSettings(ensemble, stage, auth);
     keys.keySet()
         .removeIf(
             key -> DEFAULTS_NOT_IN_REVISION.contains(key) && !ensemble.config().containsKey(key));
@@ -107,12 +108,14 @@ public final class ZooCfg {
     return PropertiesText.render(keys);
   }
 
-  private static SortedMap<String, String> effectiveSettings(Ensemble ensemble, TlsStage stage) {
+  private static SortedMap<String, String> effectiveSettings(
+      Ensemble ensemble, TlsStage stage, AuthStage auth) {
     var keys = userSettingsWithDefaults(ensemble);
     keys.keySet().removeIf(SystemProperties::isUnprefixedProperty);
     keys.remove(AdminServerAddress.CONFIG_KEY); // Each pod gets the AdminServer address separately.
     keys.putAll(managedSettings());
     keys.putAll(TlsConfig.of(ensemble, stage));
+    keys.putAll(AuthConfig.of(ensemble, stage, auth));
     mergeCommandWhitelist(ensemble, keys);
     return keys;
   }

@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -244,6 +245,9 @@ public final class BackupPod {
     if (topology.tls().servesTls()) {
       mounts.add(TlsTemplate.mount());
     }
+    if (AuthTemplate.usesPreviousCredentials(topology)) {
+      mounts.add(AuthTemplate.credentialsMount());
+    }
     return new ContainerBuilder(BackupContainer.of(program.image(), program.task()))
         .withName(ResourceKeys.BACKUP_CONTAINER)
         .withEnv(environment(ensemble, topology, parameters))
@@ -253,10 +257,14 @@ public final class BackupPod {
   }
 
   private static List<Volume> volumes(Ensemble ensemble, Topology topology) {
-    var scratch = MemberVolumes.emptyDir(MemberMount.TMP);
-    return topology.tls().servesTls()
-        ? List.of(scratch, TlsTemplate.volume(ensemble.names(), false))
-        : List.of(scratch);
+    var volumes = new ArrayList<>(List.of(MemberVolumes.emptyDir(MemberMount.TMP)));
+    if (topology.tls().servesTls()) {
+      volumes.add(TlsTemplate.volume(ensemble.names(), false));
+    }
+    if (AuthTemplate.usesPreviousCredentials(topology)) {
+      volumes.add(AuthTemplate.credentialsVolume(ensemble.names()));
+    }
+    return volumes;
   }
 
   private static List<EnvVar> environment(
@@ -274,6 +282,10 @@ public final class BackupPod {
   }
 
   private static BackupTask task(Ensemble ensemble, Topology topology, Parameters parameters) {
+    var settings =
+        new TreeMap<>(BackupObserverConfig.of(ensemble, topology.tls(), TlsTemplate.MOUNT_PATH));
+    settings.putAll(
+        BackupObserverConfig.forPreviousServers(topology.auth(), AuthTemplate.CREDENTIALS_PATH));
     return new BackupTask(
         parameters.name(),
         ensemble.names().qualifiedName(),
@@ -281,7 +293,7 @@ public final class BackupPod {
         topology.history().orElse(null),
         parameters.schedule().orElse(null),
         topology.servers().stream().map(ServerLine::renderForJoiners).toList(),
-        BackupObserverConfig.of(ensemble, topology.tls(), TlsTemplate.MOUNT_PATH),
+        settings,
         BackupStorageAccess.location(parameters.storage()),
         parameters.retentionLimits().orElse(null),
         parameters.time());

@@ -103,8 +103,9 @@ public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
 
   private static PodTemplateSpec baseTemplate(
       Ensemble ensemble, Role role, String configName, Topology topology, boolean bootstrap) {
-    return TlsTemplate.applyTo(
-        MemberTemplate.of(ensemble, role, configName, bootstrap), ensemble, topology);
+    var member = MemberTemplate.of(ensemble, role, configName, bootstrap);
+    return AuthTemplate.applyTo(
+        TlsTemplate.applyTo(member, ensemble, topology), ensemble, topology);
   }
 
   private static JsonNode withOverlay(Ensemble ensemble, PodTemplateSpec template) {

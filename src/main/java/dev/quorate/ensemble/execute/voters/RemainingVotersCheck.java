@@ -32,7 +32,8 @@ public record RemainingVotersCheck(RemainingVotersCheck.ServerCheck check) {
    * Returns one message for each voter that failed the check, or an empty list if the action is
    * safe.
    *
-   * @param login a login with the operator's certificate, for members that reject plaintext
+   * @param login a login with the operator's certificate, for members that reject plaintext, and
+   *     with its admission, for members with SASL
    */
   public List<String> findFailures(Action action, ObservedState state, Login.Anonymous login) {
     List<Callable<Optional<String>>> checks = new ArrayList<>();
@@ -57,6 +58,7 @@ public record RemainingVotersCheck(RemainingVotersCheck.ServerCheck check) {
       MemberId voter, Action action, ObservedState state, Login.Anonymous login) {
     var pod = state.member(voter).pod().filter(_ -> !state.quorum().external().contains(voter));
     boolean tls = pod.filter(p -> p.rejectsPlaintext() || p.tls() == TlsStage.REQUIRED).isPresent();
+    boolean sasl = pod.filter(p -> p.auth().servesSasl()).isPresent();
     int port = tls ? ServerLine.TLS_CLIENT_PORT : ServerLine.CLIENT_PORT;
     var server =
         pod.isPresent()
@@ -64,7 +66,10 @@ public record RemainingVotersCheck(RemainingVotersCheck.ServerCheck check) {
             : externalAddress(voter, action, state);
     var failure =
         server.isPresent()
-            ? check.findFailure(server.get(), tls ? login : new Login.Anonymous())
+            ? check.findFailure(
+                server.get(),
+                new Login.Anonymous(
+                    login.certificate().filter(_ -> tls), login.admission().filter(_ -> sasl)))
             : Optional.of("its address is unknown");
     String name = pod.map(PodFacts::name).orElse("server." + voter);
     return failure.map(cause ->

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.planner.membership;
 
+import dev.quorate.ensemble.planner.auth.NextAuthStage;
 import dev.quorate.ensemble.planner.tls.NextTlsStage;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
@@ -66,7 +67,8 @@ public final class TopologyResolver {
         NewHistoryProgress.isRestoring(ensemble, state),
         AdminAddressDefault.isLoopback(state),
         state.lastKnownVersion(),
-        VoterAddresses.podDnsMode(ensemble, state, voters, addresses.keySet()));
+        VoterAddresses.podDnsMode(ensemble, state, voters, addresses.keySet()),
+        NextAuthStage.of(ensemble, state));
   }
 
   /** A pod does not start if it mounts a certificate that does not exist. */

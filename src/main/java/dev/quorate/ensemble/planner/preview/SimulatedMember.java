@@ -115,7 +115,8 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
         false,
         false,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        input.topology().auth());
   }
 
   private DataPvcFacts withoutMarks(DataPvcFacts pvc) {

@@ -116,6 +116,7 @@ record SimulatedState(PlanInput input, ObservedState state) {
           Action.CreateSuperuser _,
           Action.CreateCertificates _,
           Action.AdvanceCaRotation _,
+          Action.CopyCredentials _,
           Action.AnnotatePvc _,
           Action.SaveForRollback _,
           Action.AdoptObject _,
@@ -252,7 +253,8 @@ record SimulatedState(PlanInput input, ObservedState state) {
                 state.quorum().external()),
             state.numbering(),
             state.source(),
-            state.podNames()));
+            state.podNames(),
+            state.auth()));
   }
 
   /** A new pod accepts the current password. */

@@ -1,8 +1,10 @@
 package dev.quorate.ensemble.planner.tls;
 
+import dev.quorate.ensemble.planner.auth.NextAuthStage;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.TlsStage;
 import dev.quorate.model.ZooKeeperVersion;
@@ -34,7 +36,30 @@ public final class NextTlsStage {
     if (currentStages.isEmpty()) {
       return ensemble.tlsStage();
     }
-    var target = ensemble.tlsStage();
+    boolean usesPreviousCa = state.authStages().stream().anyMatch(AuthStage::trustsPreviousCa);
+    var target = usesPreviousCa ? TlsStage.REQUIRED : ensemble.tlsStage();
+    return stageBesidePreviousServers(ensemble, state, target, usesPreviousCa)
+        .orElseGet(() -> next(target, currentStages, ensemble, state));
+  }
+
+  /**
+   * The pods from before an adoption have no annotation for their stage, and the first new member
+   * must already match them.
+   */
+  private static Optional<TlsStage> stageBesidePreviousServers(
+      Ensemble ensemble, ObservedState state, TlsStage target, boolean usesPreviousCa) {
+    if (!NextAuthStage.hasPreviousServers(ensemble, state)) {
+      return Optional.empty();
+    }
+    if (usesPreviousCa || ensemble.auth().previousServers().isPresent()) {
+      return Optional.of(target);
+    }
+    return Optional.of(TlsStage.ACCEPTING)
+        .filter(_ -> ensemble.auth().previousTlsPort().isPresent());
+  }
+
+  private static TlsStage next(
+      TlsStage target, List<TlsStage> currentStages, Ensemble ensemble, ObservedState state) {
     var current = currentStages.getFirst();
     boolean isUniform = currentStages.stream().allMatch(current::equals);
     boolean mustWait =

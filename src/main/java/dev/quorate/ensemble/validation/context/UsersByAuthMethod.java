@@ -7,15 +7,17 @@ import java.util.TreeSet;
 
 /**
  * The ZookeeperUsers of an ensemble, by authentication method. Validation uses them to reject a TLS
- * change that would lock users out.
+ * or SASL change that would lock users out.
  *
  * @param byCertificate the users that authenticate with a certificate, as {@code namespace/name}
  * @param byPassword the users that authenticate with a password, as {@code namespace/name}
+ * @param bySasl the users that log in with SASL, as {@code namespace/name}
  * @param incompleteReason why there may be more users than these; empty if the lists are complete
  */
 public record UsersByAuthMethod(
     SortedSet<String> byCertificate,
     SortedSet<String> byPassword,
+    SortedSet<String> bySasl,
     Optional<String> incompleteReason) {
   public static final UsersByAuthMethod NONE =
       new UsersByAuthMethod(Collections.emptySortedSet(), Collections.emptySortedSet());
@@ -25,8 +27,8 @@ public record UsersByAuthMethod(
     byPassword = Collections.unmodifiableSortedSet(new TreeSet<>(byPassword));
   }
 
-  /** Creates an instance whose lists are complete. */
+  /** Creates an instance without SASL users, whose lists are complete. */
   public UsersByAuthMethod(SortedSet<String> byCertificate, SortedSet<String> byPassword) {
-    this(byCertificate, byPassword, Optional.empty());
+    this(byCertificate, byPassword, Collections.emptySortedSet(), Optional.empty());
   }
 }

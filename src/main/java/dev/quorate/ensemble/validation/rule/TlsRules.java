@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * existing ZookeeperUsers.
  */
 public final class TlsRules {
-  private static final String SECRET_NAME_PATTERN = "[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?";
+  static final String SECRET_NAME_PATTERN = "[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?";
 
   private static final int MAX_USERS_IN_MESSAGE = 3;
 
@@ -112,7 +112,7 @@ public final class TlsRules {
     return tls != null && tls.clients() == TlsClients.REQUIRED;
   }
 
-  private static String summarize(SortedSet<String> users) {
+  static String summarize(SortedSet<String> users) {
     return users.stream().limit(MAX_USERS_IN_MESSAGE).collect(Collectors.joining(", "))
         + (users.size() > MAX_USERS_IN_MESSAGE
             ? " and %d more".formatted(users.size() - MAX_USERS_IN_MESSAGE)

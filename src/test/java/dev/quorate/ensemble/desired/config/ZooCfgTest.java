@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.pod.JvmFlags;
 import dev.quorate.ensemble.validation.context.ConfigKeys;
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.TlsStage;
 import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.Ensembles;
@@ -45,8 +46,8 @@ class ZooCfgTest {
         .filter(key -> !key.equals(WHITELIST_KEY))
         .forEach(key -> ensemble.config(key, "the user's"));
 
-    assertThat(ZooCfg.of(ensemble.build(), TlsStage.PLAIN))
-        .isEqualTo(ZooCfg.of(Ensembles.three(), TlsStage.PLAIN));
+    assertThat(ZooCfg.of(ensemble.build(), TlsStage.PLAIN, AuthStage.NONE))
+        .isEqualTo(ZooCfg.of(Ensembles.three(), TlsStage.PLAIN, AuthStage.NONE));
   }
 
   @Test
@@ -87,8 +88,9 @@ class ZooCfgTest {
       String version, String key, boolean inRevision) {
     var ensemble = Ensembles.of(3).tls(true).version(version).build();
 
-    assertThat(ZooCfg.of(ensemble, TlsStage.REQUIRED)).contains(key + "=false");
-    assertThat(ZooCfg.forRevision(ensemble, TlsStage.REQUIRED).contains(key)).isEqualTo(inRevision);
+    assertThat(ZooCfg.of(ensemble, TlsStage.REQUIRED, AuthStage.NONE)).contains(key + "=false");
+    assertThat(ZooCfg.forRevision(ensemble, TlsStage.REQUIRED, AuthStage.NONE).contains(key))
+        .isEqualTo(inRevision);
   }
 
   @ParameterizedTest
@@ -102,13 +104,16 @@ class ZooCfgTest {
   @ValueSource(strings = {"4Gi", "1Ti"})
   void largeVolumeKeepsTheZooKeeperDefaults(String size) {
     assertThat(
-            ZooCfg.of(Ensembles.of(3).storage(Ensembles.persistent(size)).build(), TlsStage.PLAIN))
+            ZooCfg.of(
+                Ensembles.of(3).storage(Ensembles.persistent(size)).build(),
+                TlsStage.PLAIN,
+                AuthStage.NONE))
         .doesNotContain("preAllocSize", "snapSizeLimitInKb");
   }
 
   @Test
   void zooCfgOmitsTheKeysThatTheStartScriptAdds() {
-    assertThat(ZooCfg.of(Ensembles.three(), TlsStage.PLAIN))
+    assertThat(ZooCfg.of(Ensembles.three(), TlsStage.PLAIN, AuthStage.NONE))
         .doesNotContain(
             "dataDir",
             "dataLogDir",
@@ -133,7 +138,8 @@ class ZooCfgTest {
   void unprefixedPropertyIsPassedOnTheCommandLine() {
     var ensemble = Ensembles.of(3).config("jute.maxbuffer", "4194304").build();
 
-    assertThat(ZooCfg.of(ensemble, TlsStage.PLAIN)).doesNotContain("jute.maxbuffer=");
+    assertThat(ZooCfg.of(ensemble, TlsStage.PLAIN, AuthStage.NONE))
+        .doesNotContain("jute.maxbuffer=");
     assertThat(JvmFlags.of(ensemble)).contains("-Djute.maxbuffer=4194304");
   }
 
@@ -142,9 +148,10 @@ class ZooCfgTest {
   void extraRecordSizeIsSetWithoutChangingTheRevision(String request, String extra) {
     var ensemble = Ensembles.of(3).config("jute.maxbuffer", request).build();
 
-    assertThat(ZooCfg.of(ensemble, TlsStage.PLAIN).lines())
+    assertThat(ZooCfg.of(ensemble, TlsStage.PLAIN, AuthStage.NONE).lines())
         .contains("jute.maxbuffer.extrasize=" + extra);
-    assertThat(ZooCfg.forRevision(ensemble, TlsStage.PLAIN)).doesNotContain("extrasize");
+    assertThat(ZooCfg.forRevision(ensemble, TlsStage.PLAIN, AuthStage.NONE))
+        .doesNotContain("extrasize");
   }
 
   @Test
@@ -157,6 +164,6 @@ class ZooCfgTest {
   }
 
   private static String[] lines(Ensembles ensemble) {
-    return ZooCfg.of(ensemble.build(), TlsStage.PLAIN).split("\n");
+    return ZooCfg.of(ensemble.build(), TlsStage.PLAIN, AuthStage.NONE).split("\n");
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.DesiredResourcesCase;
 import dev.quorate.ensemble.desired.config.ConfigFiles;
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Role;
 import dev.quorate.model.TlsStage;
@@ -131,7 +132,7 @@ class TemplateOverlayTest {
     return RevisionedPodTemplate.of(
             ensemble,
             Role.VOTER,
-            ConfigFiles.of(ensemble, TlsStage.PLAIN, DesiredResourcesCase.SCRIPTS),
+            ConfigFiles.of(ensemble, TlsStage.PLAIN, AuthStage.NONE, DesiredResourcesCase.SCRIPTS),
             Topologies.formed(ensemble))
         .template();
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.execute.voters.RemainingVotersCheck;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.planner.PlannerFixture;
+import dev.quorate.ensemble.state.AuthFacts;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
@@ -126,7 +127,8 @@ class MigrationTest {
         QuorumView.of(NAMES, s.members().values(), Map.of(), source),
         FROM_11,
         source,
-        s.podNames());
+        s.podNames(),
+        AuthFacts.NONE);
   }
 
   private static ObservedState initialState(SourceEnsembleFacts source) {

@@ -1,0 +1,65 @@
+package dev.quorate.application;
+
+import dev.quorate.ensemble.lookup.EnsembleCache;
+import dev.quorate.ensemble.lookup.EnsembleLookup;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Removes the SASL logins of deleted ZookeeperUsers. It also runs periodically, because a user may
+ * be deleted while the operator is down.
+ */
+final class DeletedLoginRemover implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DeletedLoginRemover.class);
+  private static final long INTERVAL_SECONDS = 10;
+
+  private final ScheduledExecutorService executor =
+      Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("sasl-logins").factory());
+  private final EnsembleCache ensembles;
+  private final SaslLogins logins;
+  private final BiPredicate<ResourceID, String> isDeleted;
+
+  /**
+   * @param isDeleted receives a cluster, and a user as {@code namespace/name}
+   */
+  DeletedLoginRemover(
+      EnsembleCache ensembles, SaslLogins logins, BiPredicate<ResourceID, String> isDeleted) {
+    this.ensembles = ensembles;
+    this.logins = logins;
+    this.isDeleted = isDeleted;
+  }
+
+  void start() {
+    var _ =
+        executor.scheduleWithFixedDelay(
+            () -> ensembles.ids().forEach(this::removeFrom),
+            INTERVAL_SECONDS,
+            INTERVAL_SECONDS,
+            TimeUnit.SECONDS);
+  }
+
+  private void removeFrom(ResourceID cluster) {
+    try {
+      ensembles
+          .find(cluster)
+          .filter(cached -> !cached.ensemble().paused())
+          .ifPresent(
+              cached -> logins.removeUnused(cached, (owner, _) -> isDeleted.test(cluster, owner)));
+    } catch (RuntimeException e) {
+      LOG.warn(
+          "cannot remove the SASL logins of deleted users from {}: {}",
+          EnsembleLookup.format(cluster),
+          e.getMessage());
+    }
+  }
+
+  @Override
+  public void close() {
+    executor.shutdownNow();
+  }
+}

@@ -1,0 +1,77 @@
+package dev.quorate.application;
+
+import dev.quorate.application.tree.UserIdentity;
+import dev.quorate.model.Jaas;
+import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.SecretData;
+import dev.quorate.runtime.resource.ConditionValue;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The SASL login that the Secret of a ZookeeperUser gets.
+ *
+ * @param aclName the name in ACLs
+ * @param login the DIGEST-MD5 login, or the Kerberos principal
+ * @param password empty with Kerberos, where the application has its own keytab
+ * @param needsCertificate whether the ensemble also requires a client certificate
+ * @param condition the Ready condition while the members do not have the newest password yet
+ * @param previousValidUntil when the last replaced password expires
+ */
+record SaslCredentials(
+    String aclName,
+    String login,
+    Optional<String> password,
+    boolean needsCertificate,
+    Optional<ConditionValue> condition,
+    Optional<Instant> previousValidUntil) {
+  static final String JAAS_KEY = "jaas.conf";
+  static final Set<String> SECRET_KEYS =
+      Set.of(JAAS_KEY, ResourceKeys.USERNAME, ResourceKeys.PASSWORD);
+
+  /** The path at which an application is expected to mount its keytab. */
+  private static final String KEYTAB_PATH = "/zookeeper-kerberos/keytab";
+
+  String aclLogin() {
+    return UserIdentity.saslLogin(aclName);
+  }
+
+  Map<String, String> toSecretData() {
+    return SecretData.encode(
+        password
+            .map(text -> {
+              var options = Map.of(ResourceKeys.USERNAME, login, ResourceKeys.PASSWORD, text);
+              var entries = new TreeMap<>(options);
+              entries.put(JAAS_KEY, Jaas.section("Client", Jaas.DIGEST_MODULE, options));
+              return entries;
+            })
+            .orElseGet(() ->
+                new TreeMap<>(
+                    Map.of(
+                        ResourceKeys.USERNAME,
+                        login,
+                        JAAS_KEY,
+                        Jaas.section(
+                            "Client",
+                            Jaas.KERBEROS_MODULE,
+                            Map.of(
+                                "principal",
+                                login,
+                                "keyTab",
+                                KEYTAB_PATH,
+                                "useKeyTab",
+                                "true",
+                                "storeKey",
+                                "true",
+                                "doNotPrompt",
+                                "true"))))));
+  }
+
+  @Override
+  public String toString() {
+    return "SaslCredentials[" + login + "]";
+  }
+}

@@ -1,0 +1,107 @@
+package dev.quorate.ensemble.desired.pod;
+
+import dev.quorate.model.Ensemble;
+import dev.quorate.model.ResourceNames;
+import dev.quorate.model.ServerLine;
+import dev.quorate.model.Topology;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import java.util.ArrayList;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Extends the members' pod template for SASL, for additional CAs, and for the credentials and the
+ * TLS port of an adopted ensemble.
+ */
+public final class AuthTemplate {
+  static final String CREDENTIALS_PATH = "/quorate/credentials";
+  private static final String CREDENTIALS_VOLUME = "quorate-credentials";
+  private static final String USERS_PATH = "/quorate/sasl-users";
+  private static final String USERS_VOLUME = "quorate-sasl-users";
+
+  private AuthTemplate() {}
+
+  /** Returns whether new pods mount the Secret with the copies of the user's credentials. */
+  public static boolean mountsCredentials(Ensemble ensemble, Topology topology) {
+    return !ensemble.auth().sourceSecrets().isEmpty() || usesPreviousCredentials(topology);
+  }
+
+  static boolean usesPreviousCredentials(Topology topology) {
+    return topology.auth().trustsPreviousCa() || topology.auth().acceptsPreviousLogin();
+  }
+
+  static PodTemplateSpec applyTo(PodTemplateSpec template, Ensemble ensemble, Topology topology) {
+    var variables = variables(ensemble, topology);
+    var volumes = new ArrayList<Volume>();
+    var mounts = new ArrayList<VolumeMount>();
+    if (topology.auth().servesSasl()) {
+      variables.put("QUORATE_SASL_USERS_DIR", USERS_PATH);
+      volumes.add(volume(USERS_VOLUME, ensemble.names().saslUsersSecret()));
+      mounts.add(mount(USERS_VOLUME, USERS_PATH));
+    }
+    if (mountsCredentials(ensemble, topology)) {
+      variables.put("QUORATE_CREDENTIALS_DIR", CREDENTIALS_PATH);
+      volumes.add(credentialsVolume(ensemble.names()));
+      mounts.add(credentialsMount());
+    }
+    if (variables.isEmpty()) {
+      return template;
+    }
+    return new PodTemplateSpecBuilder(template)
+        .editMetadata()
+        .addToAnnotations(topology.auth().toAnnotations())
+        .endMetadata()
+        .editSpec()
+        .editMatchingContainer(ServerContainer::isServer)
+        .addAllToEnv(
+            variables.entrySet().stream()
+                .map(entry -> new EnvVar(entry.getKey(), entry.getValue(), null))
+                .toList())
+        .addAllToVolumeMounts(mounts)
+        .endContainer()
+        .addAllToVolumes(volumes)
+        .endSpec()
+        .build();
+  }
+
+  private static SortedMap<String, String> variables(Ensemble ensemble, Topology topology) {
+    var variables = new TreeMap<String, String>();
+    if (topology.auth().trustsPreviousCa()) {
+      variables.put("QUORATE_PREVIOUS_CERTIFICATE", topology.auth().certificate().name());
+    }
+    if (!ensemble.auth().clientCaSecrets().isEmpty()) {
+      variables.put("QUORATE_CLIENT_CAS", String.join(",", ensemble.auth().clientCaSecrets()));
+    }
+    ensemble.auth().previousTlsPort().stream()
+        .filter(port -> port != ServerLine.TLS_CLIENT_PORT)
+        .forEach(port -> variables.put("QUORATE_PREVIOUS_TLS_PORT", Integer.toString(port)));
+    return variables;
+  }
+
+  static Volume credentialsVolume(ResourceNames resourceNames) {
+    return volume(CREDENTIALS_VOLUME, resourceNames.credentialsSecret());
+  }
+
+  static VolumeMount credentialsMount() {
+    return mount(CREDENTIALS_VOLUME, CREDENTIALS_PATH);
+  }
+
+  private static Volume volume(String name, String secret) {
+    return new VolumeBuilder()
+        .withName(name)
+        .withNewSecret()
+        .withSecretName(secret)
+        .endSecret()
+        .build();
+  }
+
+  private static VolumeMount mount(String name, String path) {
+    return new VolumeMountBuilder().withName(name).withMountPath(path).build();
+  }
+}

@@ -1,0 +1,139 @@
+package dev.quorate.ensemble.observe;
+
+import dev.quorate.ensemble.certificate.MemberCredentials;
+import dev.quorate.ensemble.state.AuthFacts;
+import dev.quorate.ensemble.state.ClientPod;
+import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.AuthSettings;
+import dev.quorate.model.AuthStage;
+import dev.quorate.model.MemberId;
+import dev.quorate.model.ResourceNames;
+import dev.quorate.model.SaslLogin;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Collects the {@link AuthFacts} of an ensemble from its Secrets and from the members' logs. */
+public final class AuthReader {
+  /** A member checks its sessions this often, but reconciliations can run every second. */
+  private static final Duration CACHE_TTL = Duration.ofSeconds(5);
+
+  private static final String CLIENTS = "([0-9]{1,9}) \\[([0-9A-Za-z.:% ]*)]";
+  private static final Pattern SESSIONS_LINE =
+      Pattern.compile(
+          "(?m)^quorate: sessions with a login: "
+              + CLIENTS
+              + "; without a login: "
+              + CLIENTS
+              + "$");
+
+  private final MemberLogs logs;
+  private final Function<String, Probed<Optional<ClientPod>>> podFinder;
+  private final Map<String, CacheEntry> sessionsByPodUid = new ConcurrentHashMap<>();
+
+  private record CacheEntry(Instant readAt, Probed<AuthFacts.Sessions> sessions) {}
+
+  /**
+   * @param podFinder finds the pod that has an IP address
+   */
+  public AuthReader(MemberLogs logs, Function<String, Probed<Optional<ClientPod>>> podFinder) {
+    this.logs = logs;
+    this.podFinder = podFinder;
+  }
+
+  /**
+   * @param live the ensemble's objects, including the user's Secrets that the settings name
+   */
+  AuthFacts read(
+      ResourceNames resourceNames, AuthSettings settings, LiveObjects live, ObservedState state) {
+    Function<String, Optional<Map<String, String>>> secrets =
+        name -> live.get(Secret.class, name).map(SuperuserReader::secretData);
+    var owners = new TreeMap<String, String>();
+    SaslLogin.readAll(secrets.apply(resourceNames.saslUsersSecret()).orElse(Map.of()))
+        .forEach((name, login) -> owners.put(name, login.owner()));
+    var sessions = new TreeMap<MemberId, Probed<AuthFacts.Sessions>>();
+    if (mayLockOutClients(settings, state)) {
+      state.members().values().stream()
+          .filter(member -> member.serving().isPresent())
+          .forEach(member ->
+              member
+                  .pod()
+                  .filter(pod -> pod.auth().servesSasl())
+                  .ifPresent(pod ->
+                      sessions.put(
+                          member.id(), sessionsOf(resourceNames.namespace(), pod, state.now()))));
+    }
+    return new AuthFacts(
+        MemberCredentials.collect(
+            resourceNames, settings, secrets, state.authStages(), state.now()),
+        owners,
+        sessions);
+  }
+
+  private static boolean mayLockOutClients(AuthSettings settings, ObservedState state) {
+    return !settings.forceSaslChange()
+        && settings
+            .sasl()
+            .map(sasl ->
+                sasl.required()
+                    && state.pods().anyMatch(pod -> pod.auth().sasl() == AuthStage.Sasl.ACCEPTED))
+            .orElse(true);
+  }
+
+  private Probed<AuthFacts.Sessions> sessionsOf(String namespace, PodFacts pod, Instant now) {
+    sessionsByPodUid.values().removeIf(entry -> entry.readAt().plus(CACHE_TTL).isBefore(now));
+    var entry = sessionsByPodUid.get(pod.uid());
+    if (entry == null) {
+      entry = new CacheEntry(now, parse(logs.tail(namespace, pod.name())));
+      sessionsByPodUid.put(pod.uid(), entry);
+    }
+    return entry.sessions();
+  }
+
+  Probed<AuthFacts.Sessions> parse(Probed<String> log) {
+    return switch (log) {
+      case Probed.Unknown<String>(String reason) -> Probed.unknown(reason);
+      case Probed.Known<String>(String lines) ->
+          SESSIONS_LINE
+              .matcher(lines)
+              .results()
+              .reduce((_, last) -> last)
+              .map(line ->
+                  Probed.known(
+                      new AuthFacts.Sessions(
+                          clients(line.group(1), line.group(2)),
+                          clients(line.group(3), line.group(4)))))
+              .orElseGet(() ->
+                  Probed.unknown(
+                      "the member has not logged its sessions yet, which can take two minutes"));
+    };
+  }
+
+  private AuthFacts.Clients clients(String count, String addresses) {
+    return new AuthFacts.Clients(
+        Integer.parseInt(count),
+        Stream.of(addresses.split(" ", -1))
+            .filter(address -> !address.isEmpty())
+            .map(this::describe)
+            .toList());
+  }
+
+  private String describe(String address) {
+    return podFinder
+        .apply(address.replaceFirst("%.*", ""))
+        .ifKnown()
+        .flatMap(pod -> pod)
+        .filter(pod -> !pod.hostNetwork())
+        .map(pod -> "pod %s (%s)".formatted(pod.name(), address))
+        .orElse(address);
+  }
+}
