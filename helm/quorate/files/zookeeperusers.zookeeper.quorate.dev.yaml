@@ -39,11 +39,20 @@ spec:
                 required:
                 - name
                 type: object
+              login:
+                description: "Login of a Sasl user; with Kerberos, its principal, which is required. Only a user in the namespace of the ZookeeperCluster can set it. Default: <name>.<namespace>."
+                maxLength: 180
+                type: string
+              passwordSecretName:
+                description: "Name of a Secret whose key password has the DIGEST-MD5 password of a Sasl user. A change of that Secret rotates the password. If unset, the operator generates the password."
+                maxLength: 253
+                type: string
               type:
-                description: "How the user authenticates. Certificate: with a client certificate (mTLS); requires spec.tls in the ZookeeperCluster. Password: with a user name and password, which are sent in plaintext unless the client uses TLS; not allowed if the ZookeeperCluster has tls.clients: Required."
+                description: "How the user authenticates. Certificate: with a client certificate (mTLS); requires spec.tls in the ZookeeperCluster. Password: with a user name and password, which are sent in plaintext unless the client uses TLS; not allowed if the ZookeeperCluster has tls.clients: Required. Sasl: with DIGEST-MD5 or Kerberos; requires spec.sasl in the ZookeeperCluster."
                 enum:
                 - Certificate
                 - Password
+                - Sasl
                 type: string
             required:
             - clusterRef
@@ -165,10 +174,17 @@ spec:
                 required:
                 - name
                 type: object
+              login:
+                maxLength: 180
+                type: string
+              passwordSecretName:
+                maxLength: 253
+                type: string
               type:
                 enum:
                 - Certificate
                 - Password
+                - Sasl
                 type: string
             required:
             - clusterRef

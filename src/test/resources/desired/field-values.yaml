@@ -103,3 +103,14 @@ migrateFrom.until:
   from: Following
   to: Moved
   given: {firstServerId: 11, migrateFrom: {servers: ["server.1=a:2888:3888", "server.2=b:2888:3888", "server.3=c:2888:3888"]}}
+
+sasl.clients: {from: Accepted, to: Required}
+sasl.kerberos.principal: {from: zookeeper/a@EXAMPLE.COM, to: zookeeper/b@EXAMPLE.COM, given: {version: 3.9.7, sasl: {clients: Accepted, kerberos: {secretName: keys}}}}
+sasl.kerberos.secretName: {from: keys, to: others, given: {version: 3.9.7, sasl: {clients: Accepted, kerberos: {principal: zookeeper/a@EXAMPLE.COM}}}}
+sasl.kerberos.names: {from: Short, to: Full, given: {version: 3.9.7, sasl: {clients: Accepted, kerberos: {principal: zookeeper/a@EXAMPLE.COM, secretName: keys}}}}
+sasl.kerberos.rules: {from: ["RULE:[1:$1]"], to: ["RULE:[2:$1]"], given: {version: 3.9.7, sasl: {clients: Accepted, kerberos: {principal: zookeeper/a@EXAMPLE.COM, secretName: keys}}}}
+tls.trustedCAs: {from: [{secretName: company}], to: [{secretName: others}], given: {tls: {clients: Accepted}}}
+adopt.members.tlsSecretName: {from: previous, to: others, given: {tls: {clients: Accepted}, adopt: {from: StatefulSet}}}
+adopt.members.saslSecretName: {from: previous, to: others, given: {tls: {clients: Accepted}, adopt: {from: StatefulSet}}}
+adopt.tlsClientPort: {from: 3181, to: 3182, given: {tls: {clients: Accepted}, adopt: {from: StatefulSet}}}
+adopt.logins: {from: [kafka], to: [solr], given: {sasl: {clients: Accepted}, adopt: {from: StatefulSet}}}

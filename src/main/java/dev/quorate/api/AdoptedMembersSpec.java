@@ -16,11 +16,11 @@ public record AdoptedMembersSpec(
             "Name of a Secret with the certificate that the previous servers present to each other:"
                 + " tls.crt, tls.key and ca.crt as PEM. Default: they do not use TLS with each other.")
         @Size(max = 253)
-        @Change(Cost.ROLLING_RESTART)
+        @Change(Cost.NOTHING)
         String tlsSecretName,
     @JsonPropertyDescription(
             "Name of a Secret with the DIGEST-MD5 login that the previous servers send to each other:"
                 + " username and password. Default: they do not use SASL with each other.")
         @Size(max = 253)
-        @Change(Cost.ROLLING_RESTART)
+        @Change(Cost.NOTHING)
         String saslSecretName) {}

@@ -50,6 +50,7 @@ public record TlsSpec(
             "Additional CAs whose client certificates members accept. Such a CA can issue a certificate"
                 + " for any identity. Default: none.")
         @Size(max = 10)
+        @Change(Cost.ROLLING_RESTART)
         List<TrustedCaSpec> trustedCAs) {
   /** Creates a spec without additional CAs. */
   public TlsSpec(

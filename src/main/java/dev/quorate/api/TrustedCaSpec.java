@@ -13,5 +13,4 @@ public record TrustedCaSpec(
     @JsonPropertyDescription("Name of a Secret whose key ca.crt has the CA certificates as PEM.")
         @Required
         @Size(max = 200)
-        @Change(Cost.ROLLING_RESTART)
         String secretName) {}

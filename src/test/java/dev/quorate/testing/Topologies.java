@@ -41,7 +41,20 @@ public final class Topologies {
         false,
         Optional.empty(),
         PodDnsMode.POD_ADDRESS,
-        AuthStage.NONE);
+        saslStage(ensemble));
+  }
+
+  private static AuthStage saslStage(Ensemble ensemble) {
+    return ensemble
+        .auth()
+        .sasl()
+        .map(sasl ->
+            new AuthStage(
+                sasl.required() ? AuthStage.Sasl.REQUIRED : AuthStage.Sasl.ACCEPTED,
+                sasl.mechanism(),
+                AuthStage.PreviousCertificate.NONE,
+                AuthStage.PreviousLogin.NONE))
+        .orElse(AuthStage.NONE);
   }
 
   /** Returns a copy of the topology whose pods are at the given TLS stage. */
@@ -61,7 +74,7 @@ public final class Topologies {
         topology.adminOnLoopback(),
         topology.lastRunningVersion(),
         PodDnsMode.POD_ADDRESS,
-        AuthStage.NONE);
+        topology.auth());
   }
 
   /** Returns the server line of each voter. */

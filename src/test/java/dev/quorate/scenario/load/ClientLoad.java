@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.client.ZKClientConfig;
 import org.junit.jupiter.api.TestReporter;
 
 /**
@@ -87,6 +88,15 @@ public final class ClientLoad implements AutoCloseable {
       throws KeeperException, InterruptedException, IOException {
     return startActors(
         new ClientLoad(members, ConnectionSettings.encrypted(() -> members.get().values(), keys)));
+  }
+
+  /** Starts clients with the given settings, for example a SASL login, on the given port. */
+  public static ClientLoad start(
+      Supplier<? extends Map<String, String>> members, int port, ZKClientConfig config)
+      throws KeeperException, InterruptedException {
+    return startActors(
+        new ClientLoad(
+            members, new ConnectionSettings(() -> members.get().values(), port, config)));
   }
 
   private static ClientLoad startActors(ClientLoad load) {
