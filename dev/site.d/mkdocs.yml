@@ -242,3 +242,4 @@ nav:
           - docs/decisions/0059-write-pause-of-large-ensembles.md
           - docs/decisions/0060-localhost-relay.md
           - docs/decisions/0061-migration-commands.md
+          - docs/decisions/0062-sasl.md

@@ -16,6 +16,7 @@ import dev.quorate.local.api.ApiServer;
 import dev.quorate.local.api.rest.RequestLog;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.SaslLogin;
 import dev.quorate.model.SecretData;
 import dev.quorate.runtime.loop.LoopSettings;
 import dev.quorate.runtime.metrics.OperatorMeters;
@@ -45,12 +46,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.awaitility.core.ThrowingRunnable;
 
 /**
@@ -97,6 +100,7 @@ final class UserZnodeFixture implements AutoCloseable {
   private EnsembleCas cas = EnsembleCas.create(now());
   private Optional<CertificateFacts> memberCertificate = Optional.empty();
   private String[] admitted = {"*"};
+  private boolean hasSasl;
   private EnsembleCache ensembles;
   private UserAndZnodeControllers controllers;
 
@@ -231,6 +235,9 @@ final class UserZnodeFixture implements AutoCloseable {
             .allowingNamespaces(admitted)
             .config("enforceQuota", "true")
             .tls(false);
+    if (hasSasl) {
+      builder.sasl(false);
+    }
     var ensemble = (active ? builder : builder.paused()).build();
     ensembles.put(
         new ResourceID(name, "zoo"),
@@ -242,7 +249,10 @@ final class UserZnodeFixture implements AutoCloseable {
             List.of(server.address()),
             OptionalLong.empty(),
             true,
-            SaslState.OFF));
+            hasSasl
+                ? new SaslState(
+                    true, loginOwners(), new TreeMap<>(Map.of("zk-0", server.address())))
+                : SaslState.OFF));
   }
 
   void stopOperator() {
@@ -400,5 +410,34 @@ final class UserZnodeFixture implements AutoCloseable {
       client.close();
       own.close();
     });
+  }
+
+  /** Enables DIGEST-MD5, and updates the cached logins as a reconciliation of the ensemble does. */
+  void cacheEnsemblesWithSasl() {
+    hasSasl = true;
+    // The cached ensemble has no real owner, so a Secret that refers to it would be garbage collected.
+    apply("""
+        apiVersion: v1
+        kind: Secret
+        metadata:
+          name: zk-sasl-users
+          namespace: zoo
+          labels: {app.kubernetes.io/managed-by: quorate, zookeeper.quorate.dev/cluster: zk}
+        """);
+    cacheEnsembles("zk", true);
+  }
+
+  /** Returns the logins in the members' Secret. */
+  SortedMap<String, SaslLogin> saslLogins() {
+    return SaslLogin.readAll(
+        Optional.ofNullable(client.secrets().inNamespace("zoo").withName("zk-sasl-users").get())
+            .map(Secret::getData)
+            .orElse(Map.of()));
+  }
+
+  private SortedMap<String, String> loginOwners() {
+    return saslLogins().values().stream()
+        .collect(
+            Collectors.toMap(SaslLogin::name, SaslLogin::owner, (first, _) -> first, TreeMap::new));
   }
 }

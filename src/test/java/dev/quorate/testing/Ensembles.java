@@ -23,6 +23,7 @@ import dev.quorate.model.ZooKeeperVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -55,6 +56,7 @@ public final class Ensembles {
   private ClientServiceSettings clientServiceSettings =
       new ClientServiceSettings("ClusterIP", new TreeMap<>(), new TreeMap<>());
   private Optional<TlsSettings> tlsSettings = Optional.empty();
+  private AuthSettings auth = AuthSettings.NONE;
   private Optional<NetworkAccess> access = Optional.empty();
   private Optional<RestoreSource> restoreSource = Optional.empty();
   private Optional<NewHistoryRequest> newHistoryRequest = Optional.empty();
@@ -280,7 +282,7 @@ public final class Ensembles {
         restartAt,
         newHistoryRequest,
         approvalSettings,
-        AuthSettings.NONE);
+        auth);
   }
 
   /**
@@ -304,5 +306,22 @@ public final class Ensembles {
         Optional.empty(),
         new StorageSettings.Retention(
             StorageSettings.ReclaimPolicy.RETAIN, StorageSettings.ReclaimPolicy.RETAIN));
+  }
+
+  public Ensembles auth(AuthSettings settings) {
+    auth = settings;
+    return this;
+  }
+
+  /** Enables SASL with DIGEST-MD5. */
+  public Ensembles sasl(boolean required) {
+    return auth(
+        new AuthSettings(
+            Optional.of(new AuthSettings.Sasl(required, Optional.empty())),
+            false,
+            List.of(),
+            Optional.empty(),
+            OptionalInt.empty(),
+            List.of()));
   }
 }

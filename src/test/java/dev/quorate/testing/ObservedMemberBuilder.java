@@ -86,6 +86,7 @@ public final class ObservedMemberBuilder {
   public TlsStage tls = TlsStage.PLAIN;
 
   public boolean rejectsPlaintext;
+  public AuthStage auth = AuthStage.NONE;
   public Optional<PodReadinessIssue> podReadinessIssue = Optional.empty();
   public PodFacts.Bootstrap bootstrap = PodFacts.Bootstrap.NONE;
   public PodFacts.UserRequests requests = PodFacts.UserRequests.NONE;
@@ -257,7 +258,7 @@ public final class ObservedMemberBuilder {
                 false,
                 podReadinessIssue,
                 problem,
-                AuthStage.NONE))
+                auth))
         : Optional.empty();
   }
 

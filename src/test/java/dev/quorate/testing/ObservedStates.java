@@ -11,6 +11,7 @@ import dev.quorate.ensemble.state.SourceEnsembleFacts;
 import dev.quorate.ensemble.state.StableAddressFacts;
 import dev.quorate.ensemble.state.SuperuserFacts;
 import dev.quorate.ensemble.state.TlsFacts;
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceNames;
@@ -340,5 +341,14 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
   @Override
   ObservedStates self() {
     return this;
+  }
+
+  /** Sets the TLS stage and the authentication stage of all pods and of the pod template. */
+  public ObservedStates stages(TlsStage tlsStage, AuthStage stage) {
+    forEachMember(m -> m.auth = stage);
+    var template = StatefulSetsBuilder.templateWithTlsStage(tlsStage);
+    template.pod().getMetadata().getAnnotations().putAll(stage.toAnnotations());
+    statefulSets.pods = Optional.of(template);
+    return tls(tlsStage);
   }
 }

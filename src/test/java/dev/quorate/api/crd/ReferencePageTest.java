@@ -127,6 +127,7 @@ class ReferencePageTest {
                     Labels.RESTART,
                     Labels.REPLACE,
                     Labels.REFUSE_PLAINTEXT,
+                    Labels.FORCE_SASL_CHANGE,
                     Labels.RENEW_CAS,
                     Labels.ROTATE_AT,
                     Labels.RESTORE,

@@ -1,0 +1,150 @@
+package dev.quorate.ensemble.certificate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.ensemble.state.AuthFacts;
+import dev.quorate.model.AuthSettings;
+import dev.quorate.model.KerberosPrincipal;
+import dev.quorate.model.KerberosSettings;
+import dev.quorate.model.ResourceNames;
+import dev.quorate.model.SecretData;
+import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.ObservedStates;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import javax.security.auth.kerberos.KerberosKey;
+import javax.security.auth.kerberos.KeyTab;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tests what reaches the members from the user's Kerberos Secret. */
+class MemberCredentialsTest {
+  private static final String PRINCIPAL = "zookeeper/zk@A.COM";
+  private static final String KRB5_CONF = "[libdefaults]\n  default_realm = A.COM\n";
+  private static final ResourceNames NAMES = Ensembles.three().names();
+  private static final AuthSettings SETTINGS =
+      new AuthSettings(
+          Optional.of(
+              new AuthSettings.Sasl(
+                  false,
+                  Optional.of(
+                      new KerberosSettings(
+                          KerberosPrincipal.parse(PRINCIPAL).orElseThrow(),
+                          "keys",
+                          KerberosSettings.Names.SHORT,
+                          List.of())))),
+          false,
+          List.of(),
+          Optional.empty(),
+          OptionalInt.empty(),
+          List.of());
+
+  private final Map<String, Map<String, String>> secrets = new HashMap<>();
+  private Instant now = ObservedStates.NOW;
+
+  private static byte[] keytab(String principal, long version, int type) {
+    return new Keytab(
+            List.of(
+                new Keytab.Entry(
+                    principal, 1, version, type, Base64.getEncoder().encodeToString(new byte[32]))))
+        .toBytes();
+  }
+
+  /** Stores the user's Secret, and reconciles once. */
+  private AuthFacts.Credentials provide(byte[] keytab, String krb5Conf) {
+    var data = new TreeMap<>(SecretData.encode(Map.of("krb5.conf", krb5Conf)));
+    data.put("keytab", Base64.getEncoder().encodeToString(keytab));
+    secrets.put("keys", data);
+    var credentials =
+        MemberCredentials.collect(
+            NAMES, SETTINGS, name -> Optional.ofNullable(secrets.get(name)), List.of(), now);
+    secrets.put(NAMES.credentialsSecret(), credentials.data());
+    return credentials;
+  }
+
+  @Test
+  void replacedKeyStaysForOneDayInAKeytabThatJavaReads(@TempDir Path folder) throws IOException {
+    provide(keytab(PRINCIPAL, 255, 18), KRB5_CONF);
+    var rotated = provide(keytab(PRINCIPAL, 256, 18), KRB5_CONF);
+
+    var file =
+        Files.write(
+            folder.resolve("keytab"), Base64.getDecoder().decode(rotated.data().get("keytab")));
+    assertThat(
+            KeyTab.getUnboundInstance(file.toFile())
+                .getKeys(new javax.security.auth.kerberos.KerberosPrincipal(PRINCIPAL)))
+        .extracting(KerberosKey::getVersionNumber)
+        .containsExactlyInAnyOrder(255, 256);
+    now = now.plus(Duration.ofHours(23));
+    assertThat(provide(keytab(PRINCIPAL, 256, 18), KRB5_CONF).isWritten()).isTrue();
+    now = now.plus(Duration.ofHours(2));
+    assertThat(provide(keytab(PRINCIPAL, 256, 18), KRB5_CONF).keyVersions()).containsExactly(256L);
+  }
+
+  static Stream<Arguments> unusableSecrets() {
+    var good = keytab(PRINCIPAL, 3, 18);
+    return Stream.of(
+        Arguments.of(
+            keytab("hbase/zk@A.COM", 3, 18), KRB5_CONF, "without the principal zookeeper/zk@A.COM"),
+        Arguments.of(keytab(PRINCIPAL, 3, 23), KRB5_CONF, "no AES key"),
+        Arguments.of(Base64.getEncoder().encode(good), KRB5_CONF, "do not encode the file"),
+        Arguments.of(Arrays.copyOf(good, good.length - 9), KRB5_CONF, "no keytab file"),
+        Arguments.of(good, "", "default_realm = A.COM"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("unusableSecrets")
+  void unusableSecretIsReportedAndNeverReachesTheMembers(
+      byte[] keytab, String krb5Conf, String cause) {
+    var before = provide(keytab(PRINCIPAL, 2, 18), KRB5_CONF);
+
+    var after = provide(keytab, krb5Conf);
+
+    assertThat(after.data()).isEqualTo(before.data());
+    assertThat(after.problems())
+        .singleElement()
+        .asString()
+        .startsWith("spec.sasl.kerberos.secretName: Secret keys ")
+        .contains(cause);
+  }
+
+  @Test
+  void krb5ConfFromWindowsOrWithIncludesIsUsable() {
+    var copied =
+        provide(
+            keytab(PRINCIPAL, 2, 18),
+            "\uFEFFincludedir /etc/krb5.conf.d/\r\n" + KRB5_CONF.replace("\n", "\r\n"));
+
+    assertThat(SecretData.decode(copied.data(), "krb5.conf").orElseThrow().stripLeading())
+        .isEqualTo(KRB5_CONF);
+  }
+
+  @Test
+  void damagedKeytabNeverThrows() {
+    var random = new Random(11);
+    for (int i = 0; i < 2_000; i++) {
+      var damaged = keytab(PRINCIPAL, 2, 18);
+      damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
+      secrets.clear();
+      var credentials = provide(damaged, KRB5_CONF);
+      assertThat(credentials.problems().isEmpty())
+          .isNotEqualTo(credentials.keyVersions().isEmpty());
+    }
+  }
+}

@@ -1,0 +1,196 @@
+package dev.quorate.ensemble.planner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.ensemble.planner.auth.NextAuthStage;
+import dev.quorate.ensemble.planner.tls.NextTlsStage;
+import dev.quorate.ensemble.state.AuthFacts;
+import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.AuthSettings;
+import dev.quorate.model.AuthStage;
+import dev.quorate.model.AuthStage.PreviousCertificate;
+import dev.quorate.model.AuthStage.PreviousLogin;
+import dev.quorate.model.Ensemble;
+import dev.quorate.model.MemberId;
+import dev.quorate.model.TlsStage;
+import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.ObservedStates;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests the order in which SASL is switched, and in which the credentials of adopted servers are
+ * retired.
+ */
+class AuthStagesTest {
+  private static final Ensemble REQUIRED = Ensembles.of(3).sasl(true).build();
+  private static final AuthStage ACCEPTED =
+      new AuthStage(
+          AuthStage.Sasl.ACCEPTED,
+          AuthSettings.Sasl.DIGEST_MD5,
+          PreviousCertificate.NONE,
+          PreviousLogin.NONE);
+  private static final AuthFacts.Clients NOBODY = new AuthFacts.Clients(0, List.of());
+  private static final AuthFacts.Clients SHOP =
+      new AuthFacts.Clients(2, List.of("pod shop/orders-0 (10.0.0.7)"));
+
+  private final PlannerFixture steps = new PlannerFixture();
+
+  private static ObservedState accepting(Probed<AuthFacts.Sessions> sessions) {
+    var members = ObservedStates.healthy(3).stages(TlsStage.PLAIN, ACCEPTED).build();
+    return members.withAuth(
+        new AuthFacts(
+            AuthFacts.Credentials.NONE,
+            new TreeMap<>(),
+            new TreeMap<>(Map.of(new MemberId(1), sessions))));
+  }
+
+  @Test
+  void runningEnsembleAcceptsLoginsBeforeItRequiresThem() {
+    assertThat(NextAuthStage.of(REQUIRED, ObservedStates.healthy(3).build()).sasl())
+        .isEqualTo(AuthStage.Sasl.ACCEPTED);
+    assertThat(NextAuthStage.of(REQUIRED, ObservedStates.justCreated(3).build()).sasl())
+        .isEqualTo(AuthStage.Sasl.REQUIRED);
+  }
+
+  /** A node drain would recreate a pod from the template, without asking a restart gate. */
+  @Test
+  void templateRequiresSaslOnlyWhenNoClientIsAnonymous() {
+    assertThat(
+            NextAuthStage.of(
+                REQUIRED, accepting(Probed.known(new AuthFacts.Sessions(NOBODY, SHOP)))))
+        .isEqualTo(ACCEPTED);
+    assertThat(NextAuthStage.of(REQUIRED, accepting(Probed.unknown("no log")))).isEqualTo(ACCEPTED);
+    assertThat(
+            NextAuthStage.of(
+                    REQUIRED, accepting(Probed.known(new AuthFacts.Sessions(SHOP, NOBODY))))
+                .sasl())
+        .isEqualTo(AuthStage.Sasl.REQUIRED);
+  }
+
+  @Test
+  void templateKeepsSaslWhileClientsHaveALogin() {
+    var plan =
+        steps.plan(
+            Ensembles.three(), accepting(Probed.known(new AuthFacts.Sessions(SHOP, NOBODY))));
+
+    assertThat(plan.actions()).isEmpty();
+    assertThat(plan.blockers())
+        .singleElement()
+        .asString()
+        .contains("ClientsWithLogin", "2 sessions from pod shop/orders-0 (10.0.0.7)");
+  }
+
+  @Test
+  void mechanismCannotChangeWhileMembersHaveSasl() {
+    var kerberos =
+        new AuthStage(
+            AuthStage.Sasl.ACCEPTED,
+            "Kerberos/Short",
+            PreviousCertificate.NONE,
+            PreviousLogin.NONE);
+    var plan =
+        steps.plan(REQUIRED, ObservedStates.healthy(3).stages(TlsStage.PLAIN, kerberos).build());
+
+    assertThat(plan.actions()).isEmpty();
+    assertThat(plan.blockers())
+        .singleElement()
+        .asString()
+        .contains("cannot change from Kerberos/Short to DIGEST-MD5");
+  }
+
+  private static Ensemble adopted(Optional<AuthSettings.PreviousServers> previous) {
+    return Ensembles.of(3)
+        .adopted()
+        .tls(false)
+        .auth(
+            new AuthSettings(
+                Optional.empty(), false, List.of(), previous, OptionalInt.empty(), List.of()))
+        .build();
+  }
+
+  /** Returns the stages of each rolling restart, until none follows. */
+  private static List<String> rollingRestarts(
+      Ensemble ensemble, TlsStage tls, PreviousCertificate certificate) {
+    var restarts = new ArrayList<String>();
+    var stage = new AuthStage(AuthStage.Sasl.OFF, "", certificate, PreviousLogin.REQUIRED);
+    var state = ObservedStates.healthy(3).stages(tls, stage);
+    for (int i = 0; i < 8; i++) {
+      var nextTls = NextTlsStage.of(ensemble, state.build());
+      var next = NextAuthStage.of(ensemble, state.build());
+      restarts.add(nextTls + " " + next.certificate() + " " + next.login());
+      state.stages(nextTls, next);
+      IntStream.rangeClosed(1, 3).forEach(id -> state.version(id, ensemble.version().toString()));
+    }
+    return restarts.stream().distinct().toList();
+  }
+
+  @Test
+  void firstNewMemberMatchesThePreviousServers() {
+    var ensemble =
+        adopted(
+            Optional.of(
+                new AuthSettings.PreviousServers(Optional.of("tls"), Optional.of("login"))));
+    var previousServers = ObservedStates.formedByOtherOperator(3).build();
+
+    assertThat(NextTlsStage.of(ensemble, previousServers)).isEqualTo(TlsStage.REQUIRED);
+    assertThat(NextAuthStage.of(ensemble, previousServers))
+        .isEqualTo(
+            new AuthStage(
+                AuthStage.Sasl.OFF, "", PreviousCertificate.PRESENTED, PreviousLogin.REQUIRED));
+    assertThat(rollingRestarts(ensemble, TlsStage.REQUIRED, PreviousCertificate.PRESENTED))
+        .containsExactly("REQUIRED PRESENTED REQUIRED");
+  }
+
+  @Test
+  void previousCertificateAndLoginAreRetiredOneStageAtATime() {
+    assertThat(
+            rollingRestarts(
+                adopted(Optional.empty()), TlsStage.REQUIRED, PreviousCertificate.PRESENTED))
+        .containsExactly("REQUIRED TRUSTED SENT", "REQUIRED NONE ACCEPTED", "REQUIRED NONE NONE");
+  }
+
+  @Test
+  void previousLoginStaysUntilTlsProtectsTheMembers() {
+    assertThat(
+            rollingRestarts(
+                adopted(Optional.empty()), TlsStage.ACCEPTING, PreviousCertificate.NONE))
+        .endsWith(
+            "DIALLING NONE REQUIRED",
+            "REQUIRED NONE REQUIRED",
+            "REQUIRED NONE SENT",
+            "REQUIRED NONE ACCEPTED",
+            "REQUIRED NONE NONE");
+  }
+
+  @Test
+  void nextStageWaitsForTheLastMemberOfTheCurrentOne() {
+    var sent =
+        new AuthStage(AuthStage.Sasl.OFF, "", PreviousCertificate.TRUSTED, PreviousLogin.SENT);
+    var required =
+        new AuthStage(
+            AuthStage.Sasl.OFF, "", PreviousCertificate.PRESENTED, PreviousLogin.REQUIRED);
+    var ensemble = adopted(Optional.empty());
+
+    assertThat(
+            NextAuthStage.of(
+                ensemble,
+                ObservedStates.healthy(3)
+                    .stages(TlsStage.REQUIRED, sent)
+                    .change(2, member -> member.auth = required)
+                    .build()))
+        .isEqualTo(sent);
+    assertThat(
+            NextAuthStage.of(
+                ensemble,
+                ObservedStates.healthy(3).stages(TlsStage.REQUIRED, sent).podMissing(2).build()))
+        .isEqualTo(sent);
+  }
+}
