@@ -7,7 +7,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The {@code adopt cutover} command. Replaces the servers of the source with the new members. */
 @Command(
@@ -20,11 +19,7 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExamples:%n",
     footer = {"  kubectl zk adopt cutover zk --keep-last", "  kubectl zk adopt cutover zk"})
 final class AdoptCutoverCommand implements Callable<Integer> {
-  @Parameters(
-      paramLabel = "NAME",
-      description =
-          "Name of the ZookeeperCluster, or of the source StatefulSet if both are in one namespace.")
-  private String name;
+  @Mixin private TakeoverName name;
 
   @Option(
       names = "--keep-last",
@@ -50,7 +45,7 @@ final class AdoptCutoverCommand implements Callable<Integer> {
     return options.run(
         context,
         steps -> {
-          var cutover = new Cutover(steps, Takeover.require(steps, name));
+          var cutover = new Cutover(steps, Takeover.require(steps, name.get()));
           (servicesOnly ? cutover.withoutPodNames() : cutover).run(keepLast);
         });
   }

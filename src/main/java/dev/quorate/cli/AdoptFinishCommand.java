@@ -7,7 +7,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /**
  * The {@code adopt finish} command. Detaches a migrated ensemble from the chart or tool that
@@ -26,11 +25,7 @@ import picocli.CommandLine.Parameters;
       "  kubectl zk adopt finish zk --delete-old-volumes"
     })
 final class AdoptFinishCommand implements Callable<Integer> {
-  @Parameters(
-      paramLabel = "NAME",
-      description =
-          "Name of the ZookeeperCluster, or of the source StatefulSet if both are in one namespace.")
-  private String name;
+  @Mixin private TakeoverName name;
 
   @Option(
       names = "--delete-old-volumes",
@@ -48,6 +43,7 @@ final class AdoptFinishCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     return options.run(
-        context, steps -> new Finish(steps, Takeover.require(steps, name)).run(deleteOldVolumes));
+        context,
+        steps -> new Finish(steps, Takeover.require(steps, name.get())).run(deleteOldVolumes));
   }
 }

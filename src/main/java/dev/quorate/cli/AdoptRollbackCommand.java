@@ -11,7 +11,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The {@code adopt rollback} command. Returns an ensemble to its previous owner. */
 @Command(
@@ -24,11 +23,7 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExamples:%n",
     footer = {"  kubectl zk adopt rollback zk --dry-run", "  kubectl zk adopt rollback zk"})
 final class AdoptRollbackCommand implements Callable<Integer> {
-  @Parameters(
-      paramLabel = "NAME",
-      description =
-          "Name of the ZookeeperCluster, or of the source StatefulSet if both are in one namespace.")
-  private String name;
+  @Mixin private TakeoverName name;
 
   @Option(
       names = "--image",
@@ -57,7 +52,8 @@ final class AdoptRollbackCommand implements Callable<Integer> {
         context,
         steps -> {
           var migration =
-              Takeover.find(steps, steps.api().namespace(), name).filter(Takeover::isMigration);
+              Takeover.find(steps, steps.api().namespace(), name.get())
+                  .filter(Takeover::isMigration);
           if (migration.isPresent()) {
             new Cutover(steps, migration.get()).rollBack();
             return;
@@ -65,7 +61,7 @@ final class AdoptRollbackCommand implements Callable<Integer> {
           var rollback =
               new InPlaceRollback(
                   steps,
-                  new ResourceNames(steps.api().namespace(), name, ""),
+                  new ResourceNames(steps.api().namespace(), name.get(), ""),
                   Optional.ofNullable(image));
           Optional.ofNullable(file).ifPresentOrElse(rollback::run, rollback::run);
         });

@@ -113,6 +113,7 @@ final class MigrationFixture implements AutoCloseable {
         sequencers.add(new SequentialWriter(source.podAddresses()));
       }
     }
+    sequencers.forEach(SequentialWriter::awaitNextWrite);
   }
 
   @SuppressWarnings("try") // ZooKeeper.close() declares InterruptedException

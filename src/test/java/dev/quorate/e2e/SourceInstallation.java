@@ -35,7 +35,7 @@ record SourceInstallation(String label, String name, String service, Installer i
                 : chart(folder, namespace, kind.manifests(namespace, name)));
   }
 
-  private static String chart(Path folder, String namespace, String manifests) throws IOException {
+  static String chart(Path folder, String namespace, String manifests) throws IOException {
     var chart = folder.resolve("chart");
     Files.writeString(
         Files.createDirectories(chart.resolve("templates")).resolve("all.yaml"), manifests);

@@ -26,7 +26,7 @@ final class TestBucket implements AutoCloseable {
           "AWS_ACCESS_KEY_ID: %s, AWS_SECRET_ACCESS_KEY: %s"
               .formatted(S3TestServer.USER, S3TestServer.PASSWORD));
 
-  private final TestEnvironment env;
+  private final EnsembleOnCluster zk;
   private final Path folder;
   private final S3TestServer store;
   private final Path files;
@@ -35,13 +35,18 @@ final class TestBucket implements AutoCloseable {
    * @param folder an empty folder
    */
   TestBucket(TestEnvironment env, Path folder) throws IOException {
-    this.env = env;
+    this(env, env.zk(), folder);
+  }
+
+  /** Creates the Secrets in the namespace of the given ensemble. */
+  TestBucket(TestEnvironment env, EnsembleOnCluster zk, Path folder) throws IOException {
+    this.zk = zk;
     this.folder = folder;
     store =
         S3TestServer.start(
             Files.createDirectory(folder.resolve("store")), env.cluster().nodeAddress());
     files = store.bucketFolder("backups").resolve("prod/zk");
-    env.zk().apply(CREDENTIALS);
+    zk.apply(CREDENTIALS);
     setEncryptionKeys(KEY);
   }
 
@@ -57,7 +62,7 @@ final class TestBucket implements AutoCloseable {
 
   /** Writes the encryption keys into the Secret, the current one first. */
   void setEncryptionKeys(String... keys) {
-    env.zk().apply(secret("backup-key", "key: \"%s\"".formatted(String.join("\\n", keys))));
+    zk.apply(secret("backup-key", "key: \"%s\"".formatted(String.join("\\n", keys))));
   }
 
   /** Returns the backup storage as it is written in a spec. */

@@ -150,6 +150,9 @@ public final class ExternalCa {
             .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names))
             .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(keyPurpose));
     for (var extension : extensions) {
+      if (builder.hasExtension(extension.getExtnId())) {
+        builder.removeExtension(extension.getExtnId());
+      }
       builder.addExtension(extension);
     }
     var secretData = new TreeMap<String, String>();

@@ -38,7 +38,7 @@ final class AdoptionBlockers {
     }
     List<String> blockers = new ArrayList<>();
     checkMembers(source, blockers);
-    blockers.addAll(SecurityBlockers.of(source));
+    blockers.addAll(SecurityBlockers.of(source, mode));
     source.objects().ifPresent(objects -> checkOwner(objects, blockers));
     if (mode.inPlace()) {
       checkInPlaceAdoption(source, source.objects().orElseThrow(), blockers);

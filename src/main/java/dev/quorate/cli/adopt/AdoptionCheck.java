@@ -9,6 +9,7 @@ import dev.quorate.ensemble.validation.context.VersionTable;
 import dev.quorate.model.ZooKeeperVersion;
 import dev.quorate.tables.BundledTables;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,7 @@ public record AdoptionCheck(
           .violations()
           .forEach(violation ->
               blockers.add("The operator would reject the manifest: " + violation.message() + "."));
+      blockers.addAll(SecurityBlockers.ofSecrets(source, manifest, Instant.now()));
     }
     List<String> warnings = new ArrayList<>();
     findBlockedRelease(source.versions(), tables.versions())
@@ -48,6 +50,7 @@ public record AdoptionCheck(
             warnings.add(
                 problem
                     + " Restarts can trigger the bug, so give a newer image to adopt prepare and adopt rollback with --image."));
+    warnings.addAll(tlsWarnings(source));
     String policies = "";
     if (source.objects().isPresent()) {
       warnings.addAll(source.objects().get().owner().describe());
@@ -73,6 +76,22 @@ public record AdoptionCheck(
               .formatted(OperatorDefaults.builtIn().namespace()));
     }
     return new AdoptionCheck(source, mode, manifest, blockers, policies, warnings);
+  }
+
+  private static List<String> tlsWarnings(SourceEnsemble source) {
+    if (source.credentials().serverCertificate().isEmpty()) {
+      return List.of();
+    }
+    List<String> warnings = new ArrayList<>();
+    warnings.add(
+        "Members present a copy of the source's certificate to clients, and nothing renews that copy. Replace it before it expires"
+            + " (docs/how-to/migrate-secured.md).");
+    if (source.settings().find("ssl.clientAuth").orElse("need").equalsIgnoreCase("need")) {
+      warnings.add(
+          "The source's TLS port requires a client certificate, but members also accept clients without one there, as on the"
+              + " plaintext port. To reject them, set spec.tls.clients to Required after the adoption.");
+    }
+    return warnings;
   }
 
   /** Describes the bug of a ZooKeeper release that the operator refuses to run. */

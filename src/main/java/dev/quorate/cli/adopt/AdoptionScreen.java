@@ -1,6 +1,7 @@
 package dev.quorate.cli.adopt;
 
 import dev.quorate.cli.adopt.manifest.AdoptionMode;
+import dev.quorate.cli.adopt.source.SourceCredentials;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
 import dev.quorate.cli.text.ColorMode;
 import dev.quorate.cli.text.TextPage;
@@ -101,13 +102,32 @@ public record AdoptionScreen(AdoptionCheck check, ColorMode colorMode) {
           "ACLs will be enforced; the source ignores them (skipACL). A client without permission for a"
               + " znode will get NoAuth. Check the ACLs of your applications with getAcl first.");
     }
+    if (mode.inPlace()) {
+      effects.addAll(effectsOfCredentials(source.credentials()));
+    }
     effects.add(
-        "The members will run the operator's default ZooKeeper version, unless you set spec.version.");
+        mode.inPlace() && source.credentials().hasSasl()
+            ? "The members will run the ZooKeeper version in spec.version, which is safe for SASL."
+            : "The members will run the operator's default ZooKeeper version, unless you set spec.version.");
     effects.add(
         mode.inPlace()
             ? "Pod names, volumes and the addresses of the client Services do not change."
             : "The new members have new DNS names, and the source servers must be able to reach"
                 + " them on ports 2888 and 3888. The source volumes are not changed.");
+    return effects;
+  }
+
+  private static List<String> effectsOfCredentials(SourceCredentials credentials) {
+    List<String> effects = new ArrayList<>();
+    if (credentials.hasSasl() || credentials.needsTls()) {
+      effects.add(
+          "Clients keep their logins, certificates, CA and ports. The manifest contains no credentials; adopt start copies them"
+              + " from the source to the Secrets that it names.");
+    }
+    if (credentials.needsTls()) {
+      effects.add(
+          "After adopt finish, the members restart up to five more times, to use the operator's certificates between them.");
+    }
     return effects;
   }
 }

@@ -19,7 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -36,12 +38,16 @@ final class NetworkPolicyReview {
   private final PodTraffic servers;
   private final PodTraffic members;
   private final PodTraffic operator;
+  private final boolean membersUseTls;
+  private final OptionalInt sourceTlsPort;
 
   NetworkPolicyReview(SourceEnsemble source, AdoptionMode mode, Map<String, String> memberLabels) {
     var objects = source.objects().orElseThrow();
     var statefulSet = objects.statefulSet();
     var policies = objects.neighborsOfType(NetworkPolicy.class).toList();
     cluster = mode.name();
+    membersUseTls = source.credentials().needsTls();
+    sourceTlsPort = source.settings().tlsClientPort();
     servers =
         new PodTraffic(
             source.namespace(),
@@ -56,7 +62,8 @@ final class NetworkPolicyReview {
             mode.namespace(),
             memberLabels,
             new LabelSelector(List.of(), Map.of(Labels.CLUSTER, cluster)),
-            ServerPort.ALL.stream().collect(Collectors.toMap(ServerPort::name, ServerPort::number)),
+            Stream.concat(ServerPort.ALL.stream(), Stream.of(ServerPort.TLS_CLIENT))
+                .collect(Collectors.toMap(ServerPort::name, ServerPort::number)),
             policies);
     operator =
         new PodTraffic(
@@ -96,11 +103,13 @@ final class NetworkPolicyReview {
             .add(new NetworkPolicyEgressRule(ports(SERVER_PORTS), List.of(peer.asPeer())));
       }
     }
-    if (!pods.acceptsFrom(operator, ServerLine.CLIENT_PORT)) {
+    var operatorPorts =
+        membersUseTls && pods.equals(members)
+            ? List.of(ServerLine.CLIENT_PORT, ServerLine.TLS_CLIENT_PORT)
+            : List.of(ServerLine.CLIENT_PORT);
+    if (!operatorPorts.stream().allMatch(port -> pods.acceptsFrom(operator, port))) {
       spec.getIngress()
-          .add(
-              new NetworkPolicyIngressRule(
-                  List.of(operator.asPeer()), ports(List.of(ServerLine.CLIENT_PORT))));
+          .add(new NetworkPolicyIngressRule(List.of(operator.asPeer()), ports(operatorPorts)));
     }
     if (pods.equals(members)) {
       addRulesOfSource(spec);
@@ -110,14 +119,12 @@ final class NetworkPolicyReview {
 
   /** The members also need what only the source's own policies allow: clients and DNS. */
   private void addRulesOfSource(NetworkPolicySpec spec) {
-    var clientPort = ports(List.of(ServerLine.CLIENT_PORT));
-    for (var clients : servers.admittedPeers(ServerLine.CLIENT_PORT)) {
-      if (members.isIngressRestricted()
-          && members.admittedPeers(ServerLine.CLIENT_PORT).stream()
-              .noneMatch(known -> known.isEmpty() || known.equals(clients))) {
-        spec.getIngress().add(new NetworkPolicyIngressRule(clients, clientPort));
-      }
-    }
+    admitClients(spec, ServerLine.CLIENT_PORT, ServerLine.CLIENT_PORT);
+    // A Service that names its target port sends TLS clients to the members' own TLS port.
+    sourceTlsPort.ifPresent(port ->
+        IntStream.of(port, ServerLine.TLS_CLIENT_PORT)
+            .distinct()
+            .forEach(memberPort -> admitClients(spec, port, memberPort)));
     if (!members.mayUsePort(DNS_PORT)) {
       spec.getEgress()
           .add(
@@ -127,6 +134,16 @@ final class NetworkPolicyReview {
                           new NetworkPolicyPort(null, new IntOrString(DNS_PORT), protocol))
                       .toList(),
                   List.of()));
+    }
+  }
+
+  private void admitClients(NetworkPolicySpec spec, int sourcePort, int memberPort) {
+    for (var clients : servers.admittedPeers(sourcePort)) {
+      if (members.isIngressRestricted()
+          && members.admittedPeers(memberPort).stream()
+              .noneMatch(known -> known.isEmpty() || known.equals(clients))) {
+        spec.getIngress().add(new NetworkPolicyIngressRule(clients, ports(List.of(memberPort))));
+      }
     }
   }
 

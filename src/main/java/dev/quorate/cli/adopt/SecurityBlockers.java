@@ -1,9 +1,20 @@
 package dev.quorate.cli.adopt;
 
+import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.cli.adopt.manifest.AdoptionManifest;
+import dev.quorate.cli.adopt.manifest.AdoptionMode;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
 import dev.quorate.cli.adopt.source.SourceInstaller;
+import dev.quorate.ensemble.certificate.ExternalServerCertificate;
+import dev.quorate.ensemble.certificate.MemberCredentials;
+import dev.quorate.ensemble.validation.AuthMapper;
+import dev.quorate.model.ResourceNames;
+import dev.quorate.model.SecretData;
+import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -11,11 +22,10 @@ import java.util.stream.Stream;
  * communicate with members, or its clients could not use them.
  */
 final class SecurityBlockers {
-  private static final String JAAS_OPTION = "-Djava.security.auth.login.config";
-  private static final String DISABLE_TLS =
-      "Disable it on the source first, and set spec.tls after the migration; or import the data offline (docs/how-to/migrate-offline.md).";
   private static final String OPEN_ACLS =
       "ACLs remain when SASL is disabled, and clients then get NoAuth. Replace all sasl entries with setAcl while a SASL login still works";
+  private static final String BUILT_IN_PROVIDERS =
+      "x509|org\\.apache\\.zookeeper\\.server\\.auth\\.(SASL|X509|Digest|IP)AuthenticationProvider";
 
   /**
    * A feature that members cannot take over.
@@ -26,35 +36,29 @@ final class SecurityBlockers {
 
   private static final List<Feature> FEATURES =
       List.of(
-          new Feature("uses TLS between its servers", "sslQuorum|portUnification", DISABLE_TLS),
           new Feature(
-              "accepts TLS connections from clients",
-              "secureClientPort|client\\.portUnification",
-              DISABLE_TLS),
+              "rejects clients without a login",
+              "sessionRequireClientSASLAuth|enforce\\.auth\\.enabled",
+              "The operator must read from the old servers without a login. Disable the setting on the source, which keeps its ACLs"
+                  + " in force, and set spec.sasl.clients or spec.tls.clients to Required after the adoption."),
           new Feature(
-              "uses SASL between its servers",
-              "quorum\\.auth\\.enableSasl",
-              "Disable it on the source first."),
-          new Feature(
-              "authenticates clients with SASL or a custom provider",
-              "authProvider\\..*|requireClientAuthScheme|sessionRequireClientSASLAuth|enforce\\.auth\\.enabled|"
-                  + JAAS_OPTION,
-              OPEN_ACLS
-                  + ". Then disable it on the source and in its clients. After the migration, use ZookeeperUser resources."),
+              "uses a custom authentication provider or TLS context",
+              "authProvider\\..*|ssl\\.authProvider|ssl\\.(quorum\\.)?context\\.supplier\\.class",
+              "Move its clients and ACLs to SASL, certificates or the digest scheme, and remove the setting."),
           new Feature(
               "has a superuser",
-              "DigestAuthenticationProvider\\.superDigest|(X509AuthenticationProvider\\.)?superUser",
+              "DigestAuthenticationProvider\\.superDigest|(X509AuthenticationProvider\\.)?superUser(\\..*)?|letAnySaslUserDoX"
+                  + "|SASLAuthenticationProvider\\.superPassword",
               "Clients that log in as that user would get NoAuth. Give them access through ACLs, and remove the setting."));
 
   private SecurityBlockers() {}
 
-  static List<String> of(SourceEnsemble source) {
+  static List<String> of(SourceEnsemble source, AdoptionMode mode) {
     var settings = source.settings();
     var enabled =
-        Stream.concat(
-                settings.config().keySet().stream().filter(settings::isEnabled),
-                settings.jvmOptions().stream().map(option -> option.replaceFirst("=.*", "")))
-            .distinct()
+        settings.config().keySet().stream()
+            .filter(settings::isEnabled)
+            .filter(key -> !settings.config().get(key).matches(BUILT_IN_PROVIDERS))
             .toList();
     List<String> blockers = new ArrayList<>();
     for (var feature : FEATURES) {
@@ -65,15 +69,64 @@ final class SecurityBlockers {
                 .formatted(feature.description(), String.join(", ", keys), feature.remedy()));
       }
     }
+    if (settings.tlsClientPort().isPresent()
+        && settings.find("clientPort").isEmpty()
+        && source.servingMembers().findAny().isEmpty()) {
+      blockers.add(
+          "The source has no plaintext port, which the operator needs until the adoption is finished. Set clientPort=2181 on the"
+              + " source, and set spec.tls.clients to Required after the adoption.");
+    }
+    if (!mode.inPlace() && !settings.securityKeys().isEmpty()) {
+      blockers.add(
+          ("The source uses SASL or TLS (%s), so it can only be adopted in place (docs/how-to/migrate-secured.md). If that is not"
+                  + " possible, disable both on the source, or import its data offline (docs/how-to/migrate-offline.md).")
+              .formatted(String.join(", ", settings.securityKeys())));
+    } else if (!source.credentials().problems().isEmpty()) {
+      blockers.addAll(source.credentials().problems());
+    } else if (!source.credentials().hasSasl()) {
+      findSaslAcls(source).ifPresent(blockers::add);
+    }
+    return blockers;
+  }
+
+  private static Optional<String> findSaslAcls(SourceEnsemble source) {
     var withSasl = new ArrayList<>(source.acls().withSasl());
     // Bitnami's image restricts this znode to its SASL users at the first start.
     if (source.installer() == SourceInstaller.BITNAMI && source.acls().denied().contains("/")) {
       withSasl.add("/");
     }
-    if (!withSasl.isEmpty()) {
-      blockers.add(
-          "The ACLs of %s require SASL. %s.".formatted(String.join(", ", withSasl), OPEN_ACLS));
+    return Optional.of(
+            "The ACLs of %s require SASL. %s.".formatted(String.join(", ", withSasl), OPEN_ACLS))
+        .filter(_ -> !withSasl.isEmpty());
+  }
+
+  /** Applies the operator's checks to the Secrets that {@code adopt start} would create. */
+  static List<String> ofSecrets(SourceEnsemble source, AdoptionManifest manifest, Instant now) {
+    ZookeeperCluster cluster = manifest.resource();
+    var problems =
+        MemberCredentials.collect(
+                new ResourceNames(source.namespace(), source.name(), ""),
+                AuthMapper.toAuth(cluster.getSpec(), cluster.getMetadata()),
+                name -> Optional.ofNullable(manifest.credentials().secrets().get(name)),
+                List.of(),
+                now)
+            .problems();
+    return Stream.concat(problems.stream(), checkServerCertificate(source, now).stream())
+        .map(problem ->
+            "The operator would reject the copy of the source's credentials: %s. Correct that on the source first."
+                .formatted(problem))
+        .toList();
+  }
+
+  private static Optional<String> checkServerCertificate(SourceEnsemble source, Instant now) {
+    var data = source.credentials().serverCertificate();
+    try {
+      if (data.isPresent()) {
+        var _ = ExternalServerCertificate.read(SecretData.decodeAll(data.get()), now);
+      }
+      return Optional.empty();
+    } catch (GeneralSecurityException e) {
+      return Optional.of("spec.tls.certificate, from ssl.keyStore.location: " + e.getMessage());
     }
-    return blockers;
   }
 }

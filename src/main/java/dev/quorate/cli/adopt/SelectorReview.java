@@ -32,6 +32,38 @@ record SelectorReview(
 
   /** Returns a message for each Service whose clients would reach no server. */
   List<String> blockers() {
+    return Stream.concat(plaintextBlockers(), tlsBlockers()).toList();
+  }
+
+  private Stream<String> tlsBlockers() {
+    return source.settings().tlsClientPort().stream()
+        .filter(_ -> mode.inPlace())
+        .boxed()
+        .flatMap(port -> objects().services().flatMap(service -> checkTls(service, port).stream()));
+  }
+
+  /** Members listen on the source's TLS port too, but that port has no name. */
+  private Optional<String> checkTls(Service service, int tlsPort) {
+    var targets = targetsOf(service, tlsPort);
+    String name = service.getMetadata().getName();
+    if (targets.isEmpty()) {
+      return Optional.empty();
+    }
+    if (!List.of(ServerPort.TLS_CLIENT.name(), Integer.toString(tlsPort)).containsAll(targets)) {
+      return Optional.of(
+          "Service %s refers to the TLS port by a name that members do not have. Set its targetPort to %d."
+              .formatted(name, tlsPort));
+    }
+    return Optional.of(
+            ("Service %s would lose its endpoints, because it has no plaintext port by which the operator could take it over. Add the"
+                    + " port 2181 to it; in Bitnami's chart, set service.disableBaseClientPort to false.")
+                .formatted(name))
+        .filter(_ ->
+            !SourceObjects.isClientService(service, objects().statefulSet())
+                && !SourceObjects.selects(service, memberLabels, mode.name()));
+  }
+
+  private Stream<String> plaintextBlockers() {
     return objects()
         .services()
         .filter(service -> hasClients(service) && losesClients(service))
@@ -41,8 +73,7 @@ record SelectorReview(
                     service.getMetadata().getName(),
                     SourceObjects.isClientService(service, objects().statefulSet())
                         ? "Only a ClusterIP Service with port 2181 can route to a different namespace. Migrate within the namespace, or move its clients to a different Service and delete it."
-                        : "Name its client port \"client\" and make it select all servers, or move its clients to a different Service and delete it."))
-        .toList();
+                        : "Name its client port \"client\" and make it select all servers, or move its clients to a different Service and delete it."));
   }
 
   List<String> warnings() {
@@ -50,7 +81,10 @@ record SelectorReview(
         objects()
             .services()
             .filter(service ->
-                !hasClients(service) && !isGoverning(service) && !reachesMembers(service))
+                !hasClients(service)
+                    && !hasTlsClients(service)
+                    && !isGoverning(service)
+                    && !reachesMembers(service))
             .map(service ->
                 "Service %s will have no endpoints, because members have different labels or ports. If it is for metrics: %s"
                     .formatted(service.getMetadata().getName(), USE_MONITORING));
@@ -80,17 +114,26 @@ record SelectorReview(
   }
 
   private boolean hasClients(Service service) {
-    int clientPort = SourceEnsembleReader.clientPort(source.settings());
+    return !targetsOf(service, SourceEnsembleReader.clientPort(source.settings())).isEmpty();
+  }
+
+  private boolean hasTlsClients(Service service) {
+    return source.settings().tlsClientPort().stream()
+        .anyMatch(port -> !targetsOf(service, port).isEmpty());
+  }
+
+  /** Returns the target ports by which a Service other than the governing one leads to a port. */
+  private List<String> targetsOf(Service service, int clientPort) {
     var names =
         StatefulSetSettings.serverContainer(objects().statefulSet()).getPorts().stream()
             .filter(port -> port.getContainerPort() == clientPort)
             .map(ContainerPort::getName)
             .toList();
-    return !isGoverning(service)
-        && service.getSpec().getPorts().stream()
-            .map(SelectorReview::target)
-            .anyMatch(
-                target -> names.contains(target) || target.equals(Integer.toString(clientPort)));
+    return service.getSpec().getPorts().stream()
+        .filter(_ -> !isGoverning(service))
+        .map(SelectorReview::target)
+        .filter(target -> names.contains(target) || target.equals(Integer.toString(clientPort)))
+        .toList();
   }
 
   /** The operator or {@code adopt start} routes the other client Services to the members. */

@@ -12,6 +12,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
  * A client that uses an ordinary connect string and creates one sequential znode after another in a
@@ -28,13 +29,21 @@ public final class SequentialWriter implements AutoCloseable {
   private static final String PARENT = "/numbers";
 
   private final ZooKeeper client;
+  private final String parent;
   private final List<String> createdPaths = new CopyOnWriteArrayList<>();
   private final WriteGaps gaps = new WriteGaps();
   private final AtomicBoolean stopped = new AtomicBoolean();
   private final FutureTask<Void> task = new FutureTask<>(this::writeUntilStopped);
 
   public SequentialWriter(List<String> hosts) throws IOException {
-    client = new ZooKeeper(String.join(",", hosts), SESSION_MILLIS, _ -> {});
+    this(hosts, new ZKClientConfig(), PARENT);
+  }
+
+  /** Writes below the given znode, with settings such as a login. */
+  public SequentialWriter(List<String> hosts, ZKClientConfig config, String parent)
+      throws IOException {
+    this.parent = parent;
+    client = new ZooKeeper(String.join(",", hosts), SESSION_MILLIS, _ -> {}, config);
     Thread.startVirtualThread(task);
   }
 
@@ -43,7 +52,7 @@ public final class SequentialWriter implements AutoCloseable {
       try {
         createdPaths.add(
             client.create(
-                PARENT + "/number-",
+                parent + "/number-",
                 new byte[0],
                 ZooDefs.Ids.OPEN_ACL_UNSAFE,
                 CreateMode.PERSISTENT_SEQUENTIAL));
@@ -60,7 +69,7 @@ public final class SequentialWriter implements AutoCloseable {
 
   private void createParent() throws KeeperException, InterruptedException {
     try {
-      client.create(PARENT, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      client.create(parent, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     } catch (KeeperException.NodeExistsException | KeeperException.ConnectionLossException _) {
       // The next write shows whether the parent exists.
     }

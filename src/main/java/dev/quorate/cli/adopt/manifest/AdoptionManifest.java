@@ -14,10 +14,8 @@ import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.ensemble.validation.context.Violation;
 import dev.quorate.ensemble.validation.rule.OriginRules;
-import dev.quorate.model.ApiVersions;
 import dev.quorate.model.DataSize;
 import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
 import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerLine;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -32,18 +30,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The ZookeeperCluster manifest that takes over an ensemble that runs without Quorate, with that
  * ensemble's settings carried over. It has been through the operator's validation.
  *
+ * @param yaml the ZookeeperCluster and its ZookeeperUsers, without any credential
  * @param notCarriedOver the settings that are changed or left out, each with advice on what to do
  * @param violations why the operator would reject the manifest
  */
 public record AdoptionManifest(
     String yaml,
     ZookeeperCluster resource,
+    CredentialsCarryOver credentials,
     List<String> notCarriedOver,
     List<Violation> violations) {
 
@@ -53,8 +53,11 @@ public record AdoptionManifest(
       ValidationTables tables,
       KubernetesSerialization json) {
     List<String> notes = new ArrayList<>();
-    var config = ConfigCarryOver.of(source.settings(), tables.configKeys(), notes);
-    Map<String, Object> spec = mode.inPlace() ? inPlaceSpec(source) : migrationSpec(source);
+    var config =
+        ConfigCarryOver.of(source.settings().withoutSecurity(), tables.configKeys(), notes);
+    var credentials = new CredentialsCarryOver(source.credentials(), mode);
+    Map<String, Object> spec =
+        mode.inPlace() ? inPlaceSpec(source, credentials, tables) : migrationSpec(source);
     spec.put("storage", storage(source, mode));
     putIfNotEmpty(spec, "config", config);
     addJvmAndPod(spec, source, mode, json, notes);
@@ -62,7 +65,7 @@ public record AdoptionManifest(
         .objects()
         .flatMap(SourceObjects::pravegaResource)
         .ifPresent(resource -> addPravegaFields(spec, resource, notes));
-    for (var violation : validate(spec, mode, tables, json, notes).violations()) {
+    for (var violation : validate(spec, credentials, mode, tables, json, notes).violations()) {
       // Without a key that affects the stored data, members might not be able to read it.
       String key = violation.field().replaceFirst("^spec\\.config\\.", "");
       if (!tables.configKeys().compatibility().containsKey(key) && config.remove(key) != null) {
@@ -70,29 +73,27 @@ public record AdoptionManifest(
       }
     }
     spec.remove("config", Map.of());
-    return validate(spec, mode, tables, json, notes);
+    return validate(spec, credentials, mode, tables, json, notes);
   }
 
   private static AdoptionManifest validate(
       Map<String, Object> spec,
+      CredentialsCarryOver credentials,
       AdoptionMode mode,
       ValidationTables tables,
       KubernetesSerialization json,
       List<String> notes) {
-    Map<String, Object> manifest = new LinkedHashMap<>();
-    manifest.put("apiVersion", Labels.GROUP + "/" + ApiVersions.PREFERRED);
-    manifest.put("kind", "ZookeeperCluster");
-    manifest.put(
-        "metadata", new TreeMap<>(Map.of("name", mode.name(), "namespace", mode.namespace())));
-    manifest.put("spec", spec);
+    var manifest = CredentialsCarryOver.manifest("ZookeeperCluster", mode.name(), mode, spec);
     var resource = json.convertValue(manifest, ZookeeperCluster.class);
     var result =
         new EnsembleValidator(tables)
             .validate(
                 resource, new ValidationContext(OperatorDefaults.builtIn(), Optional.empty()));
     return new AdoptionManifest(
-        json.asYaml(manifest),
+        json.asYaml(manifest)
+            + credentials.users().stream().map(json::asYaml).collect(Collectors.joining()),
         resource,
+        credentials,
         notes,
         result instanceof ValidationResult.Invalid invalid ? invalid.violations() : List.of());
   }
@@ -103,7 +104,8 @@ public record AdoptionManifest(
         Optional.ofNullable(resource.getSpec().pod()).map(pod -> pod.labels()).orElse(Map.of()));
   }
 
-  private static Map<String, Object> inPlaceSpec(SourceEnsemble source) {
+  private static Map<String, Object> inPlaceSpec(
+      SourceEnsemble source, CredentialsCarryOver credentials, ValidationTables tables) {
     var objects = source.objects().orElseThrow();
     Map<String, Object> adopt = new LinkedHashMap<>();
     adopt.put(
@@ -133,6 +135,7 @@ public record AdoptionManifest(
         .filter(id -> id != 1)
         .forEach(id -> spec.put("firstServerId", id));
     spec.put("replicas", objects.replicas());
+    credentials.addTo(spec, adopt, source.settings(), tables.versions());
     return spec;
   }
 
@@ -181,7 +184,7 @@ public record AdoptionManifest(
       List<String> notes) {
     var jvm =
         new JvmCarryOver(
-            source.settings().jvmOptions(),
+            source.settings().withoutSecurity().jvmOptions(),
             source
                 .objects()
                 .map(objects ->

@@ -5,6 +5,7 @@ import dev.quorate.cli.cluster.MemberScript;
 import dev.quorate.ensemble.state.Probed;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -14,20 +15,31 @@ import java.nio.charset.StandardCharsets;
 final class ServerProcess {
   private static final String SEPARATOR = "\n-- configuration\n";
 
+  /** Runs a command in the server's working directory, with its command line in {@code words}. */
+  private static final String AT_SERVER =
+      """
+      for process in /proc/[0-9]*; do
+        { mapfile -d '' -t words <"$process/cmdline"; } 2>/dev/null || continue
+        [[ ${words[0]##*/} == java && ${words[*]} =~ \\.(QuorumPeerMain|ZooKeeperServerMain|ZooKeeperStarter) ]] || continue
+        cd "$process/cwd" 2>/dev/null
+        @COMMAND@
+      done
+      echo 'no ZooKeeper process was found' >&2
+      exit 1
+      """;
+
   /** The configuration file is the last argument of the server. */
   private static final MemberScript READ =
       new MemberScript(
-          """
-          for process in /proc/[0-9]*; do
-            { mapfile -d '' -t words <"$process/cmdline"; } 2>/dev/null || continue
-            [[ ${words[0]##*/} == java && ${words[*]} =~ \\.(QuorumPeerMain|ZooKeeperServerMain|ZooKeeperStarter) ]] || continue
-            cd "$process/cwd" 2>/dev/null
-            printf '%s\\n' $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS "${words[@]:1}" $_JAVA_OPTIONS '-- configuration'
-            exec cat "${words[-1]}"
-          done
-          echo 'no ZooKeeper process was found' >&2
-          exit 1
-          """);
+          AT_SERVER.replace(
+              "@COMMAND@",
+              """
+              printf '%s\\n' $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS "${words[@]:1}" $_JAVA_OPTIONS '-- configuration'
+              exec cat "${words[-1]}"
+              """));
+
+  private static final MemberScript READ_FILE =
+      new MemberScript(AT_SERVER.replace("@COMMAND@", "exec cat -- \"$0\""));
 
   private ServerProcess() {}
 
@@ -39,6 +51,16 @@ final class ServerProcess {
       return Probed.unknown(String.valueOf(e.getMessage()));
     }
     return parse(output.toString(StandardCharsets.UTF_8));
+  }
+
+  static byte[] readFile(MemberScript.Target target, String path) throws IOException {
+    var output = new ByteArrayOutputStream();
+    try {
+      READ_FILE.run(target, stdout -> stdout.transferTo(output), path);
+    } catch (CommandException | KubernetesClientException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    return output.toByteArray();
   }
 
   static Probed<ServerSettings> parse(String output) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,6 +21,18 @@ import java.util.stream.Stream;
  */
 public record ServerSettings(SortedMap<String, String> config, List<String> jvmOptions) {
   public static final String WHITELIST = "4lw.commands.whitelist";
+
+  static final String JAAS = "java.security.auth.login.config";
+  static final String KRB5 = "java.security.krb5.conf";
+
+  private static final String SECURITY_SWITCHES =
+      "sslQuorum|(client\\.)?portUnification|secureClientPort|quorum\\.auth\\.enableSasl|requireClientAuthScheme";
+
+  /** The settings that {@code spec.sasl}, {@code spec.tls} and {@code spec.adopt} replace. */
+  private static final String SECURITY_SETTINGS =
+      SECURITY_SWITCHES
+          + "|ssl\\.(quorum\\.)?((key|trust)Store\\..*|clientAuth)|quorum\\.auth\\..*|authProvider\\..*|kerberos\\.remove.*"
+          + "|security\\.auth_to_local|sasl\\.serverconfig|client\\.secure|fips-mode";
 
   private static final Pattern PREFIXED = Pattern.compile("-Dzookeeper\\.([^=]+)=(.*)");
   private static final Pattern UNPREFIXED =
@@ -64,6 +77,52 @@ public record ServerSettings(SortedMap<String, String> config, List<String> jvmO
   /** Returns whether a setting is present and not disabled. */
   public boolean isEnabled(String key) {
     return !find(key).orElse("no").matches("(?i)no|false|-1|0");
+  }
+
+  /** Returns a system property without the prefix {@code zookeeper.}. The last one counts. */
+  Optional<String> findProperty(String name) {
+    String prefix = "-D" + name + "=";
+    return jvmOptions.reversed().stream()
+        .filter(option -> option.startsWith(prefix))
+        .map(option -> option.substring(prefix.length()))
+        .findFirst();
+  }
+
+  /** Returns the names of the settings that enable SASL or TLS. */
+  public List<String> securityKeys() {
+    return Stream.concat(
+            config.keySet().stream()
+                .filter(key -> key.matches(SECURITY_SWITCHES) && isEnabled(key)),
+            findProperty(JAAS).map(_ -> "-D" + JAAS).stream())
+        .toList();
+  }
+
+  /** Returns the port that accepts only TLS. */
+  public OptionalInt tlsClientPort() {
+    return find("secureClientPort").filter(port -> port.matches("[1-9]\\d{0,4}")).stream()
+        .mapToInt(Integer::parseInt)
+        .findFirst();
+  }
+
+  boolean acceptsTlsClients() {
+    return isEnabled("secureClientPort") || isEnabled("client.portUnification");
+  }
+
+  /** Returns the settings that remain when the credentials are carried over. */
+  public ServerSettings withoutSecurity() {
+    if (securityKeys().isEmpty()) {
+      return this;
+    }
+    var remaining = new TreeMap<>(config);
+    remaining.keySet().removeIf(key -> key.matches(SECURITY_SETTINGS));
+    if (acceptsTlsClients() || isEnabled("sslQuorum")) {
+      remaining.remove("serverCnxnFactory");
+    }
+    return new ServerSettings(
+        remaining,
+        jvmOptions.stream()
+            .filter(option -> !option.startsWith("-D" + JAAS) && !option.startsWith("-D" + KRB5))
+            .toList());
   }
 
   public String dataDir() {

@@ -26,6 +26,7 @@ public record SourceEnsemble(
     Optional<SourceObjects> objects,
     Map<String, Probed<SourceServer>> members,
     AclSample acls,
+    SourceCredentials credentials,
     List<String> unread) {
 
   public Stream<SourceServer> servingMembers() {

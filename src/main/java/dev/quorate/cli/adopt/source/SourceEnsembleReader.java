@@ -8,6 +8,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.ServerLine;
 import dev.quorate.zookeeper.AclSample;
 import dev.quorate.zookeeper.ConfReport;
+import dev.quorate.zookeeper.DigestMd5Login;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -81,8 +82,47 @@ public final class SourceEnsembleReader {
     var acls =
         firstServing(members)
             .map(pod -> pods.query(pod(pod), port, SourceEnsembleReader::readAcls));
+    var credentials =
+        settings.securityKeys().isEmpty() || members.isEmpty()
+            ? SourceCredentials.NONE
+            : readCredentials(statefulSet, members, port);
     return build(
-        name, SourceInstaller.of(statefulSet), settings, Optional.of(objects), members, acls);
+        name,
+        SourceInstaller.of(statefulSet),
+        settings,
+        Optional.of(objects),
+        members,
+        acls,
+        credentials);
+  }
+
+  private SourceCredentials readCredentials(
+      StatefulSet statefulSet, Map<String, Probed<SourceServer>> members, int port) {
+    var servers =
+        members.keySet().stream()
+            .map(pod -> target(statefulSet, pod))
+            .map(target ->
+                new SourceCredentialsReader.Server(
+                    target.pod(),
+                    ServerProcess.read(target),
+                    path -> ServerProcess.readFile(target, path)))
+            .toList();
+    var pod = pod(firstServing(members).orElse(servers.getFirst().pod()));
+    return SourceCredentialsReader.read(
+        servers,
+        (login, password) ->
+            pods.query(
+                pod,
+                port,
+                (host, localPort) ->
+                    SourceServer.serving(
+                        new DigestMd5Login(login, password)
+                            .tryAt(host, localPort, SourceServer.TIMEOUT))));
+  }
+
+  private MemberScript.Target target(StatefulSet statefulSet, String pod) {
+    return new MemberScript.Target(
+        client, namespace, pod, StatefulSetSettings.serverContainer(statefulSet).getName());
   }
 
   /**
@@ -107,7 +147,8 @@ public final class SourceEnsembleReader {
         ServerSettings.of(Map.of(), List.of()),
         Optional.empty(),
         members,
-        acls);
+        acls,
+        SourceCredentials.NONE);
   }
 
   private static ServerLine.ClientPort parseAddress(String address) {
@@ -125,12 +166,7 @@ public final class SourceEnsembleReader {
 
   private ServerSettings readSettings(StatefulSetSettings template) {
     var statefulSet = template.statefulSet();
-    var target =
-        new MemberScript.Target(
-            client,
-            namespace,
-            statefulSet.getMetadata().getName() + "-0",
-            StatefulSetSettings.serverContainer(statefulSet).getName());
+    var target = target(statefulSet, statefulSet.getMetadata().getName() + "-0");
     return switch (ServerProcess.read(target)) {
       case Probed.Known<ServerSettings>(var settings) -> settings;
       case Probed.Unknown<ServerSettings>(String reason) -> {
@@ -159,12 +195,13 @@ public final class SourceEnsembleReader {
       ServerSettings settings,
       Optional<SourceObjects> objects,
       Map<String, Probed<SourceServer>> members,
-      Optional<Probed<AclSample>> acls) {
+      Optional<Probed<AclSample>> acls,
+      SourceCredentials credentials) {
     if (acls.orElse(null) instanceof Probed.Unknown<AclSample>(String reason)) {
       unread.add("It is unknown whether znodes have sasl ACLs: " + reason + ".");
     }
     var sample = acls.flatMap(Probed::ifKnown).orElse(new AclSample(List.of(), List.of()));
-    if (!sample.denied().isEmpty()) {
+    if (!sample.denied().isEmpty() && !credentials.hasSasl()) {
       unread.add(
           "The ACLs of %s require a login. If they or any deeper ACLs use the sasl scheme, clients will get NoAuth."
               .formatted(String.join(", ", sample.denied())));
@@ -182,6 +219,7 @@ public final class SourceEnsembleReader {
         objects,
         members,
         sample,
+        credentials,
         List.copyOf(unread));
   }
 }

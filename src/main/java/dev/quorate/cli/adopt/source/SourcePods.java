@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.function.BiFunction;
 
-/** Queries the ZooKeeper servers in pods from the user's machine, whoever created the pods. */
+/** Queries ZooKeeper servers from the user's machine. It works for source pods and for members. */
 public record SourcePods(KubernetesClient client, MemberRoutes routes) {
 
   /**

@@ -115,10 +115,33 @@ public record Finish(Steps steps, Takeover takeover) {
     if (!names().origin().isAdoptedStatefulSet()) {
       new PravegaOwnership(steps, statefulSet).leftovers().forEach(this::delete);
     }
+    retirePreviousCredentials();
     saved.ifPresent(_ ->
         steps.change(
             "Delete Secret %s; you cannot roll back without it".formatted(names().rollbackSecret()),
             () -> SavedObjects.secret(steps, names()).delete()));
+  }
+
+  private void retirePreviousCredentials() {
+    var members = takeover.resource().require().getSpec().adopt().members();
+    if (members == null) {
+      return;
+    }
+    steps.change(
+        "Remove spec.adopt.members; the operator now restarts the members up to five times, until they use only its certificates",
+        () -> takeover.patch("{\"spec\":{\"adopt\":{\"members\":null}}}"));
+    steps.say(
+        "If the ZookeeperCluster is in Git, remove spec.adopt.members there now. Otherwise the next sync restores it, and the members"
+            + " return to the previous credentials.");
+    String secrets =
+        Stream.of(members.tlsSecretName(), members.saslSecretName())
+            .filter(Objects::nonNull)
+            .collect(Collectors.joining(" "));
+    if (!secrets.isEmpty()) {
+      steps.say(
+          "When the ensemble is Ready again, delete the previous credentials: kubectl -n %s delete secret %s"
+              .formatted(names().namespace(), secrets));
+    }
   }
 
   /** Returns the object that a chart or a GitOps tool has applied. */

@@ -1,14 +1,17 @@
 package dev.quorate.cli.adopt.steps;
 
+import dev.quorate.api.AdoptedMembersSpec;
 import dev.quorate.api.ZookeeperClusterSpec;
 import dev.quorate.cli.adopt.SourceNameRedirector;
 import dev.quorate.cli.adopt.source.SourceInstaller;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.TlsStage;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -19,6 +22,8 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -88,6 +93,7 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
         "Restore the previous Services and PodDisruptionBudget, and delete the operator's objects",
         objects::restore);
     pravega.restore();
+    new CopiedCredentials(steps, names).delete();
     steps.change(
         "Delete Secret " + names.rollbackSecret(),
         () -> SavedObjects.secret(steps, names).delete());
@@ -137,6 +143,7 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
         "Remove the operator's labels from the PVCs",
         () -> AdoptedObjects.releasePvcs(steps, names));
     new PravegaOwnership(steps, live.get()).restore();
+    new CopiedCredentials(steps, names).delete();
     steps.conclude(
         "%s runs with its own StatefulSet. No pod was restarted.".formatted(names.cluster()));
   }
@@ -153,19 +160,52 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
   private void requireUnchangedLayout(ZookeeperClusterSpec spec, StatefulSet previous) {
     requireAdopted(spec);
     int replicas = Optional.ofNullable(previous.getSpec().getReplicas()).orElse(1);
-    boolean hasTls =
-        spec.tls() != null
-            || pods().stream()
-                .anyMatch(pod -> pod.getMetadata().getAnnotations().containsKey(Labels.TLS));
+    requirePreviousCredentials(spec);
     boolean isScaled =
         takeover().memberPods().size() > replicas
             || Optional.ofNullable(spec.replicas()).orElse(3) != replicas;
-    if (hasTls || isScaled) {
+    if (isScaled) {
       throw new CommandException(
-          ("Nothing was changed. The source had %d servers, no observers and no TLS. Return spec.replicas, spec.observers and spec.tls"
+          ("Nothing was changed. The source had %d servers and no observers. Return spec.replicas and spec.observers"
                   + " to that state, and wait until the operator has finished.")
               .formatted(replicas));
     }
+  }
+
+  private void requirePreviousCredentials(ZookeeperClusterSpec spec) {
+    var members = spec.adopt().members();
+    var annotations =
+        pods().stream()
+            .filter(InPlaceRollback::isMember)
+            .map(pod -> pod.getMetadata().getAnnotations())
+            .toList();
+    if (members == null
+        && (spec.tls() != null || annotations.stream().anyMatch(a -> a.containsKey(Labels.TLS)))) {
+      throw new CommandException(
+          "Nothing was changed. The members use the operator's certificates, which the previous servers do not trust. If the source had"
+              + " no TLS and no SASL between its servers, remove spec.tls. Otherwise a rollback works only while spec.adopt.members is set.");
+    }
+    if (members != null && !annotations.stream().allMatch(a -> isCompatible(a, members))) {
+      throw new CommandException(
+          "Nothing was changed, because some members do not use the credentials in spec.adopt.members. Wait until the operator has finished.");
+    }
+    if (spec.sasl() != null
+        && spec.sasl().kerberos() == null
+        && Objects.requireNonNullElse(spec.adopt().logins(), List.of()).isEmpty()) {
+      throw new CommandException(
+          "Nothing was changed. The source had no SASL logins, so clients with a login would fail permanently. Remove spec.sasl, and wait"
+              + " until the operator has finished.");
+    }
+  }
+
+  private static boolean isCompatible(Map<String, String> annotations, AdoptedMembersSpec members) {
+    var stage = AuthStage.of(annotations);
+    boolean tlsFits =
+        members.tlsSecretName() == null
+            ? TlsStage.ACCEPTING.text().equals(annotations.get(Labels.TLS))
+            : stage.certificate() == AuthStage.PreviousCertificate.PRESENTED;
+    return tlsFits
+        && (members.saslSecretName() == null || stage.login() == AuthStage.PreviousLogin.REQUIRED);
   }
 
   private void deleteCluster() {

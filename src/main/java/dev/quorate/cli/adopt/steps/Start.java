@@ -19,9 +19,8 @@ public record Start(Steps steps) {
    * @param check examines the source
    */
   public void run(String source, ResourceNames target, Supplier<AdoptionCheck> check) {
-    var takeover =
-        Takeover.find(steps, target.namespace(), target.cluster())
-            .orElseGet(() -> create(check.get()));
+    var existing = Takeover.find(steps, target.namespace(), target.cluster());
+    var takeover = existing.orElseGet(() -> create(check.get()));
     if (!takeover.names().cluster().equals(source)
         && takeover.source().filter(place -> place.name().equals(source)).isEmpty()) {
       throw new CommandException(
@@ -31,6 +30,7 @@ public record Start(Steps steps) {
     if (takeover.isMigration()) {
       follow(takeover);
     } else if (takeover.names().isAdopted()) {
+      existing.ifPresent(_ -> completeCredentials(takeover, check));
       adopt(takeover);
     } else {
       throw new CommandException(
@@ -39,16 +39,38 @@ public record Start(Steps steps) {
     }
   }
 
-  private Takeover create(AdoptionCheck check) {
+  /** A manifest that the user or a GitOps tool has applied names Secrets that it cannot contain. */
+  private void completeCredentials(Takeover takeover, Supplier<AdoptionCheck> check) {
+    var copies = new CopiedCredentials(steps, takeover.names());
+    if (copies.areMissing(takeover.resource().require())) {
+      var result = check.get();
+      requireNoBlockers(result);
+      copies.createSecrets(result.manifest().credentials());
+      copies.createUsers(result.manifest().credentials());
+      steps.await(() ->
+          Optional.of(takeover.readyEvenIfStalled())
+              .filter(ready -> Takeover.is(ready, Reason.CREDENTIALS_INVALID))
+              .map(ChangeProgress::describe));
+    }
+  }
+
+  private static void requireNoBlockers(AdoptionCheck check) {
     if (!check.blockers().isEmpty()) {
       throw new Steps.Stopped(
           "Nothing was changed. Fix these problems first:\n- "
               + String.join("\n- ", check.blockers()));
     }
+  }
+
+  private Takeover create(AdoptionCheck check) {
+    requireNoBlockers(check);
     check.warnings().forEach(warning -> steps.say("Warning: " + warning));
     check.source().unread().forEach(warning -> steps.say("Warning: " + warning));
     var cluster = check.manifest().resource();
     var takeover = Takeover.of(steps, cluster);
+    var copies = new CopiedCredentials(steps, takeover.names());
+    copies.createSecrets(check.manifest().credentials());
+    copies.createUsers(check.manifest().credentials());
     steps.change(
         "Create the ZookeeperCluster %s that kubectl zk adopt check prints"
             .formatted(takeover.names().qualifiedName()),

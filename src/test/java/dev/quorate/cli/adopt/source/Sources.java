@@ -17,6 +17,8 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,8 @@ public final class Sources {
   private DataSize data = new DataSize(10, 0, 0);
   private String version = "3.9.5";
   private boolean prepared;
+  private final Map<String, byte[]> files = new TreeMap<>();
+  private Probed<Boolean> loginResult = Probed.known(true);
 
   private Sources(SourceKind kind) {
     this.kind = kind;
@@ -115,6 +119,40 @@ public final class Sources {
                 commandLine.replace(' ', '\n') + "\n-- configuration\n" + directories + zooCfg)
             .ifKnown();
     return this;
+  }
+
+  /** Adds a file to all servers, or to one if the path starts with a pod name and a colon. */
+  public Sources file(String path, byte[] content) {
+    files.put(path, content);
+    return this;
+  }
+
+  public Sources file(String path, String text) {
+    return file(path, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Sets what the servers answer to each login. */
+  public Sources loginResult(Probed<Boolean> result) {
+    loginResult = result;
+    return this;
+  }
+
+  private SourceCredentials credentials() {
+    if (process.orElseGet(template()::read).securityKeys().isEmpty()) {
+      return SourceCredentials.NONE;
+    }
+    var settings = process.map(Probed::known).orElse(Probed.unknown("exec is forbidden"));
+    return SourceCredentialsReader.read(
+        Stream.of("zk-0", "zk-1")
+            .map(pod ->
+                new SourceCredentialsReader.Server(
+                    pod,
+                    settings,
+                    path ->
+                        Optional.ofNullable(files.getOrDefault(pod + ":" + path, files.get(path)))
+                            .orElseThrow(() -> new IOException(path + " does not exist"))))
+            .toList(),
+        (_, _) -> loginResult);
   }
 
   public Sources pravegaResource(String yaml) {
@@ -195,6 +233,7 @@ public final class Sources {
         Optional.of(sourceObjects),
         members,
         acls,
+        credentials(),
         List.of());
   }
 
