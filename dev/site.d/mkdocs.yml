@@ -131,6 +131,7 @@ nav:
       - docs/runbooks/ReadOnlyMember.md
       - docs/runbooks/RecordTooLarge.md
       - docs/runbooks/RequestQueue.md
+      - docs/runbooks/SaslLoginFailures.md
       - docs/runbooks/SessionsExpiring.md
       - docs/runbooks/SlowElection.md
       - docs/runbooks/SlowLogDisk.md

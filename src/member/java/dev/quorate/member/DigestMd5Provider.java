@@ -28,7 +28,10 @@ public final class DigestMd5Provider extends Provider implements SaslServerFacto
       Map<String, ?> properties,
       CallbackHandler unused)
       throws SaslException {
-    return protocol.equals("zookeeper") ? new DigestMd5Server(protocol, serverName) : null;
+    return protocol.equals("zookeeper")
+        ? LoginFailures.counting(
+            new DigestMd5Server(protocol, serverName), (token, failure) -> failure)
+        : null;
   }
 
   @Override

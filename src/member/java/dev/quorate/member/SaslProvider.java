@@ -12,6 +12,9 @@ import org.apache.zookeeper.server.auth.SASLAuthenticationProvider;
 public final class SaslProvider extends SASLAuthenticationProvider {
   static {
     Security.insertProviderAt(new DigestMd5Provider(), 1);
+    Security.insertProviderAt(new KerberosProvider(), 1);
+    // The operator can only see an increase of a counter that exists before the first failure.
+    LoginFailures.counter().add(0);
     Commands.registerCommand(new SessionsCommand());
     ServerMetrics.getMetrics()
         .getMetricsProvider()

@@ -5,10 +5,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * Provides programs that a script in {@code dev} builds from Go modules. The script prints the
- * folder that contains them.
+ * Provides programs that a script in {@code dev} builds from Go modules or installs. The script
+ * prints the folder that contains them.
  */
 public final class GoPrograms {
   private GoPrograms() {}
@@ -19,13 +21,12 @@ public final class GoPrograms {
    * @param script the name of the script
    * @return the folder that contains the programs
    */
-  public static Path ensureBuilt(String script) {
+  public static Path ensureBuilt(String script, String... arguments) {
+    var command = new ArrayList<>(List.of(Path.of("dev", script).toAbsolutePath().toString()));
+    command.addAll(List.of(arguments));
     try {
       var stderrFile = Files.createTempFile(script, ".log");
-      var process =
-          new ProcessBuilder(Path.of("dev", script).toAbsolutePath().toString())
-              .redirectError(stderrFile.toFile())
-              .start();
+      var process = new ProcessBuilder(command).redirectError(stderrFile.toFile()).start();
       process.getOutputStream().close();
       var folder =
           new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();

@@ -111,17 +111,16 @@ public record Diagnosis(
     return analysis.sortCausesFirst().stream()
         .limit(MAX_PROBLEMS)
         .map(firing ->
-            firing.toProblem(
-                resourceNames, analysis.findCause(firing), findLogMatch(recent, firing)))
+            firing.toProblem(resourceNames, analysis.findCause(firing), logOf(recent, firing)))
         .toList();
   }
 
-  private static Optional<LogEvidence.Matches> findLogMatch(
-      RecentSamples recent, FiringRule firing) {
+  private static LogEvidence logOf(RecentSamples recent, FiringRule firing) {
     return firing
         .member()
         .flatMap(id -> Optional.ofNullable(recent.latest().members().get(id)))
-        .flatMap(member -> member.log().evidenceFor(firing.rule().name()));
+        .map(MemberSample::log)
+        .orElse(LogEvidence.NONE);
   }
 
   /**

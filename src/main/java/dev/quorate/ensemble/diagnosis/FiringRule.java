@@ -3,6 +3,7 @@ package dev.quorate.ensemble.diagnosis;
 import dev.quorate.ensemble.diagnosis.rule.Advice;
 import dev.quorate.ensemble.diagnosis.rule.DiagnosticRule;
 import dev.quorate.ensemble.diagnosis.rule.Evaluation.Match;
+import dev.quorate.ensemble.diagnosis.rule.LoginFailureAdvice;
 import dev.quorate.ensemble.diagnosis.rule.Severity;
 import dev.quorate.ensemble.diagnosis.sample.LogEvidence;
 import dev.quorate.model.MemberId;
@@ -24,17 +25,16 @@ record FiringRule(DiagnosticRule rule, Optional<MemberId> member, Instant since,
   /**
    * Builds the problem that is reported to users.
    *
-   * @param logMatch matching lines from the member's log, which are added to the evidence
+   * @param log what the member's log shows; it adds to the evidence, and can name the cause
    */
-  Problem toProblem(
-      ResourceNames resourceNames,
-      Optional<FiringRule> cause,
-      Optional<LogEvidence.Matches> logMatch) {
+  Problem toProblem(ResourceNames resourceNames, Optional<FiringRule> cause, LogEvidence log) {
+    var logMatch = log.evidenceFor(rule.name());
     var pod = member.map(resourceNames::pod);
     var defaultAdvice = rule.advice();
     var advice =
         match
             .adviceOverride()
+            .or(() -> log.signatureFor(rule.name()).flatMap(LoginFailureAdvice::of))
             .map(specific ->
                 new Advice(
                     specific.symptom(),

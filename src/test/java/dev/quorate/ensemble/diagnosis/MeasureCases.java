@@ -112,6 +112,7 @@ final class MeasureCases {
     cases.put("ThrottlingActive", x -> counterIncrease(DiagnosticMetric.THROTTLED_OPERATIONS, x));
     cases.put("ConnectionLimit", x -> counterIncrease(DiagnosticMetric.CONNECTIONS_REJECTED, x));
     cases.put("AuthFailures", x -> counterIncrease(DiagnosticMetric.AUTH_FAILED, x));
+    cases.put("SaslLoginFailures", x -> counterIncrease(DiagnosticMetric.SASL_LOGIN_FAILURES, x));
     cases.put("SessionsExpiring", x -> counterIncrease(DiagnosticMetric.SESSIONS_EXPIRED, 60 * x));
     cases.put(
         "EphemeralSurge",

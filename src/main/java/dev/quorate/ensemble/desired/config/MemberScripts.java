@@ -35,9 +35,12 @@ public record MemberScripts(
           "DigestMd5Provider",
           "DigestMd5Server",
           "DigestResponse",
+          "KerberosProvider",
+          "LoginFailures",
           "OperatorAdmission",
           "Passwords",
           "SaslProvider",
+          "ServiceTicket",
           "SessionsCommand");
 
   /** Loads the scripts from the operator's jar. This is the only I/O in this package. */

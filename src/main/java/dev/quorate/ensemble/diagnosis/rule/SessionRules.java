@@ -131,6 +131,23 @@ public final class SessionRules {
                   ThresholdMeasure.perMember(
                           "authentication failures per minute", "", SessionRules::authFailures)
                       .above(5)),
+          // A Java client gives up after one failed login, so a single failure is a problem.
+          rule("D59", "SaslLoginFailures", ProblemArea.CLIENTS, Severity.WARNING)
+              .withAdvice(
+                  "rejects SASL logins",
+                  "These clients cannot use the ensemble. A Java client does not try again until"
+                      + " it is restarted",
+                  "Find the cause and the client's address in the member's log. Correct the"
+                      + " password, principal, keytab or clock, and restart the client",
+                  SuggestedCommands.LOG)
+              .firesWhen(
+                  ConsecutiveSamples.FIRST_SAMPLE,
+                  ThresholdMeasure.perMember(
+                          "failed SASL logins per minute",
+                          "",
+                          (samples, m) ->
+                              samples.increase(m, DiagnosticMetric.SASL_LOGIN_FAILURES, MINUTE))
+                      .above(0)),
           rule("D55", "ClientsMissing", ProblemArea.CLIENTS, Severity.WARNING)
               .withAdvice(
                   "has clients that did not reconnect after an election or a member restart",

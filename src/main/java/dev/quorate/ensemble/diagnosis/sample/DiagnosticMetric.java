@@ -31,6 +31,14 @@ public enum DiagnosticMetric {
   UNRECOVERABLE_ERRORS("unrecoverable_error_count"),
   AUTH_FAILED("auth_failed_count"),
   ENSEMBLE_AUTH_FAILED("ensemble_auth_fail"),
+  /**
+   * From Quorate's extension, which only members with SASL load. Other members have no failures.
+   */
+  SASL_LOGIN_FAILURES(mntr ->
+      OptionalDouble.of(
+          firstAvailable(List.copyOf(MetricNames.inMntr("sasl_login_failures")))
+              .apply(mntr)
+              .orElse(0))),
   CONNECTIONS_REJECTED("connection_rejected"),
   CONNECTION_REQUESTS("connection_request_count"),
   SESSIONS_EXPIRED("stale_sessions_expired"),

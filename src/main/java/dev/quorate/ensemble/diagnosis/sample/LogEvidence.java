@@ -87,9 +87,14 @@ public record LogEvidence(Map<LogSignature, Matches> matches, Optional<Oversized
 
   /** Returns the evidence for the diagnostic rule with the given name. */
   public Optional<Matches> evidenceFor(String rule) {
+    return signatureFor(rule).flatMap(this::of);
+  }
+
+  /** Returns the first signature of the named rule that has matching lines. */
+  public Optional<LogSignature> signatureFor(String rule) {
     return Arrays.stream(LogSignature.values())
         .filter(signature -> signature.ruleName().equals(rule))
-        .flatMap(signature -> of(signature).stream())
+        .filter(matches::containsKey)
         .findFirst();
   }
 

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 
 /**
  * Phrases in a member's log that indicate a problem, each with the diagnostic rule for which they
- * are evidence. They come from the source of ZooKeeper 3.8 and 3.9, and from the start script.
+ * are evidence. They come from the source of ZooKeeper 3.8 and 3.9, the JDK, the start script and
+ * the member extension.
  */
 public enum LogSignature {
   PEER_UNREACHABLE("PeerUnreachable", "Cannot open channel to "),
@@ -27,6 +28,14 @@ public enum LogSignature {
       "Authentication failed for session",
       "Authentication failed for scheme",
       "Unexpected ensemble name"),
+  // The causes precede SASL_REFUSED, because the first signature that a log has is reported.
+  KEY_VERSION_MISSING("SaslLoginFailures", "the keytab lacks the key of the ticket"),
+  WRONG_PRINCIPAL("SaslLoginFailures", "the ticket is for a different principal"),
+  CLOCK_SKEW("SaslLoginFailures", "Clock skew too great"),
+  WRONG_MECHANISM("SaslLoginFailures", "GSSHeader did not find the right tag"),
+  UNKNOWN_LOGIN("SaslLoginFailures", "DIGEST-MD5: cannot acquire password"),
+  WRONG_PASSWORD("SaslLoginFailures", "Mismatched response"),
+  SASL_REFUSED("SaslLoginFailures", "failed to SASL authenticate"),
   DIVERGED("DataDivergence", "Digests are not matching"),
   CORRUPT(
       "CorruptData",

@@ -23,7 +23,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @RequiresPosix
 class ZooKeeperLogPhrasesTest {
-  /** Phrases of the shell, the JVM, the operating system, the container runtime and start.sh. */
+  /**
+   * Phrases of the shell, the JVM, the operating system, the container runtime, start.sh and the
+   * member extension.
+   */
   private static final Set<String> NON_ZOOKEEPER_PHRASES =
       Set.of(
           "exec: \"/bin/bash\"",
@@ -58,6 +61,12 @@ class ZooKeeperLogPhrasesTest {
           "NoClassDefFoundError",
           "UnknownHostException",
           "UnresolvedAddressException",
+          "the keytab lacks the key of the ticket",
+          "the ticket is for a different principal",
+          "Clock skew too great",
+          "GSSHeader did not find the right tag",
+          "DIGEST-MD5: cannot acquire password",
+          "Mismatched response",
           "quorate: waiting until ");
 
   static List<String> versions() {

@@ -1,0 +1,17 @@
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.util.curator.ZKCuratorManager;
+
+/** Creates a znode as YARN's ResourceManager does, with the settings of docs/how-to/kerberos.md. */
+class HadoopClient {
+  public static void main(String[] arguments) throws Exception {
+    var settings = new Configuration();
+    settings.set("hadoop.zk.address", Files.readString(Path.of("connectString")));
+    settings.set("hadoop.zk.acl", "sasl:yarn:cdrwa");
+    try (var manager = new ZKCuratorManager(settings)) {
+      manager.start();
+      manager.create("/rmstore", ZKCuratorManager.getZKAcls(settings));
+    }
+  }
+}
