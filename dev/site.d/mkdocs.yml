@@ -61,6 +61,8 @@ nav:
           - "Users, ACLs and quotas": docs/how-to/users-and-acls.md
       - Secure:
           - "Enable TLS and mTLS": docs/how-to/tls.md
+          - "Enable SASL": docs/how-to/sasl.md
+          - "Enable Kerberos": docs/how-to/kerberos.md
           - "Certificates and cert-manager": docs/how-to/certificates.md
           - "Rotate the CA": docs/how-to/rotate-ca.md
           - "Rotate passwords": docs/how-to/rotate-credentials.md
@@ -77,6 +79,7 @@ nav:
       - Migrate to Quorate:
           - "Choose a method": docs/how-to/migrate.md
           - "Adopt in place": docs/how-to/migrate-in-place.md
+          - "Adopt with SASL or TLS": docs/how-to/migrate-secured.md
           - "Migrate to new members": docs/how-to/migrate-new-members.md
           - "Migrate offline": docs/how-to/migrate-offline.md
       - Example manifests: deploy/examples/README.md
