@@ -1082,6 +1082,35 @@ spec:
                     - PravegaOperator
                     - StatefulSet
                     type: string
+                  logins:
+                    description: 'The DIGEST-MD5 logins of the previous servers. The
+                      adoption waits until a ZookeeperUser provides each of them.
+                      Default: none. Changing this field does not restart members.'
+                    items:
+                      type: string
+                    maxItems: 200
+                    type: array
+                  members:
+                    description: Keeps the members compatible with previous servers
+                      that use TLS or SASL, so that you can roll back. Requires spec.tls.
+                      When you remove this object, the members switch to the operator's
+                      certificates in up to five rolling restarts. Changing its fields
+                      does not restart members.
+                    properties:
+                      saslSecretName:
+                        description: 'Name of a Secret with the DIGEST-MD5 login that
+                          the previous servers send to each other: username and password.
+                          Default: they do not use SASL with each other.'
+                        maxLength: 253
+                        type: string
+                      tlsSecretName:
+                        description: 'Name of a Secret with the certificate that the
+                          previous servers present to each other: tls.crt, tls.key
+                          and ca.crt as PEM. Default: they do not use TLS with each
+                          other.'
+                        maxLength: 253
+                        type: string
+                    type: object
                   services:
                     description: 'Names of existing Services that clients use. The
                       operator routes them to the members. Default: none. Changing
@@ -1096,6 +1125,14 @@ spec:
                       Changing this field causes a rolling restart.'
                     maxLength: 128
                     type: string
+                  tlsClientPort:
+                    description: 'The TLS port of the previous servers. Members also
+                      accept TLS on this port, and spec.tls.certificate need not cover
+                      the operator''s host names. Default: none. Changing this field
+                      causes a rolling restart.'
+                    maximum: 65535
+                    minimum: 1024
+                    type: integer
                 required:
                 - from
                 type: object
@@ -3361,6 +3398,64 @@ spec:
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.all(w,!w.duration.matches('^([0-9]+h)?([0-9]+m)?$')||w.duration==''||duration(w.duration)>=duration('1m')&&duration(w.duration)<=duration('168h'))
                 type: object
+              sasl:
+                description: Enables SASL authentication of clients, with DIGEST-MD5
+                  or Kerberos. Adding or removing this object causes a rolling restart.
+                  If unset, clients cannot log in with SASL.
+                properties:
+                  clients:
+                    description: 'Whether clients must log in. Accepted: clients may
+                      log in or stay anonymous. Required: members close sessions that
+                      have neither a SASL login nor a client certificate. Changing
+                      this field causes a rolling restart.'
+                    enum:
+                    - Accepted
+                    - Required
+                    type: string
+                  kerberos:
+                    description: Uses Kerberos (GSSAPI). If unset, clients log in
+                      with a password (DIGEST-MD5). To change the mechanism, remove
+                      spec.sasl first.
+                    properties:
+                      names:
+                        description: 'How ACLs name the principal hbase/host@EXAMPLE.COM.
+                          Short: hbase. WithoutRealm: hbase/host. Full: the whole
+                          principal. To change it, remove spec.sasl first. Default:
+                          Short. Changing this field causes a rolling restart.'
+                        enum:
+                        - Full
+                        - Short
+                        - WithoutRealm
+                        type: string
+                      principal:
+                        description: Service principal that all members share, for
+                          example zookeeper/zk-client.default.svc.cluster.local@EXAMPLE.COM.
+                          Changing this field causes a rolling restart.
+                        maxLength: 512
+                        type: string
+                      rules:
+                        description: 'The auth_to_local rules for the first part of
+                          a principal, for example RULE:[1:$1@$0](.*@CORP.COM)s/@.*//.
+                          DEFAULT is always the last rule. Default: none. Changing
+                          this field causes a rolling restart.'
+                        items:
+                          type: string
+                        maxItems: 50
+                        type: array
+                      secretName:
+                        description: Name of a Secret with the keys keytab and krb5.conf.
+                          The operator checks the keytab and passes a new one to the
+                          members. Members read krb5.conf when they start. Changing
+                          this field does not restart members.
+                        maxLength: 253
+                        type: string
+                    required:
+                    - principal
+                    - secretName
+                    type: object
+                required:
+                - clients
+                type: object
               stopped:
                 description: 'If true, the operator stops all members and keeps their
                   PVCs. Set it to false to start them again with their data. Default:
@@ -3615,6 +3710,22 @@ spec:
                         a port, for example zk.example.com or 203.0.113.7'
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.all(n,n.matches(r'^\s*((\*\.)?([A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?\.)*[A-Za-z]([-A-Za-z0-9]*[A-Za-z0-9])?|[0-9]{1,3}(\.[0-9]{1,3}){3}|[0-9A-Fa-f:]*:[0-9A-Fa-f:.]*)\s*$'))
+                  trustedCAs:
+                    description: 'Additional CAs whose client certificates members
+                      accept. Such a CA can issue a certificate for any identity.
+                      Default: none. Changing this field causes a rolling restart.'
+                    items:
+                      properties:
+                        secretName:
+                          description: Name of a Secret whose key ca.crt has the CA
+                            certificates as PEM.
+                          maxLength: 200
+                          type: string
+                      required:
+                      - secretName
+                      type: object
+                    maxItems: 10
+                    type: array
                 required:
                 - clients
                 type: object
@@ -4029,6 +4140,34 @@ spec:
                     description: Number of members that run the desired revision.
                     type: integer
                 type: object
+              sasl:
+                description: SASL stage and Kerberos names. Absent if SASL is disabled.
+                properties:
+                  keyVersions:
+                    description: Key version numbers (kvno) of that principal in the
+                      members' keytab.
+                    items:
+                      type: integer
+                    type: array
+                  mechanism:
+                    description: DIGEST-MD5 or Kerberos.
+                    type: string
+                  principal:
+                    description: The Kerberos principal of the members.
+                    type: string
+                  serviceNames:
+                    description: The principals that clients request from the KDC
+                      for the members' host names, unless they set zookeeper.server.principal.
+                      Each one that is used must be an alias of the members' principal.
+                    items:
+                      type: string
+                    type: array
+                  stage:
+                    description: 'Stage of enabling SASL that all members have reached:
+                      Off, Accepted or Required. Do not give clients a login while
+                      it is Off.'
+                    type: string
+                type: object
               selector:
                 description: Label selector of the voter pods, for the scale subresource.
                 type: string
@@ -4123,6 +4262,20 @@ spec:
                     - PravegaOperator
                     - StatefulSet
                     type: string
+                  logins:
+                    items:
+                      type: string
+                    maxItems: 200
+                    type: array
+                  members:
+                    properties:
+                      saslSecretName:
+                        maxLength: 253
+                        type: string
+                      tlsSecretName:
+                        maxLength: 253
+                        type: string
+                    type: object
                   services:
                     items:
                       type: string
@@ -4131,6 +4284,10 @@ spec:
                   subPath:
                     maxLength: 128
                     type: string
+                  tlsClientPort:
+                    maximum: 65535
+                    minimum: 1024
+                    type: integer
                 required:
                 - from
                 type: object
@@ -6135,6 +6292,39 @@ spec:
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.all(w,!w.duration.matches('^([0-9]+h)?([0-9]+m)?$')||w.duration==''||duration(w.duration)>=duration('1m')&&duration(w.duration)<=duration('168h'))
                 type: object
+              sasl:
+                properties:
+                  clients:
+                    enum:
+                    - Accepted
+                    - Required
+                    type: string
+                  kerberos:
+                    properties:
+                      names:
+                        enum:
+                        - Full
+                        - Short
+                        - WithoutRealm
+                        type: string
+                      principal:
+                        maxLength: 512
+                        type: string
+                      rules:
+                        items:
+                          type: string
+                        maxItems: 50
+                        type: array
+                      secretName:
+                        maxLength: 253
+                        type: string
+                    required:
+                    - principal
+                    - secretName
+                    type: object
+                required:
+                - clients
+                type: object
               stopped:
                 type: boolean
               storage:
@@ -6295,6 +6485,17 @@ spec:
                         a port, for example zk.example.com or 203.0.113.7'
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.all(n,n.matches(r'^\s*((\*\.)?([A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?\.)*[A-Za-z]([-A-Za-z0-9]*[A-Za-z0-9])?|[0-9]{1,3}(\.[0-9]{1,3}){3}|[0-9A-Fa-f:]*:[0-9A-Fa-f:.]*)\s*$'))
+                  trustedCAs:
+                    items:
+                      properties:
+                        secretName:
+                          maxLength: 200
+                          type: string
+                      required:
+                      - secretName
+                      type: object
+                    maxItems: 10
+                    type: array
                 required:
                 - clients
                 type: object
@@ -6580,6 +6781,23 @@ spec:
                   updated:
                     type: integer
                 type: object
+              sasl:
+                properties:
+                  keyVersions:
+                    items:
+                      type: integer
+                    type: array
+                  mechanism:
+                    type: string
+                  principal:
+                    type: string
+                  serviceNames:
+                    items:
+                      type: string
+                    type: array
+                  stage:
+                    type: string
+                type: object
               selector:
                 type: string
               tls:
@@ -6691,15 +6909,29 @@ spec:
                 required:
                 - name
                 type: object
+              login:
+                description: 'Login of a Sasl user; with Kerberos, its principal,
+                  which is required. Only a user in the namespace of the ZookeeperCluster
+                  can set it. Default: <name>.<namespace>.'
+                maxLength: 180
+                type: string
+              passwordSecretName:
+                description: Name of a Secret whose key password has the DIGEST-MD5
+                  password of a Sasl user. A change of that Secret rotates the password.
+                  If unset, the operator generates the password.
+                maxLength: 253
+                type: string
               type:
                 description: 'How the user authenticates. Certificate: with a client
                   certificate (mTLS); requires spec.tls in the ZookeeperCluster. Password:
                   with a user name and password, which are sent in plaintext unless
                   the client uses TLS; not allowed if the ZookeeperCluster has tls.clients:
-                  Required.'
+                  Required. Sasl: with DIGEST-MD5 or Kerberos; requires spec.sasl
+                  in the ZookeeperCluster.'
                 enum:
                 - Certificate
                 - Password
+                - Sasl
                 type: string
             required:
             - clusterRef
@@ -6827,10 +7059,17 @@ spec:
                 required:
                 - name
                 type: object
+              login:
+                maxLength: 180
+                type: string
+              passwordSecretName:
+                maxLength: 253
+                type: string
               type:
                 enum:
                 - Certificate
                 - Password
+                - Sasl
                 type: string
             required:
             - clusterRef

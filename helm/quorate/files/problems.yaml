@@ -591,3 +591,11 @@
     runbook_url: HeapFilling.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon have too little JVM heap for its znodes and watches"
     description: "All members hold the same znodes, so they run out of memory at about the same time, and the ensemble stops. Set the recommended memory request and limit in spec.pod.resources. If you have set spec.jvm.heap, remove or increase it. For the evidence and the next command, run kubectl describe zkc."
+- alert: ZookeeperSaslLoginFailures
+  expr: max by (namespace, cluster) (quorate_cluster_problem{rule="SaslLoginFailures"}) > 0
+  labels:
+    severity: warning
+  annotations:
+    runbook_url: SaslLoginFailures.md
+    summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member rejects SASL logins"
+    description: "These clients cannot use the ensemble. A Java client does not try again until it is restarted. Find the cause and the client's address in the member's log. Correct the password, principal, keytab or clock, and restart the client. For the evidence and the next command, run kubectl describe zkc."

@@ -415,8 +415,10 @@ final class UserZnodeFixture implements AutoCloseable {
   /** Enables DIGEST-MD5, and updates the cached logins as a reconciliation of the ensemble does. */
   void cacheEnsemblesWithSasl() {
     hasSasl = true;
-    // The cached ensemble has no real owner, so a Secret that refers to it would be garbage collected.
-    apply("""
+    // The cached ensemble has no real owner, so a Secret that refers to it would be garbage
+    // collected.
+    apply(
+        """
         apiVersion: v1
         kind: Secret
         metadata:

@@ -1062,3 +1062,17 @@ spec:
         }) == 2"
       labels:
         severity: "critical"
+    - alert: "ZookeeperSaslLoginFailures"
+      annotations:
+        description: "These clients cannot use the ensemble. A Java client does not\
+          \ try again until it is restarted. Find the cause and the client's address\
+          \ in the member's log. Correct the password, principal, keytab or clock,\
+          \ and restart the client. For the evidence and the next command, run kubectl\
+          \ describe zkc."
+        runbook_url: "https://git.example.com/quorate/docs/runbooks/SaslLoginFailures.md"
+        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member rejects\
+          \ SASL logins"
+      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"SaslLoginFailures\"\
+        }) > 0"
+      labels:
+        severity: "warning"

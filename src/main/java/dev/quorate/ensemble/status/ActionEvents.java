@@ -116,7 +116,8 @@ final class ActionEvents {
           objectRepairedEvent("The operator's annotation on PVC " + annotate.pvc());
       case Action.Apply _,
           Action.CreateSuperuser _,
-          Action.CreateCertificates _, Action.CopyCredentials _,
+          Action.CreateCertificates _,
+          Action.CopyCredentials _,
           Action.AnnotatePvc _,
           Action.SaveForRollback _,
           Action.AdoptObject _,
