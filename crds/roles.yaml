@@ -22,6 +22,8 @@ rules:
       - zookeeperbackups/status
       - zookeeperbackupschedules
       - zookeeperbackupschedules/status
+      - zookeeperrestores
+      - zookeeperrestores/status
     verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -39,6 +41,7 @@ rules:
       - zookeeperznodes
       - zookeeperbackups
       - zookeeperbackupschedules
+      - zookeeperrestores
     verbs: [create, update, patch, delete, deletecollection]
   - apiGroups: ["zookeeper.quorate.dev"]
     resources: [zookeeperclusters/scale]
@@ -58,6 +61,7 @@ rules:
       - zookeeperznodes/status
       - zookeeperbackups/status
       - zookeeperbackupschedules/status
+      - zookeeperrestores/status
     verbs: [patch]
   - apiGroups: ["zookeeper.quorate.dev"]
     resources:
@@ -66,4 +70,5 @@ rules:
       - zookeeperznodes/finalizers
       - zookeeperbackups/finalizers
       - zookeeperbackupschedules/finalizers
+      - zookeeperrestores/finalizers
     verbs: [update]

@@ -70,6 +70,17 @@ spec:
       for: "15m"
       labels:
         severity: "warning"
+    - alert: "ZookeeperRestoreCheckFailing"
+      annotations:
+        description: "Clients are not affected, but a failover would fail or lose\
+          \ more writes than planned. Run kubectl describe zkrestore to see the cause."
+        runbook_url: "docs/runbooks/ZookeeperRestoreCheckFailing.md"
+        summary: "Restore check {{ $labels.namespace }}/{{ $labels.restore }} has\
+          \ failed, or its newest restorable data is too old"
+      expr: "quorate_restore_check_failing == 1"
+      for: "15m"
+      labels:
+        severity: "warning"
     - alert: "ZookeeperLogNotStored"
       annotations:
         description: "Clients are not affected, but point-in-time recovery (PITR)\

@@ -72,6 +72,8 @@ nav:
           - "Backup storage: S3, IRSA, PVC": docs/how-to/backup-storage.md
           - "Restore a backup": docs/how-to/restore.md
           - "Point-in-time recovery (PITR)": docs/how-to/point-in-time-recovery.md
+          - Restore one subtree: docs/how-to/restore-subtree.md
+          - Fail over to a second Kubernetes cluster: docs/how-to/failover.md
           - "Disaster recovery": docs/how-to/disaster-recovery.md
       - Monitor:
           - "Prometheus, Grafana and alerts": docs/how-to/monitoring.md
@@ -153,6 +155,7 @@ nav:
       - docs/runbooks/ZookeeperBlocked.md
       - docs/runbooks/ZookeeperCertificateExpiring.md
       - docs/runbooks/ZookeeperLogNotStored.md
+      - docs/runbooks/ZookeeperRestoreCheckFailing.md
       - docs/runbooks/ZxidRollOver.md
   - Concepts:
       - "Safety guarantees": docs/concepts/safety.md
@@ -247,3 +250,4 @@ nav:
           - docs/decisions/0060-localhost-relay.md
           - docs/decisions/0061-migration-commands.md
           - docs/decisions/0062-sasl.md
+          - docs/decisions/0063-subtree-restore.md

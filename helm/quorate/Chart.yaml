@@ -40,6 +40,11 @@ annotations:
       name: zookeeperbackupschedules.zookeeper.quorate.dev
       displayName: ZooKeeper backup schedule
       description: A schedule for recurring backups
+    - kind: ZookeeperRestore
+      version: v1beta1
+      name: zookeeperrestores.zookeeper.quorate.dev
+      displayName: ZooKeeper restore
+      description: A restore of one subtree to an earlier time
   artifacthub.io/crdsExamples: |
     - apiVersion: zookeeper.quorate.dev/v1beta1
       kind: ZookeeperCluster
@@ -86,5 +91,16 @@ annotations:
         schedule: "0 1 * * *"
         keep:
           last: 7
+        storage:
+          claimName: backups
+    - apiVersion: zookeeper.quorate.dev/v1beta1
+      kind: ZookeeperRestore
+      metadata:
+        name: orders
+      spec:
+        clusterRef:
+          name: zk
+        path: /orders
+        until: "2026-12-20T09:14:00Z"
         storage:
           claimName: backups

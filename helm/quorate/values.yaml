@@ -8,7 +8,7 @@ commonLabels: {}
 commonAnnotations: {}
 
 crds:
-  # -- Installs and upgrades the five CRDs (CustomResourceDefinitions). Set it to false if you install them separately,
+  # -- Installs and upgrades the six CRDs (CustomResourceDefinitions). Set it to false if you install them separately,
   # for example with the chart quorate-crds.
   enabled: true
   # -- Keeps the CRDs when you uninstall the release or when Argo CD prunes it. Deleting the CRDs deletes every ensemble

@@ -464,6 +464,7 @@ spec:
           - zookeeperznodes.zookeeper.quorate.dev
           - zookeeperbackups.zookeeper.quorate.dev
           - zookeeperbackupschedules.zookeeper.quorate.dev
+          - zookeeperrestores.zookeeper.quorate.dev
   validations:
     - expression: oldObject.?metadata.?annotations[?'zookeeper.quorate.dev/allow-deletion'].orValue('') == 'true'
       messageExpression: >-

@@ -2006,14 +2006,14 @@ spec:
                     - message: "storage: requires exactly one of s3 and claimName; set one of them"
                       rule: "has(self.s3)!=has(self.claimName)"
                   until:
-                    description: "Target time for point-in-time recovery (PITR), with a time zone, for example 2026-12-20T09:14:00Z. Requires a ZookeeperBackupSchedule with continuous: true. If unset, the backup is restored without replaying later transactions."
+                    description: "Target time for point-in-time recovery (PITR), with a time zone, for example 2026-12-20T09:14:00Z, or Latest for the end of the archived log. Requires a ZookeeperBackupSchedule with continuous: true. If unset, the backup is restored without replaying later transactions."
                     maxLength: 40
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
                     - message: "restoreFrom.until: must be a time with a time zone, for example 2026-12-20T09:14:00Z or 2026-12-20T10:14:00+01:00"
                       optionalOldSelf: true
-                      rule: "self in[?oldSelf]||self.matches(r'^\\s*\\d{4}-\\d\\d-\\d\\d[Tt ]\\d\\d:\\d\\d(:\\d\\d([.]\\d+)?)?([Zz]|[+-]\\d\\d(:?\\d\\d)*)\\s*$')"
+                      rule: "self in[?oldSelf]||self.matches(r'^\\s*((?i:latest)|\\d{4}-\\d\\d-\\d\\d[Tt ]\\d\\d:\\d\\d(:\\d\\d([.]\\d+)?)?([Zz]|[+-]\\d\\d(:?\\d\\d)*))\\s*$')"
                 type: object
               rollout:
                 description: "Controls when changes are rolled out: pause, canary, maintenance windows and manual approval. Changing its fields does not restart members."
@@ -4656,7 +4656,7 @@ spec:
                     x-kubernetes-validations:
                     - message: "restoreFrom.until: must be a time with a time zone, for example 2026-12-20T09:14:00Z or 2026-12-20T10:14:00+01:00"
                       optionalOldSelf: true
-                      rule: "self in[?oldSelf]||self.matches(r'^\\s*\\d{4}-\\d\\d-\\d\\d[Tt ]\\d\\d:\\d\\d(:\\d\\d([.]\\d+)?)?([Zz]|[+-]\\d\\d(:?\\d\\d)*)\\s*$')"
+                      rule: "self in[?oldSelf]||self.matches(r'^\\s*((?i:latest)|\\d{4}-\\d\\d-\\d\\d[Tt ]\\d\\d:\\d\\d(:\\d\\d([.]\\d+)?)?([Zz]|[+-]\\d\\d(:?\\d\\d)*))\\s*$')"
                 type: object
               rollout:
                 properties:

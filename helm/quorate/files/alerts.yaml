@@ -44,6 +44,15 @@
     runbook_url: ZookeeperBackupOverdue.md
     summary: Backup schedule {{ $labels.namespace }}/{{ $labels.schedule }} has had no successful backup for two scheduled runs, or is invalid
     description: Clients are not affected, but a restore would lose all writes since the last successful backup. Run kubectl get zkschedule,zkbackup -o wide to see the cause.
+- alert: ZookeeperRestoreCheckFailing
+  expr: quorate_restore_check_failing == 1
+  for: 15m
+  labels:
+    severity: warning
+  annotations:
+    runbook_url: ZookeeperRestoreCheckFailing.md
+    summary: Restore check {{ $labels.namespace }}/{{ $labels.restore }} has failed, or its newest restorable data is too old
+    description: Clients are not affected, but a failover would fail or lose more writes than planned. Run kubectl describe zkrestore to see the cause.
 - alert: ZookeeperLogNotStored
   expr: quorate_backup_log_stored == 0
   for: 10m

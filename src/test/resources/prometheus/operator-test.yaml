@@ -85,6 +85,22 @@ tests:
               summary: A TLS certificate of ensemble orders/zk expires within three days and has not been renewed
               description: After it expires, clients may fail to connect, or restarted members may fail to rejoin. Run kubectl describe zkc to see which Secret needs a new certificate.
 
+  - name: a restore check fails from the tenth minute on, and another one passes
+    interval: 1m
+    input_series:
+      - {series: 'quorate_restore_check_failing{namespace="orders",restore="check",pod="quorate-0"}', values: "0x9 1x100"}
+      - {series: 'quorate_restore_check_failing{namespace="carts",restore="check",pod="quorate-0"}', values: "0x100"}
+    alert_rule_test:
+      - {eval_time: 24m, alertname: ZookeeperRestoreCheckFailing, exp_alerts: []}
+      - eval_time: 26m
+        alertname: ZookeeperRestoreCheckFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: orders, restore: check, pod: quorate-0}
+            exp_annotations:
+              runbook_url: https://runbooks.example.com/ZookeeperRestoreCheckFailing.md
+              summary: Restore check orders/check has failed, or its newest restorable data is too old
+              description: Clients are not affected, but a failover would fail or lose more writes than planned. Run kubectl describe zkrestore to see the cause.
+
   - name: a schedule has missed two backups, and one has missed none
     interval: 1m
     input_series:

@@ -7,14 +7,19 @@ import dev.quorate.backup.job.BackupReader;
 import dev.quorate.backup.job.JobEnvironment;
 import dev.quorate.backup.job.LogArchiveJob;
 import dev.quorate.backup.job.LogArchiveProgress;
+import dev.quorate.backup.job.RestoreCheckJob;
 import dev.quorate.backup.job.RestoreJob;
+import dev.quorate.backup.subtree.SubtreeJob;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.RestoreTrialResult;
+import dev.quorate.model.job.RestoreCheckResult;
+import dev.quorate.model.job.TaskJson;
 import dev.quorate.operator.IpFamilyPreference;
 import dev.quorate.operator.config.OperatorConfig;
 import dev.quorate.operator.log.LogSetup;
 import dev.quorate.runtime.metrics.HttpEndpoint;
 import dev.quorate.runtime.metrics.SelfCheck;
+import dev.quorate.zookeeper.RequestFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +35,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The entry point of the backup and restore pods that the operator creates. Depending on its
  * argument, it takes a backup, archives the transaction log, checks that a backup can be restored,
- * or restores a backup to the volume of an ensemble's first member. It exits with 0 on success.
+ * restores one subtree, or restores a backup to the volume of an ensemble's first member. It exits
+ * with 0 on success.
  */
 public final class BackupMain {
   private static final Logger LOG = LoggerFactory.getLogger(BackupMain.class);
@@ -50,7 +56,9 @@ public final class BackupMain {
     BACKUP,
     FOLLOW,
     TRY,
-    RESTORE;
+    RESTORE,
+    SUBTREE,
+    CHECK;
 
     /** Returns empty unless the arguments are exactly one task name. */
     static Optional<Task> of(List<String> arguments) {
@@ -69,7 +77,7 @@ public final class BackupMain {
     var task = Task.of(List.of(args));
     if (task.isEmpty()) {
       LOG.error(
-          "unknown task {}; expected one of backup, follow, try or restore. Check that this pod has"
+          "unknown task {}; expected one of backup, follow, try, restore, subtree or check. Check that this pod has"
               + " the operator's image (QUORATE_BACKUP_IMAGE)",
           List.of(args));
       System.exit(EXIT_USAGE_ERROR);
@@ -81,6 +89,8 @@ public final class BackupMain {
           case FOLLOW -> archiveTransactionLog(environment);
           case TRY -> tryRestore(environment);
           case RESTORE -> restore(environment);
+          case CHECK -> checkNewestData(environment);
+          case SUBTREE -> restoreSubtree(environment);
         };
     // Exit explicitly, because ZooKeeper's threads may still be running.
     System.exit(succeeded ? 0 : 1);
@@ -151,6 +161,40 @@ public final class BackupMain {
       writeTerminationMessage(e.getMessage());
       return false;
     }
+  }
+
+  /** The operator replaces a pod that exits without a result. */
+  private static boolean restoreSubtree(JobEnvironment environment) throws InterruptedException {
+    try {
+      var result =
+          new SubtreeJob(
+                  environment.subtreeTask(),
+                  environment.key(),
+                  Files.createTempDirectory(TEMP_DIR, "subtree"),
+                  System.out)
+              .run();
+      LOG.info("{}", result.message());
+      writeTerminationMessage(TaskJson.write(result));
+      return result.succeeded();
+    } catch (IOException | RequestFailedException e) {
+      LOG.error("the subtree restore cannot start: {}", e.getMessage());
+      return false;
+    }
+  }
+
+  private static boolean checkNewestData(JobEnvironment environment) {
+    RestoreCheckResult result;
+    try {
+      result =
+          new RestoreCheckJob(
+                  environment.restoreRequest(), environment.key(), InstantSource.system())
+              .run(Files.createTempDirectory(TEMP_DIR, "check"));
+    } catch (IOException e) {
+      result = new RestoreCheckResult(null, e.getMessage());
+    }
+    LOG.info("{}", result.message());
+    writeTerminationMessage(TaskJson.write(result));
+    return result.dataTime() != null;
   }
 
   /** If this fails, Kubernetes shows the end of the log instead. */

@@ -24,13 +24,13 @@ public record RestoreSpec(
         String backup,
     @JsonPropertyDescription(
             "Target time for point-in-time recovery (PITR), with a time zone, for example"
-                + " 2026-12-20T09:14:00Z. Requires a ZookeeperBackupSchedule with continuous: true."
+                + " 2026-12-20T09:14:00Z, or Latest for the end of the archived log. Requires a ZookeeperBackupSchedule with continuous: true."
                 + " If unset, the backup is restored without replaying later transactions.")
         @Size(min = 1, max = 40)
         @ValidationRule(
             value =
                 Cel.UNCHANGED
-                    + "self.matches(r'^\\s*\\d{4}-\\d\\d-\\d\\d[Tt ]\\d\\d:\\d\\d(:\\d\\d([.]\\d+)?)?([Zz]|[+-]\\d\\d(:?\\d\\d)*)\\s*$')",
+                    + "self.matches(r'^\\s*((?i:latest)|\\d{4}-\\d\\d-\\d\\d[Tt ]\\d\\d:\\d\\d(:\\d\\d([.]\\d+)?)?([Zz]|[+-]\\d\\d(:?\\d\\d)*))\\s*$')",
             message =
                 "restoreFrom.until: must be a time with a time zone, for example"
                     + " 2026-12-20T09:14:00Z or 2026-12-20T10:14:00+01:00",

@@ -25,6 +25,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.BinaryOutputArchive;
+import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.TxnLogEntry;
@@ -155,6 +156,16 @@ public final class OfflineDatabase {
    * @throws IOException if a transaction is missing or the log belongs to a different history
    */
   public void replay(Path directory, long upTo) throws IOException {
+    replay(directory, upTo, (_, _, _) -> {});
+  }
+
+  /** Is called before a replayed transaction is applied. It must not change the tree. */
+  public interface ReplayListener {
+    void beforeTransaction(TxnHeader header, Record transaction, DataTree tree) throws IOException;
+  }
+
+  /** Like {@link #replay(Path, long)}, and shows each transaction to the listener. */
+  public void replay(Path directory, long upTo, ReplayListener listener) throws IOException {
     try (var log = new TxnLogReader(directory, zxid())) {
       for (var entry = log.next(); entry != null; entry = log.next()) {
         var header = entry.getHeader();
@@ -167,6 +178,7 @@ public final class OfflineDatabase {
         if (!TxnLogFiles.isSuccessor(header.getZxid(), zxid())) {
           throw new MissingTransactionsException(zxid(), header.getZxid());
         }
+        listener.beforeTransaction(header, entry.getTxn(), tree);
         apply(entry);
       }
     }

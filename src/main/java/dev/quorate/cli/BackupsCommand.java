@@ -69,8 +69,7 @@ final class BackupsCommand implements Callable<Integer> {
     }
   }
 
-  private static <T extends HasMetadata> List<T> listResources(
-      ApiConnection apiConnection, Class<T> type) {
+  static <T extends HasMetadata> List<T> listResources(ApiConnection apiConnection, Class<T> type) {
     try {
       return apiConnection
           .client()

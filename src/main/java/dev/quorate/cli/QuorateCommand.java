@@ -61,6 +61,7 @@ final class QuorateCommand {
             .addSubcommand(new WaitCommand(context))
             .addSubcommand(new BackupCommand(context))
             .addSubcommand(new BackupsCommand(context))
+            .addSubcommand(new ChangesCommand(context))
             .addSubcommand(new RestoreCommand(context))
             .addSubcommand(new RecoverCommand(context))
             .addSubcommand(AdoptCommand.of(context))

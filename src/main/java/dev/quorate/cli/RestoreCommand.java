@@ -1,5 +1,6 @@
 package dev.quorate.cli;
 
+import dev.quorate.api.RestoreMode;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperCluster;
@@ -36,7 +37,8 @@ import picocli.CommandLine.Parameters;
     name = "restore",
     mixinStandardHelpOptions = true,
     description = {
-      "Restore a ZookeeperBackup or a local file.",
+      "Restore a ZookeeperBackup, a local file or one subtree.",
+      "With --path, a pod restores one subtree while the ensemble keeps serving. By default, it only creates the missing znodes.",
       "With --backup, the operator restores a ZookeeperBackup into the whole ensemble. A trial pod"
           + " verifies the backup first, unless the ensemble is stopped. Then all members stop, and all later writes are lost.",
       "With FILE, the command immediately loads the file into an ensemble that has"
@@ -46,6 +48,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  kubectl zk restore zk --backup nightly-20261220-0100   # preview only",
       "  kubectl zk restore zk --backup nightly-20261220-0100 --yes",
+      "  kubectl zk restore zk --path /shop --until 2026-12-20T09:14:00Z --yes",
       "  kubectl zk restore zk zk.snapshot.gz"
     })
 final class RestoreCommand implements Callable<Integer> {
@@ -68,9 +71,22 @@ final class RestoreCommand implements Callable<Integer> {
   private String backup;
 
   @Option(
+      names = "--path",
+      paramLabel = "PATH",
+      description = "Top znode of the subtree to restore. Requires --until.")
+  private String path;
+
+  @Option(
+      names = "--until",
+      paramLabel = "TIME",
+      description =
+          "With --path: the target time, such as 2026-12-20T09:14:00Z, or 10m for ten minutes ago.")
+  private String until;
+
+  @Option(
       names = "--yes",
       description =
-          "With --backup: start the restore instead of showing a preview. Has no effect with FILE.")
+          "With --backup or --path: start the restore instead of showing a preview. Has no effect with FILE.")
   private boolean yes;
 
   @Option(
@@ -89,7 +105,7 @@ final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--replace",
       description =
-          "With FILE: overwrite existing znodes. The previous data stays on the volume for a week,"
+          "With --path: take a backup, then also reset changed znodes and delete newer ones. With FILE: overwrite existing znodes. The previous data stays on the volume for a week,"
               + " or until the member needs the disk space.")
   private boolean replace;
 
@@ -103,6 +119,9 @@ final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    if (path != null || until != null) {
+      return restoreSubtree();
+    }
     if ((file == null) == (backup == null)) {
       throw new CommandException("Specify exactly one of FILE and --backup BACKUP.");
     }
@@ -110,6 +129,21 @@ final class RestoreCommand implements Callable<Integer> {
       throw new CommandException("Specify only one of --wait and --no-wait.");
     }
     return backup == null ? restoreFromFile() : restoreFromBackup();
+  }
+
+  private Integer restoreSubtree() throws InterruptedException {
+    if (path == null || until == null || file != null || backup != null) {
+      throw new CommandException(
+          "To restore a subtree, specify both --path and --until, and neither FILE nor --backup.");
+    }
+    var root = SubtreeRequest.parsePath("--path", path, true);
+    var targetTime = SubtreeRequest.parseTime("--until", until, context.clock().instant());
+    var limit = Optional.of(timeout.parse()).filter(_ -> !(yes && noWait));
+    try (var apiConnection = ApiConnection.open(options, context)) {
+      return new SubtreeRequest(apiConnection, context, name)
+          .restore(
+              root, targetTime, replace ? RestoreMode.REPLACE : RestoreMode.MISSING, !yes, limit);
+    }
   }
 
   private Integer restoreFromBackup() throws InterruptedException {

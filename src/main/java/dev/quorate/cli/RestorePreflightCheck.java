@@ -48,7 +48,7 @@ record RestorePreflightCheck(
     return Stream.of(
             findReportedRejection(facts, backup.getMetadata().getName()),
             until.flatMap(this::findMissingLog),
-            until.isEmpty()
+            facts.resource().getSpec().restoreFrom().until() == null
                 ? findHeapShortage().or(this::findVolumeShortage)
                 : Optional.<String>empty())
         .flatMap(Optional::stream)

@@ -13,8 +13,15 @@ import java.util.Optional;
 public record RestoreSource(
     JobImage image, Optional<String> backup, Optional<Instant> until, BackupStorage storage) {
 
+  /** The target time that stands for the end of the transaction log archive. */
+  public static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
+
   /** Returns a description of the backup for messages. */
   public String displayName() {
+    if (until.filter(LATEST::equals).isPresent()) {
+      return backup.map(name -> "backup " + name).orElse("the newest backup")
+          + " with all archived transactions";
+    }
     return backup
         .map(name -> "backup " + name)
         .orElse("the newest backup" + until.map(time -> " before " + time).orElse(""));

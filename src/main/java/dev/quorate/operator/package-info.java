@@ -1,5 +1,5 @@
 /**
  * The operator process. Start with {@link OperatorProcess}, which manages the lifecycle, and {@link
- * OperatorWiring}, which creates the five controllers and their dependencies.
+ * OperatorWiring}, which creates the six controllers and their dependencies.
  */
 package dev.quorate.operator;

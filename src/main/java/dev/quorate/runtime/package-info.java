@@ -1,5 +1,5 @@
 /**
- * The infrastructure that all five controllers share: the Operator SDK, the Kubernetes client,
+ * The infrastructure that all six controllers share: the Operator SDK, the Kubernetes client,
  * leader election, metrics, events and notifications. No class here depends on a particular
  * controller. Start with {@code loop.ControlLoop}.
  */

@@ -39,7 +39,7 @@ public final class TreeSession implements AutoCloseable {
     this.timeouts = timeouts;
   }
 
-  private interface Request<T> {
+  interface Request<T> {
     T send() throws Exception;
   }
 
@@ -308,7 +308,7 @@ public final class TreeSession implements AutoCloseable {
     send(() -> client.delete().quietly().deletingChildrenIfNeeded().forPath(path));
   }
 
-  private ZooKeeper zooKeeper() throws Exception {
+  ZooKeeper zooKeeper() throws Exception {
     return client.getZookeeperClient().getZooKeeper();
   }
 
@@ -316,7 +316,7 @@ public final class TreeSession implements AutoCloseable {
     return acl.stream().map(AclEntry::toAcl).toList();
   }
 
-  private <T> T send(Request<T> request) throws RequestFailedException {
+  <T> T send(Request<T> request) throws RequestFailedException {
     try {
       int millis = Math.toIntExact(timeouts.connect().toMillis());
       if (!client.blockUntilConnected(millis, TimeUnit.MILLISECONDS)) {

@@ -32,6 +32,7 @@ class OperatorRbacApiServerIT {
           "update zookeeper.quorate.dev/zookeeperznodes/finalizers",
           "update zookeeper.quorate.dev/zookeeperbackups/finalizers",
           "update zookeeper.quorate.dev/zookeeperbackupschedules/finalizers",
+          "update zookeeper.quorate.dev/zookeeperrestores/finalizers",
           "create zookeeper.quorate.dev/zookeeperbackups",
           "delete zookeeper.quorate.dev/zookeeperbackups",
           "patch zookeeper.quorate.dev/zookeeperbackupschedules/status",
@@ -96,6 +97,14 @@ class OperatorRbacApiServerIT {
     zk.apply(Manifests.user("default", "app", "Password"));
     zk.apply(Manifests.znode("default", "app", "owner: app\n  quota: {nodes: 9}"));
     zk.apply(Manifests.backup("default", "first"));
+    zk.apply(
+        """
+        apiVersion: zookeeper.quorate.dev/v1beta1
+        kind: ZookeeperRestore
+        metadata: {name: root, namespace: default}
+        spec: {clusterRef: {name: zk}, path: /, until: "2026-01-01T00:00:00Z", storage: {claimName: backups}}
+        """);
+    zk.await("a restore", () -> isUsed(zk, "patch zookeeper.quorate.dev/zookeeperrestores/status"));
     zk.await("its pod", () -> isUsed(zk, "create /pods"));
     zk.await("a finalizer", () -> isUsed(zk, "patch zookeeper.quorate.dev/zookeeperznodes"));
     zk.await("a user", () -> isUsed(zk, "patch zookeeper.quorate.dev/zookeeperusers/status"));

@@ -176,6 +176,7 @@ final class ArchitectureRules {
             packages("ensemble.execute", "runtime.write", "runtime.lease", "cli.adopt.steps"))
         .and(not(name(BASE + ".cli.cluster.AnnotationWriter")))
         .and(not(name(BASE + ".cli.FileRestore")))
+        .and(not(name(BASE + ".cli.SubtreeRequest")))
         .and(not(name(BASE + ".cli.migrate.StorageVersionMigrator")))
         .and(not(name(BASE + ".cli.adopt.SourceNameRedirector")))
         .should()

@@ -39,7 +39,8 @@ class QuorateChartTest {
           "zookeeperusers.zookeeper.quorate.dev.yaml",
           "zookeeperznodes.zookeeper.quorate.dev.yaml",
           "zookeeperbackups.zookeeper.quorate.dev.yaml",
-          "zookeeperbackupschedules.zookeeper.quorate.dev.yaml");
+          "zookeeperbackupschedules.zookeeper.quorate.dev.yaml",
+          "zookeeperrestores.zookeeper.quorate.dev.yaml");
   private static final List<String> POLICIES =
       List.of("zookeeper-config.yaml", "zookeeper-annotations.yaml");
   private static final Pattern METRIC = Pattern.compile("quorate_\\w+");

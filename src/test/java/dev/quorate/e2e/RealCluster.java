@@ -57,6 +57,7 @@ final class RealCluster implements AutoCloseable {
                 "zookeeperznodes.zookeeper.quorate.dev",
                 "zookeeperbackups.zookeeper.quorate.dev",
                 "zookeeperbackupschedules.zookeeper.quorate.dev",
+                "zookeeperrestores.zookeeper.quorate.dev",
                 "--ignore-not-found"));
   }
 

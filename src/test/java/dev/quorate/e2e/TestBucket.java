@@ -71,6 +71,16 @@ final class TestBucket implements AutoCloseable {
         .formatted(store.address());
   }
 
+  /** Copies the files to a different path of the bucket, as a replication would. */
+  void copyTo(String path) throws IOException {
+    var target = Files.createDirectories(store.bucketFolder("backups").resolve(path));
+    try (var all = Files.list(files)) {
+      for (var file : all.filter(Files::isRegularFile).toList()) {
+        Files.copy(file, target.resolve(file.getFileName()));
+      }
+    }
+  }
+
   List<StoredBackup> backups() throws IOException {
     return new BackupRepository(new DirectoryStorage(files), Optional.empty(), folder).list();
   }

@@ -48,6 +48,15 @@ public final class Permissions {
               "list watch",
               "Read when backups are due."),
           Permission.of(
+              "zookeeper.quorate.dev",
+              "zookeeperrestores",
+              "list watch",
+              "Run each restore of a subtree."),
+          Permission.of(
+              "zookeeper.quorate.dev", "zookeeperrestores/status", "patch", "Write the status."),
+          Permission.of(
+              "zookeeper.quorate.dev", "zookeeperrestores/finalizers", "update", OWNER_REFERENCES),
+          Permission.of(
               "zookeeper.quorate.dev", "zookeeperbackups/status", "patch", "Write the status."),
           Permission.of(
               "zookeeper.quorate.dev",

@@ -288,6 +288,19 @@ final class OverviewDashboard {
                 schedule,
                 "max by (namespace, schedule) (quorate_backup_overdue" + SELECTOR + ") > 0"),
         Panel.lineChart(
+                "Age of the restorable data",
+                PanelUnit.SECONDS,
+                "The age of the newest data that each restore check has restored, and the checks that fail.",
+                "if a check fails. kubectl describe zkrestore shows the cause.")
+            .withSeries(
+                "{{namespace}}/{{restore}}",
+                "time() - max by (namespace, restore) (quorate_restore_check_data_timestamp_seconds"
+                    + SELECTOR
+                    + ")")
+            .withSeries(
+                "{{namespace}}/{{restore}} fails",
+                "max by (namespace, restore) (quorate_restore_check_failing" + SELECTOR + ") > 0"),
+        Panel.lineChart(
                 "Transaction log archiving gaps",
                 PanelUnit.SECONDS,
                 "The time for which each schedule with continuous: true has not archived transactions."

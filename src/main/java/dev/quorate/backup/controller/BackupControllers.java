@@ -3,6 +3,7 @@ package dev.quorate.backup.controller;
 import dev.quorate.api.KeepSpec;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
+import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.job.BackupTask;
@@ -18,16 +19,21 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Creates and runs the controllers for ZookeeperBackup and ZookeeperBackupSchedule resources. They
- * run independently of the controller for ensembles.
+ * Creates and runs the controllers for ZookeeperBackup, ZookeeperBackupSchedule and
+ * ZookeeperRestore resources. They run independently of the controller for ensembles.
  */
 public final class BackupControllers implements AutoCloseable {
   private static final int DEFAULT_KEEP_LAST = 7;
   private static final int DEFAULT_KEEP_DAYS = 30;
 
   private final ControllerGroup loops;
+
+  /** A separate group, so that backups continue while the ZookeeperRestore CRD is not installed. */
+  private final ControllerGroup restoreLoop;
+
   private final EnsembleCache ensembles;
   private final ControlLoop<ZookeeperBackup> backups;
   private final ControlLoop<ZookeeperBackupSchedule> schedules;
@@ -77,6 +83,18 @@ public final class BackupControllers implements AutoCloseable {
                 statusReporter,
                 clock),
             dependencies.meters()::remove);
+    restoreLoop = new ControllerGroup(dependencies.loopContext());
+    restoreLoop.add(
+        ZookeeperRestore.class,
+        new RestoreReconciler(
+            source.ensembles(),
+            new RestoreCheck(
+                new BackupPodLauncher(writer, dependencies.image(), this::findRetention),
+                dependencies.meters()),
+            () -> backups().resources(),
+            statusReporter,
+            clock),
+        dependencies.meters()::removeCheck);
   }
 
   /**
@@ -125,16 +143,20 @@ public final class BackupControllers implements AutoCloseable {
 
   /** Starts the controllers as soon as their CRDs are installed. Does not block. */
   public void start() {
-    loops.startWhenCrdsExist(() -> ensembles.addListener(this::requeueResourcesOf));
+    loops.startWhenCrdsExist(() -> {
+      ensembles.addListener(this::requeueResourcesOf);
+      restoreLoop.startWhenCrdsExist(() -> {});
+    });
   }
 
   /** Returns the health of each controller. */
   public List<LoopHealth> health() {
-    return loops.health();
+    return Stream.concat(loops.health().stream(), restoreLoop.health().stream()).toList();
   }
 
   @Override
   public void close() {
     loops.close();
+    restoreLoop.close();
   }
 }

@@ -7,6 +7,7 @@ import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.BackupStorageBackend;
 import dev.quorate.backup.storage.StoredBackup;
 import dev.quorate.backup.storage.TransactionLogArchive;
+import dev.quorate.model.RestoreSource;
 import dev.quorate.model.job.RestoreParameters;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ public record BackupReader(
    */
   private static final Duration MAX_ARCHIVE_DELAY = Duration.ofMinutes(3);
 
+  private static final Duration MAX_GAP_WAIT = Duration.ofSeconds(30);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
   /** Used only to sleep. Nothing but the termination of the pod interrupts the wait. */
@@ -71,11 +73,35 @@ public record BackupReader(
       var loaded =
           request.until() == null
               ? read(backupRepository, selector.selectNewest(backupRepository))
-              : readAtTargetTime(backupRepository, selector);
+              : request.until().equals(RestoreSource.LATEST)
+                  ? readLatest(backupRepository, selector)
+                  : readAtTargetTime(backupRepository, selector);
       MemberCapacityCheck.check(
           loaded.offlineDatabase(), request.limits(), request.keepsTimedNodes());
       return loaded;
     }
+  }
+
+  /**
+   * A gap may be temporary, for example in a replicated bucket. A lasting gap fails the restore, so
+   * that it never loses writes silently.
+   */
+  private LoadedBackup readLatest(BackupRepository backupRepository, BackupSelector selector)
+      throws IOException {
+    var backup = selector.selectNewestOfEnsemble(backupRepository);
+    var loaded = read(backupRepository, backup);
+    var log = log(backupRepository.storage(), backup, backupRepository.work());
+    var deadline = clock.instant().plus(MAX_GAP_WAIT);
+    while (!new PointInTimeReplayer(log, log.listSegments(), backupRepository.work())
+        .replayAvailable(loaded.offlineDatabase(), (_, _, _) -> {})) {
+      if (clock.instant().isAfter(deadline)) {
+        throw new IOException(
+            "the transaction log archive has a gap after zxid 0x%x, so its end cannot be restored; wait until the storage has all files, or set spec.restoreFrom.until to a time before the gap"
+                .formatted(loaded.offlineDatabase().zxid()));
+      }
+      pause();
+    }
+    return loaded;
   }
 
   private LoadedBackup read(BackupRepository backupRepository, StoredBackup backup)

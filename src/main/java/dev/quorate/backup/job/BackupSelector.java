@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  *
  * @param name the requested backup name; null for the newest backup
  */
-record BackupSelector(String name, String path) {
+public record BackupSelector(String name, String path) {
   /** A container's termination message holds only 4096 bytes. */
   private static final int MAX_LISTED_ENSEMBLES = 8;
 
@@ -31,6 +31,11 @@ record BackupSelector(String name, String path) {
   /** Returns the matching backup with the highest zxid. */
   StoredBackup selectNewest(BackupRepository backupRepository) throws IOException {
     return findMatching(backupRepository, Instant.MAX).stream().max(BY_ZXID).orElseThrow();
+  }
+
+  /** Returns the backup with the highest zxid of the ensemble that the name identifies. */
+  StoredBackup selectNewestOfEnsemble(BackupRepository backupRepository) throws IOException {
+    return candidates(backupRepository, Instant.MAX).stream().max(BY_ZXID).orElseThrow();
   }
 
   private List<StoredBackup> findMatching(BackupRepository backupRepository, Instant until)
@@ -159,7 +164,7 @@ record BackupSelector(String name, String path) {
   /**
    * Allows for clock skew: for an earlier target time, the backup might contain later transactions.
    */
-  private static Instant earliestRestoreTime(StoredBackup backup) {
+  public static Instant earliestRestoreTime(StoredBackup backup) {
     return backup.takenAt().plus(PointInTimeReplayer.MAX_CLOCK_SKEW);
   }
 

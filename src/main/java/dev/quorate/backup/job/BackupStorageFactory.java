@@ -13,10 +13,10 @@ import java.util.Optional;
  * Opens the backup storage for a configured location: an S3 bucket, or a directory on a mounted
  * volume.
  */
-final class BackupStorageFactory {
+public final class BackupStorageFactory {
   private BackupStorageFactory() {}
 
-  static BackupStorageBackend open(StorageLocation location) {
+  public static BackupStorageBackend open(StorageLocation location) {
     return location.bucket() == null
         ? new DirectoryStorage(Path.of(location.folder(), location.path()))
         : new S3Storage(

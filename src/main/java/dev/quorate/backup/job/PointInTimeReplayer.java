@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param segments the segments of the archive
  * @param work a directory for temporary files
  */
-record PointInTimeReplayer(TransactionLogArchive log, List<Segment> segments, Path work) {
+public record PointInTimeReplayer(TransactionLogArchive log, List<Segment> segments, Path work) {
   /**
    * The tolerated clock skew. Each leader stamps transactions with its own clock, so after a leader
    * change a later transaction may have an earlier time. A backup has the time of its pod's clock.
@@ -37,6 +37,35 @@ record PointInTimeReplayer(TransactionLogArchive log, List<Segment> segments, Pa
         Directories.deleteRecursively(directory);
       }
     }
+  }
+
+  /**
+   * Replays the segments that continue the data, while the archive may still be written.
+   *
+   * @return false if a listed segment was not reached, because the archive has a gap or the segment
+   *     has been merged into a different one
+   */
+  public boolean replayAvailable(
+      OfflineDatabase offlineDatabase, OfflineDatabase.ReplayListener listener) throws IOException {
+    for (var segment : segments) {
+      if (continuesFrom(segment, offlineDatabase.zxid())) {
+        Path directory;
+        try {
+          directory = download(segment);
+        } catch (IOException e) {
+          if (log.listSegments().contains(segment)) {
+            throw e;
+          }
+          return false;
+        }
+        offlineDatabase.replay(directory, TransactionLogArchive.MAX_ZXID, listener);
+        Directories.deleteRecursively(directory);
+      }
+    }
+    return segments.stream()
+        .filter(segment -> !segment.isEmpty() || (int) segment.afterZxid() != 0)
+        .noneMatch(
+            segment -> Long.compareUnsigned(segment.afterZxid(), offlineDatabase.zxid()) > 0);
   }
 
   private static boolean continuesFrom(Segment segment, long zxid) {

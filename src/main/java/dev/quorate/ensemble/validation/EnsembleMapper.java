@@ -130,7 +130,7 @@ final class EnsembleMapper {
     return new RestoreSource(
         defaults.backupImage(),
         Optional.ofNullable(spec.backup()).map(String::strip),
-        Optional.ofNullable(spec.until()).flatMap(BackupStorageRules::parseTime),
+        Optional.ofNullable(spec.until()).flatMap(BackupStorageRules::parseTargetTime),
         BackupStorageRules.toBackupStorage(spec.storage(), resourceNames.qualifiedName()));
   }
 

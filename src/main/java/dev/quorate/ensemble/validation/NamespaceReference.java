@@ -3,6 +3,7 @@ package dev.quorate.ensemble.validation;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.ensemble.validation.context.Violation;
@@ -25,6 +26,7 @@ public enum NamespaceReference {
   BACKUP_CLUSTER(ZookeeperBackup.class, "spec.clusterRef.namespace", Scope.SAME_NAMESPACE),
   SCHEDULE_CLUSTER(
       ZookeeperBackupSchedule.class, "spec.clusterRef.namespace", Scope.SAME_NAMESPACE),
+  RESTORE_CLUSTER(ZookeeperRestore.class, "spec.clusterRef.namespace", Scope.SAME_NAMESPACE),
   MIGRATION_SOURCE(ZookeeperCluster.class, "spec.migrateFrom.servers", Scope.ADMITTED_NAMESPACES);
 
   private enum Scope {
@@ -102,7 +104,9 @@ public enum NamespaceReference {
                 "add the namespace to spec.applications.namespaces of that ZookeeperCluster")
             : new Violation(
                 field,
-                "a %s in the namespace %s cannot back up an ensemble in the namespace %s, because a backup contains every znode regardless of its ACL"
+                (this == RESTORE_CLUSTER
+                        ? "a %s in the namespace %s cannot restore into an ensemble in the namespace %s, because a restore writes znodes regardless of their ACL"
+                        : "a %s in the namespace %s cannot back up an ensemble in the namespace %s, because a backup contains every znode regardless of its ACL")
                     .formatted(kind(), namespace, ensemble.namespace()),
                 "create the %s in the namespace of the ensemble, and omit this field"
                     .formatted(kind())));

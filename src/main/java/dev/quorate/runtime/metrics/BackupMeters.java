@@ -13,10 +13,12 @@ import java.util.stream.Stream;
 
 /**
  * Exports, for each backup schedule, the time of its newest backup and the state of its transaction
- * log archive. Thread-safe.
+ * log archive, and the results of restore checks. Thread-safe.
  */
 public final class BackupMeters {
   private final Map<ScheduleKey, ScheduleValues> schedules = new ConcurrentHashMap<>();
+
+  private final Map<Labels, CheckValues> checks = new ConcurrentHashMap<>();
 
   private record ScheduleKey(String namespace, String name) {
     Labels labels() {
@@ -49,8 +51,41 @@ public final class BackupMeters {
     schedules.remove(new ScheduleKey(namespace, name));
   }
 
+  /**
+   * The metric values of one restore check.
+   *
+   * @param dataTime the time of the newest data that it has restored
+   */
+  public record CheckValues(Optional<Instant> dataTime, boolean isFailing) {}
+
+  /** Records the current values of a restore check. */
+  public void recordCheck(String namespace, String name, CheckValues values) {
+    checks.put(Labels.of("namespace", namespace, "restore", name), values);
+  }
+
+  /** Removes the series of a restore check that was deleted. */
+  public void removeCheck(String namespace, String name) {
+    checks.remove(Labels.of("namespace", namespace, "restore", name));
+  }
+
+  private MetricSnapshot checkGauge(Metric metric, Function<CheckValues, Optional<Long>> value) {
+    var gauge = GaugeSnapshot.builder().name(metric.family()).help(metric.help());
+    checks.forEach((labels, values) ->
+        value
+            .apply(values)
+            .ifPresent(number ->
+                gauge.dataPoint(
+                    GaugeDataPointSnapshot.builder().labels(labels).value(number).build())));
+    return gauge.build();
+  }
+
   public Stream<MetricSnapshot> snapshots() {
     return Stream.of(
+            checkGauge(
+                Metric.RESTORE_CHECK_DATA,
+                values -> values.dataTime().map(Instant::getEpochSecond)),
+            checkGauge(
+                Metric.RESTORE_CHECK_FAILING, values -> Optional.of(values.isFailing() ? 1L : 0L)),
             gauge(
                 Metric.BACKUP_NEWEST,
                 values -> Optional.of(values.newestBackupAt().getEpochSecond())),

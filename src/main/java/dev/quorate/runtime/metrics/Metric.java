@@ -187,7 +187,17 @@ public enum Metric {
       "quorate_backup_log_end_timestamp_seconds",
       "Approximate time at which transaction log archiving stopped, as a Unix timestamp."
           + " Absent while archiving works.",
-      Scope.SCHEDULE);
+      Scope.SCHEDULE),
+  RESTORE_CHECK_DATA(
+      Type.GAUGE,
+      "quorate_restore_check_data_timestamp_seconds",
+      "Time of the newest data that a restore check has restored, as a Unix timestamp. Absent before the first successful check.",
+      Scope.RESTORE),
+  RESTORE_CHECK_FAILING(
+      Type.GAUGE,
+      "quorate_restore_check_failing",
+      "1 if the last restore check failed, or its data is older than spec.check.maxAgeMinutes, otherwise 0.",
+      Scope.RESTORE);
 
   /** The Prometheus metric type. */
   public enum Type {
@@ -210,7 +220,8 @@ public enum Metric {
     MEMBER,
     OPERATION,
     OUTCOME,
-    SCHEDULE;
+    SCHEDULE,
+    RESTORE;
 
     List<String> labels() {
       return switch (this) {
@@ -227,6 +238,7 @@ public enum Metric {
         case MEMBER -> List.of("namespace", "cluster", "member");
         case OPERATION -> List.of("namespace", "cluster", "member", "operation");
         case OUTCOME -> List.of("namespace", "cluster", "member", "outcome");
+        case RESTORE -> List.of("namespace", "restore");
         case SCHEDULE -> List.of("namespace", "schedule");
       };
     }

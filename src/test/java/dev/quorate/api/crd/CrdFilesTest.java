@@ -33,7 +33,8 @@ class CrdFilesTest {
             QuorateCrdGenerator.zookeeperUsers(),
             QuorateCrdGenerator.zookeeperZnodes(),
             QuorateCrdGenerator.zookeeperBackups(),
-            QuorateCrdGenerator.zookeeperBackupSchedules())
+            QuorateCrdGenerator.zookeeperBackupSchedules(),
+            QuorateCrdGenerator.zookeeperRestores())
         .map(ServedVersions::addServedVersions);
   }
 

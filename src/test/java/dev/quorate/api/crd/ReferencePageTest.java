@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperBackupScheduleSpec;
 import dev.quorate.api.ZookeeperBackupSpec;
+import dev.quorate.api.ZookeeperRestoreSpec;
 import dev.quorate.api.ZookeeperUserSpec;
 import dev.quorate.api.ZookeeperZnodeSpec;
 import dev.quorate.model.Labels;
@@ -63,6 +64,15 @@ class ReferencePageTest {
         .assertUpToDate(
             ReferenceTables.simpleKindTables(
                 QuorateCrdGenerator.zookeeperBackupSchedules(), ZookeeperBackupScheduleSpec.class),
+            getClass());
+  }
+
+  @Test
+  void referenceListsEveryRestoreField() throws IOException {
+    new GeneratedBlock(BACKUPS_PAGE, "restores")
+        .assertUpToDate(
+            ReferenceTables.simpleKindTables(
+                QuorateCrdGenerator.zookeeperRestores(), ZookeeperRestoreSpec.class),
             getClass());
   }
 

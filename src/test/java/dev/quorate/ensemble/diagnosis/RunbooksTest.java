@@ -32,7 +32,8 @@ class RunbooksTest {
           "ZookeeperBackupOverdue.md",
           "ZookeeperBlocked.md",
           "ZookeeperCertificateExpiring.md",
-          "ZookeeperLogNotStored.md");
+          "ZookeeperLogNotStored.md",
+          "ZookeeperRestoreCheckFailing.md");
 
   /**
    * A page's path must not change, because the status, events and alerts of released versions refer

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.ensemble.validation.context.ValidationTables;
@@ -107,6 +108,18 @@ public final class QuorateCrdGenerator {
     var schema = crd.at("/spec/versions/0/schema/openAPIV3Schema");
     CronSchema.apply((ObjectNode) schema.at("/properties/spec/properties/schedule"));
     return crd;
+  }
+
+  /** Generates the CRD of {@link ZookeeperRestore}. */
+  public static ObjectNode zookeeperRestores() {
+    return simpleCrd(
+        ZookeeperRestore.class,
+        "A restore of one subtree of a running ZooKeeper ensemble to an earlier time.",
+        List.of(
+            new PrinterColumn("Cluster", ".spec.clusterRef.name"),
+            new PrinterColumn("Path", ".spec.path"),
+            new PrinterColumn("Until", ".spec.until")),
+        new PrinterColumn("Mode", ".spec.mode"));
   }
 
   private static ObjectNode simpleCrd(

@@ -25,7 +25,7 @@ final class TlsTemplate {
   private static final String VOLUME = "quorate-tls";
   static final String MOUNT_PATH = "/quorate/tls";
 
-  /** No pod mounts the operator's private key or a CA key. */
+  /** No member mounts the operator's private key or a CA key. */
   private static final List<String> MOUNTED_KEYS =
       List.of(ResourceKeys.MEMBER_PEM, ResourceKeys.MEMBERS_CA, ResourceKeys.CLIENTS_CA);
 

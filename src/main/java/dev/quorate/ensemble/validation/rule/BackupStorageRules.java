@@ -7,6 +7,7 @@ import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.model.BackupStorage;
+import dev.quorate.model.RestoreSource;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -52,12 +53,19 @@ public final class BackupStorageRules {
   }
 
   static void checkTargetTime(String until, ValidationReport report) {
-    if (until != null && parseTime(until).isEmpty()) {
+    if (until != null && parseTargetTime(until).isEmpty()) {
       report.reject(
           "spec.restoreFrom.until",
           MessageValues.quote(until) + " is not a timestamp with a time zone",
           "use a value such as 2026-12-20T09:14:00Z or 2026-12-20T10:14:00+01:00");
     }
+  }
+
+  /** Parses {@code restoreFrom.until}, which is a time or the word Latest. */
+  public static Optional<Instant> parseTargetTime(String text) {
+    return text.strip().equalsIgnoreCase("latest")
+        ? Optional.of(RestoreSource.LATEST)
+        : parseTime(text);
   }
 
   /** Parses a time with a zone offset. Returns empty for any other text. */

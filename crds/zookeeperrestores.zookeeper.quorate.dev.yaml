@@ -1,0 +1,503 @@
+# Generated from dev.quorate.api and the tables of dev.quorate.validation. To refresh it:
+# ./mvnw -q test -Dtest=CrdFilesTest -Dquorate.refresh=true -Dcheckstyle.skip
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: zookeeperrestores.zookeeper.quorate.dev
+spec:
+  group: zookeeper.quorate.dev
+  names:
+    kind: ZookeeperRestore
+    plural: zookeeperrestores
+    shortNames:
+    - zkrestore
+    singular: zookeeperrestore
+    categories:
+    - zookeeper
+    listKind: ZookeeperRestoreList
+  scope: Namespaced
+  versions:
+  - name: v1beta1
+    schema:
+      openAPIV3Schema:
+        properties:
+          spec:
+            properties:
+              check:
+                description: "Settings for mode: Check. If unset, their defaults apply."
+                properties:
+                  backup:
+                    description: "Name of any backup of the ensemble. It selects the ensemble if the storage path has backups of several. If unset, the path must have backups of only one ensemble."
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  intervalMinutes:
+                    description: "Minutes between the starts of two checks. Default: 60."
+                    maximum: 10080
+                    minimum: 1
+                    type: integer
+                  maxAgeMinutes:
+                    description: "Age in minutes above which the newest data that a check has restored counts as too old. Default: twice intervalMinutes, plus 5."
+                    maximum: 525600
+                    minimum: 1
+                    type: integer
+                  memoryMebibytes:
+                    description: "Memory request and limit of the pod in MiB. The pod loads all data, like a member. Default: 1024."
+                    maximum: 1048576
+                    minimum: 128
+                    type: integer
+                  serviceAccountName:
+                    description: "ServiceAccount of the pod, for example one with an IAM role. Default: the default ServiceAccount of the namespace."
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                type: object
+              clusterRef:
+                description: "The ZookeeperCluster to restore into. It must be in the same namespace as this resource. With mode: Check, it need not exist, and only gives the default of storage.path."
+                properties:
+                  name:
+                    description: Name of the ZookeeperCluster.
+                    maxLength: 63
+                    minLength: 1
+                    type: string
+                  namespace:
+                    description: "Namespace of the ZookeeperCluster. A ZookeeperBackup or ZookeeperBackupSchedule must be in the same namespace as the ZookeeperCluster. A ZookeeperUser or ZookeeperZnode may be in any namespace that the ZookeeperCluster lists in spec.applications.namespaces. Default: the namespace of this resource."
+                    maxLength: 63
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                type: object
+              dryRun:
+                description: "If true, the status shows what the restore would do, and no znode is changed. Default: false."
+                type: boolean
+              mode:
+                description: "Missing creates the znodes that are missing. Replace takes a backup, and then also resets changed znodes and deletes newer ones. Report only writes the changes since the target time to the log of the pod. Check regularly tests that the newest data in the storage can be restored, and needs no ensemble. Default: Missing."
+                enum:
+                - Check
+                - Missing
+                - Replace
+                - Report
+                type: string
+              path:
+                description: "Path of the top znode of the subtree, for example /shop/orders. The paths / and /zookeeper cannot be restored. Required unless mode is Check."
+                maxLength: 1024
+                minLength: 1
+                type: string
+              storage:
+                description: "Location of the transaction log archive. Copy spec.storage from the ZookeeperBackupSchedule that has continuous: true."
+                properties:
+                  claimName:
+                    description: "Stores backups on this existing PersistentVolumeClaim (PVC) in the same namespace. Use storage that cannot fail together with the members' volumes. If unset, s3 is required."
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: "invalid object name; use lowercase letters, digits, dashes and dots"
+                      optionalOldSelf: true
+                      rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\\s*$')"
+                  keySecretName:
+                    description: "Name of a Secret in the same namespace with the encryption key of the backups: 32 bytes in the entry \"key\", for example from openssl rand -hex 32. Keep a copy outside the Kubernetes cluster, because a restore requires the key. If unset, backups are not encrypted."
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: "invalid object name; use lowercase letters, digits, dashes and dots"
+                      optionalOldSelf: true
+                      rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\\s*$')"
+                  path:
+                    description: "Directory in the bucket (key prefix) or on the PVC, for example backups/zk. Default: <namespace>/<ZookeeperCluster name>."
+                    maxLength: 200
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: "storage.path: invalid path; use letters, digits and . _ = @ + - between slashes, for example backups/zk"
+                      optionalOldSelf: true
+                      rule: "self in[?oldSelf]||self.matches(r'^\\s*/*[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*/*\\s*$')&&!self.contains('..')"
+                  s3:
+                    description: Stores backups in an Amazon S3 or S3-compatible bucket. Set either s3 or claimName.
+                    properties:
+                      bucket:
+                        description: "Name of an existing S3 bucket, without s3:// and without a path."
+                        maxLength: 63
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: "s3.bucket: invalid bucket name; omit s3:// and put any directory in storage.path"
+                          optionalOldSelf: true
+                          rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9][a-z0-9.-]*[a-z0-9]\\s*$')"
+                      endpoint:
+                        description: "URL of an S3-compatible service, without the bucket, for example https://minio.example.com:9000. Default: the AWS endpoint of the region."
+                        maxLength: 300
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: "s3.endpoint: must be a URL without bucket or path, for example https://minio.example.com:9000"
+                          optionalOldSelf: true
+                          rule: "self in[?oldSelf]||self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}/?\\s*$')"
+                      forcePathStyle:
+                        description: "URL style for a custom endpoint. true: path-style URLs. false: virtual-hosted-style URLs, with the bucket in the host name, as Alibaba OSS and Huawei OBS require. Default: true."
+                        type: boolean
+                      region:
+                        description: "Region of the bucket, for example eu-west-1. Default: us-east-1."
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: "s3.region: invalid region; use a name such as eu-west-1"
+                          optionalOldSelf: true
+                          rule: "self in[?oldSelf]||self.matches(r'^\\s*[A-Za-z0-9-]+\\s*$')"
+                      secretName:
+                        description: "Name of a Secret in the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Optional entries are AWS_SESSION_TOKEN, and ca.crt for an endpoint with a private CA. If unset, backups use the IAM role of the members' ServiceAccount (IRSA or EKS Pod Identity)."
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: "invalid object name; use lowercase letters, digits, dashes and dots"
+                          optionalOldSelf: true
+                          rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\\s*$')"
+                    required:
+                    - bucket
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - message: "storage: requires exactly one of s3 and claimName; set one of them"
+                  rule: "has(self.s3)!=has(self.claimName)"
+              until:
+                description: "Target time, with a time zone, for example 2026-12-20T09:14:00Z. The transaction log archive must cover the period from this time to the present. Required unless mode is Check."
+                maxLength: 40
+                minLength: 1
+                type: string
+            required:
+            - clusterRef
+            - storage
+            type: object
+            x-kubernetes-validations:
+            - message: "spec: cannot change after creation; create a new ZookeeperRestore instead"
+              rule: "self==oldSelf"
+            description: The desired state.
+          status:
+            properties:
+              backup:
+                description: Name of the ZookeeperBackup that was taken before znodes were replaced.
+                type: string
+              conditions:
+                description: The conditions Ready (the restore is complete) and Stalled (the restore has failed permanently).
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: Time when the status last changed (RFC 3339).
+                      type: string
+                      format: date-time
+                    message:
+                      description: Human-readable explanation of the status.
+                      type: string
+                    observedGeneration:
+                      description: The metadata.generation that this condition describes.
+                      type: integer
+                    reason:
+                      description: Machine-readable reason for the status.
+                      type: string
+                    status:
+                      description: "True, False or Unknown."
+                      type: string
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                    type:
+                      description: "Type of the condition, for example Ready."
+                      type: string
+                  type: object
+                  required:
+                  - type
+                  - status
+                type: array
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - type
+              conflictPaths:
+                description: Paths of the first conflicting znodes.
+                items:
+                  type: string
+                type: array
+              conflicts:
+                description: Number of existing znodes that differed from their state at the target time.
+                type: integer
+              created:
+                description: "Number of znodes that the last pod created, or would create in a dry run."
+                type: integer
+              dataTime:
+                description: "With mode: Check, the time of the newest data that a check has restored."
+                type: string
+              deleted:
+                description: "Number of znodes that the last pod deleted, or would delete in a dry run."
+                type: integer
+              observedGeneration:
+                description: The metadata.generation that this status describes.
+                type: integer
+              pod:
+                description: Name of the pod whose log has the details of the result.
+                type: string
+            type: object
+            description: The observed state. Only the operator writes it.
+        type: object
+        x-kubernetes-validations:
+        - message: "metadata.name: must have at most 50 characters, because the name of a backup is derived from it; choose a shorter name"
+          rule: "self.metadata.name.size()<=50"
+        description: A restore of one subtree of a running ZooKeeper ensemble to an earlier time.
+        required:
+        - spec
+    served: true
+    storage: false
+    subresources:
+      status: {}
+    additionalPrinterColumns:
+    - name: Cluster
+      type: string
+      jsonPath: .spec.clusterRef.name
+    - name: Path
+      type: string
+      jsonPath: .spec.path
+    - name: Until
+      type: string
+      jsonPath: .spec.until
+    - name: Ready
+      type: string
+      jsonPath: ".status.conditions[?(@.type==\"Ready\")].status"
+    - name: Status
+      type: string
+      jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
+    - name: Age
+      type: date
+      jsonPath: .metadata.creationTimestamp
+    - name: Mode
+      type: string
+      jsonPath: .spec.mode
+      priority: 1
+    - name: Message
+      type: string
+      jsonPath: ".status.conditions[?(@.type==\"Ready\")].message"
+      priority: 1
+  - name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          spec:
+            properties:
+              check:
+                properties:
+                  backup:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  intervalMinutes:
+                    maximum: 10080
+                    minimum: 1
+                    type: integer
+                  maxAgeMinutes:
+                    maximum: 525600
+                    minimum: 1
+                    type: integer
+                  memoryMebibytes:
+                    maximum: 1048576
+                    minimum: 128
+                    type: integer
+                  serviceAccountName:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                type: object
+              clusterRef:
+                properties:
+                  name:
+                    maxLength: 63
+                    minLength: 1
+                    type: string
+                  namespace:
+                    maxLength: 63
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                type: object
+              dryRun:
+                type: boolean
+              mode:
+                enum:
+                - Check
+                - Missing
+                - Replace
+                - Report
+                type: string
+              path:
+                maxLength: 1024
+                minLength: 1
+                type: string
+              storage:
+                properties:
+                  claimName:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: "invalid object name; use lowercase letters, digits, dashes and dots"
+                      optionalOldSelf: true
+                      rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\\s*$')"
+                  keySecretName:
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: "invalid object name; use lowercase letters, digits, dashes and dots"
+                      optionalOldSelf: true
+                      rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\\s*$')"
+                  path:
+                    maxLength: 200
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: "storage.path: invalid path; use letters, digits and . _ = @ + - between slashes, for example backups/zk"
+                      optionalOldSelf: true
+                      rule: "self in[?oldSelf]||self.matches(r'^\\s*/*[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*/*\\s*$')&&!self.contains('..')"
+                  s3:
+                    properties:
+                      bucket:
+                        maxLength: 63
+                        minLength: 3
+                        type: string
+                        x-kubernetes-validations:
+                        - message: "s3.bucket: invalid bucket name; omit s3:// and put any directory in storage.path"
+                          optionalOldSelf: true
+                          rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9][a-z0-9.-]*[a-z0-9]\\s*$')"
+                      endpoint:
+                        maxLength: 300
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: "s3.endpoint: must be a URL without bucket or path, for example https://minio.example.com:9000"
+                          optionalOldSelf: true
+                          rule: "self in[?oldSelf]||self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}/?\\s*$')"
+                      forcePathStyle:
+                        type: boolean
+                      region:
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: "s3.region: invalid region; use a name such as eu-west-1"
+                          optionalOldSelf: true
+                          rule: "self in[?oldSelf]||self.matches(r'^\\s*[A-Za-z0-9-]+\\s*$')"
+                      secretName:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                        x-kubernetes-validations:
+                        - message: "invalid object name; use lowercase letters, digits, dashes and dots"
+                          optionalOldSelf: true
+                          rule: "self in[?oldSelf]||self.matches(r'^\\s*[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\\s*$')"
+                    required:
+                    - bucket
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - message: "storage: requires exactly one of s3 and claimName; set one of them"
+                  rule: "has(self.s3)!=has(self.claimName)"
+              until:
+                maxLength: 40
+                minLength: 1
+                type: string
+            required:
+            - clusterRef
+            - storage
+            type: object
+            x-kubernetes-validations:
+            - message: "spec: cannot change after creation; create a new ZookeeperRestore instead"
+              rule: "self==oldSelf"
+          status:
+            properties:
+              backup:
+                type: string
+              conditions:
+                items:
+                  properties:
+                    lastTransitionTime:
+                      type: string
+                      format: date-time
+                    message:
+                      type: string
+                    observedGeneration:
+                      type: integer
+                    reason:
+                      type: string
+                    status:
+                      type: string
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                    type:
+                      type: string
+                  type: object
+                  required:
+                  - type
+                  - status
+                type: array
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - type
+              conflictPaths:
+                items:
+                  type: string
+                type: array
+              conflicts:
+                type: integer
+              created:
+                type: integer
+              dataTime:
+                type: string
+              deleted:
+                type: integer
+              observedGeneration:
+                type: integer
+              pod:
+                type: string
+            type: object
+        type: object
+        x-kubernetes-validations:
+        - message: "metadata.name: must have at most 50 characters, because the name of a backup is derived from it; choose a shorter name"
+          rule: "self.metadata.name.size()<=50"
+        required:
+        - spec
+        description: "A restore of one subtree of a running ZooKeeper ensemble to an earlier time. This version has the same fields as v1beta1; see that version for their descriptions."
+    served: true
+    storage: true
+    subresources:
+      status: {}
+    additionalPrinterColumns:
+    - name: Cluster
+      type: string
+      jsonPath: .spec.clusterRef.name
+    - name: Path
+      type: string
+      jsonPath: .spec.path
+    - name: Until
+      type: string
+      jsonPath: .spec.until
+    - name: Ready
+      type: string
+      jsonPath: ".status.conditions[?(@.type==\"Ready\")].status"
+    - name: Status
+      type: string
+      jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
+    - name: Age
+      type: date
+      jsonPath: .metadata.creationTimestamp
+    - name: Mode
+      type: string
+      jsonPath: .spec.mode
+      priority: 1
+    - name: Message
+      type: string
+      jsonPath: ".status.conditions[?(@.type==\"Ready\")].message"
+      priority: 1

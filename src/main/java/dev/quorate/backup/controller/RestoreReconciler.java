@@ -1,0 +1,307 @@
+package dev.quorate.backup.controller;
+
+import dev.quorate.api.RestoreMode;
+import dev.quorate.api.ZookeeperBackup;
+import dev.quorate.api.ZookeeperBackupSpec;
+import dev.quorate.api.ZookeeperRestore;
+import dev.quorate.api.ZookeeperRestoreStatus;
+import dev.quorate.ensemble.desired.pod.SubtreeRestorePod;
+import dev.quorate.ensemble.lookup.CachedEnsemble;
+import dev.quorate.ensemble.lookup.EnsembleLookup;
+import dev.quorate.ensemble.observe.JobPodStatus;
+import dev.quorate.ensemble.validation.rule.BackupStorageRules;
+import dev.quorate.ensemble.validation.rule.SubtreeRestoreRules;
+import dev.quorate.model.Labels;
+import dev.quorate.model.Reason;
+import dev.quorate.model.job.SubtreeResult;
+import dev.quorate.model.job.SubtreeTask;
+import dev.quorate.model.job.TaskJson;
+import dev.quorate.runtime.resource.ConditionValue;
+import dev.quorate.runtime.resource.ResourceRequeueDelays;
+import dev.quorate.runtime.resource.StatusConditions;
+import dev.quorate.runtime.resource.StatusReporter;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Reconciles ZookeeperRestore resources. Takes a backup if znodes will be replaced, runs the
+ * restore pod, replaces a pod that ends without a result, and reports the result in the status.
+ */
+@ControllerConfiguration(name = "zookeeperrestore", fieldManager = Labels.MANAGER)
+final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
+  private static final int MAX_PODS = 5;
+  private static final int UID_SUFFIX_LENGTH = 8;
+
+  private final EnsembleLookup ensembles;
+  private final BackupPodLauncher pods;
+  private final RestoreCheck check;
+  private final Supplier<Stream<ZookeeperBackup>> backups;
+  private final StatusReporter statusReporter;
+  private final InstantSource clock;
+
+  RestoreReconciler(
+      EnsembleLookup ensembles,
+      RestoreCheck check,
+      Supplier<Stream<ZookeeperBackup>> backups,
+      StatusReporter statusReporter,
+      InstantSource clock) {
+    this.ensembles = ensembles;
+    this.pods = check.pods();
+    this.check = check;
+    this.backups = backups;
+    this.statusReporter = statusReporter;
+    this.clock = clock;
+  }
+
+  @Override
+  public UpdateControl<ZookeeperRestore> reconcile(
+      ZookeeperRestore restore, Context<ZookeeperRestore> context) {
+    if (restore.isMarkedForDeletion() || restore.getSpec() == null) {
+      return UpdateControl.noUpdate();
+    }
+    var owned = OwnedPods.of(restore, context.getSecondaryResources(Pod.class), clock.instant());
+    if (restore.getSpec().mode() == RestoreMode.CHECK) {
+      var state =
+          check.reconcile(
+              restore,
+              owned,
+              BackupSpecValidator.validate(
+                  restore.getSpec().unreadable(), restore.getSpec().storage()));
+      report(restore, state.condition(), Optional.empty(), state.dataTime(), context);
+      return UpdateControl.<ZookeeperRestore>noUpdate()
+          .rescheduleAfter(ResourceRequeueDelays.WHILE_WAITING);
+    }
+    if (isFinished(restore)) {
+      owned.all().stream().filter(JobPodStatus::isRunningAfterJobExit).forEach(pods::terminate);
+      return UpdateControl.noUpdate();
+    }
+    var finished = owned.all().stream().filter(pod -> readResult(pod).isPresent()).findFirst();
+    var condition =
+        finished
+            .flatMap(RestoreReconciler::readResult)
+            .map(result ->
+                result.succeeded()
+                    ? ConditionValue.ofTrue(Reason.RESTORE_COMPLETED, result.message())
+                    : failed(result.message()))
+            .or(() -> validate(restore))
+            .or(() -> checkPods(owned))
+            .or(() -> start(restore, owned));
+    condition.ifPresent(value -> report(restore, value, finished, Optional.empty(), context));
+    return UpdateControl.<ZookeeperRestore>noUpdate()
+        .rescheduleAfter(ResourceRequeueDelays.WHILE_WAITING);
+  }
+
+  private static boolean isFinished(ZookeeperRestore restore) {
+    var reasons = List.of(Reason.RESTORE_COMPLETED.text(), Reason.RESTORE_FAILED.text());
+    return restore.getStatus() != null
+        && BackupConditions.find(restore.getStatus().conditions(), StatusConditions.READY)
+            .anyMatch(ready -> reasons.contains(ready.reason()));
+  }
+
+  private static ConditionValue failed(String message) {
+    return ConditionValue.ofFalse(Reason.RESTORE_FAILED, message);
+  }
+
+  private static ConditionValue running(String message) {
+    return ConditionValue.ofFalse(Reason.RESTORE_RUNNING, message);
+  }
+
+  private static Optional<SubtreeResult> readResult(Pod pod) {
+    try {
+      return Optional.of(pod)
+          .filter(started -> started.getStatus() != null)
+          .flatMap(JobPodStatus::termination)
+          .map(ContainerStateTerminated::getMessage)
+          .filter(message -> message.startsWith("{"))
+          .map(message -> TaskJson.read(message, SubtreeResult.class))
+          .filter(result -> result.message() != null);
+    } catch (IllegalStateException _) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Compares the target time with the creation time, so that a time in the future never becomes
+   * valid by waiting.
+   */
+  private Optional<ConditionValue> validate(ZookeeperRestore restore) {
+    var spec = restore.getSpec();
+    return BackupSpecValidator.validate(spec.unreadable(), spec.storage())
+        .or(() ->
+            SubtreeRestoreRules.checkPath(
+                    "spec.path", spec.path(), spec.mode() != RestoreMode.REPORT)
+                .or(() ->
+                    SubtreeRestoreRules.checkTime(
+                        "spec.until", spec.until(), OwnedPods.creationTime(restore).plusSeconds(1)))
+                .map(violation -> ConditionValue.invalidSpec(violation.message())))
+        .or(() -> ensembles.findAccessDenial(restore, spec.clusterRef()));
+  }
+
+  private Optional<ConditionValue> checkPods(OwnedPods owned) {
+    owned.unfinished().stream().filter(owned::isOnUnreachableNode).forEach(pods::delete);
+    if (!owned.unfinished().isEmpty()) {
+      return Optional.of(
+          running(pods.describeProgress(owned.unfinished().getFirst(), clock.instant())));
+    }
+    return owned.all().size() < MAX_PODS
+        ? Optional.empty()
+        : Optional.of(
+            failed(
+                "%d pods ended without a result, so the subtree may be incomplete; for the cause, run kubectl describe pod %s"
+                    .formatted(owned.all().size(), OwnedPods.name(owned.all().getLast()))));
+  }
+
+  /** Returns empty if a different installation of the operator manages the ensemble. */
+  private Optional<ConditionValue> start(ZookeeperRestore restore, OwnedPods owned) {
+    return switch (ensembles.find(restore, restore.getSpec().clusterRef())) {
+      case EnsembleLookup.Result.Found(CachedEnsemble cached) ->
+          findBlocker(restore, cached).or(() -> Optional.of(createPod(restore, cached, owned)));
+      case EnsembleLookup.Result.Paused(ConditionValue condition) -> Optional.of(condition);
+      case EnsembleLookup.Result.NotReady(ConditionValue condition) -> Optional.of(condition);
+      case EnsembleLookup.Result.Denied(ConditionValue condition) -> Optional.of(condition);
+      case EnsembleLookup.Result.NotFound(ConditionValue condition) -> Optional.of(condition);
+      case EnsembleLookup.Result.OtherInstallation _ -> Optional.empty();
+    };
+  }
+
+  private Optional<ConditionValue> findBlocker(ZookeeperRestore restore, CachedEnsemble cached) {
+    if (cached.syncedMembers().isEmpty() || cached.topology().restoring()) {
+      return Optional.of(
+          ConditionValue.ofFalse(
+              Reason.WAITING_FOR_CLUSTER,
+              "the restore starts when the ensemble has a quorum and no restore of all its data is running"));
+    }
+    return BackupPodLauncher.findImageBlocker(pods.image())
+        .or(() -> backupName(restore).flatMap(name -> awaitBackup(restore, name)));
+  }
+
+  /**
+   * The name contains the UID, so that the backup of an earlier resource with the same name does
+   * not count.
+   */
+  private static Optional<String> backupName(ZookeeperRestore restore) {
+    var spec = restore.getSpec();
+    return spec.mode() == RestoreMode.REPLACE && !Boolean.TRUE.equals(spec.dryRun())
+        ? Optional.of(
+            OwnedPods.name(restore)
+                + "-"
+                + restore.getMetadata().getUid().substring(0, UID_SUFFIX_LENGTH))
+        : Optional.empty();
+  }
+
+  /** The backup has no owner, because it must outlive the ZookeeperRestore. */
+  private Optional<ConditionValue> awaitBackup(ZookeeperRestore restore, String name) {
+    var id = new ResourceID(name, restore.getMetadata().getNamespace());
+    var existing =
+        backups.get().filter(backup -> ResourceID.fromResource(backup).equals(id)).findFirst();
+    if (existing.isEmpty()) {
+      var backup = new ZookeeperBackup();
+      backup.setMetadata(
+          new ObjectMetaBuilder()
+              .withNamespace(restore.getMetadata().getNamespace())
+              .withName(name)
+              .build());
+      backup.setSpec(
+          new ZookeeperBackupSpec(
+              restore.getSpec().clusterRef(), restore.getSpec().storage(), null));
+      pods.writer().createIfAbsent(backup);
+    }
+    return switch (existing.map(BackupPhase::of).orElse(BackupPhase.UNFINISHED)) {
+      case COMPLETED -> Optional.empty();
+      case UNFINISHED ->
+          Optional.of(
+              running(
+                  "waiting for ZookeeperBackup %s, which saves the current data".formatted(name)));
+      case FAILED ->
+          Optional.of(
+              failed(
+                  "no znode was changed, because the backup of the current data failed; for the cause, run kubectl describe zkbackup "
+                      + name));
+    };
+  }
+
+  private ConditionValue createPod(
+      ZookeeperRestore restore, CachedEnsemble cached, OwnedPods owned) {
+    var spec = restore.getSpec();
+    var names = cached.ensemble().names();
+    var request =
+        new SubtreeTask.Request(
+            SubtreeRestoreRules.normalizePath(spec.path()),
+            BackupStorageRules.parseTime(spec.until()).orElseThrow(),
+            spec.mode() == RestoreMode.REPLACE,
+            Boolean.TRUE.equals(spec.dryRun()),
+            spec.mode() == RestoreMode.REPORT);
+    var name = owned.nextFreeName(OwnedPods.name(restore) + "-subtree");
+    var pod =
+        SubtreeRestorePod.of(
+            BackupPodLauncher.metadata(restore, name, names.cluster()),
+            cached.ensemble(),
+            cached.topology(),
+            new SubtreeRestorePod.Parameters(
+                request,
+                BackupStorageRules.toBackupStorage(spec.storage(), names.qualifiedName()),
+                cached.connectAddresses()),
+            pods.image().get());
+    try {
+      pods.writer()
+          .createIfAbsent(
+              new BackupPvcPlacement(pods.writer().client()).withPlacement(pod, owned.now()));
+      return running("created pod " + name);
+    } catch (KubernetesClientException e) {
+      return BackupPodLauncher.podRejected(pod, e);
+    }
+  }
+
+  private void report(
+      ZookeeperRestore restore,
+      ConditionValue condition,
+      Optional<Pod> finished,
+      Optional<Instant> dataTime,
+      Context<ZookeeperRestore> context) {
+    var previous = restore.getStatus() == null ? null : restore.getStatus().conditions();
+    long generation = restore.getMetadata().getGeneration();
+    var result = finished.flatMap(RestoreReconciler::readResult).filter(SubtreeResult::succeeded);
+    var status =
+        new ZookeeperRestoreStatus(
+            generation,
+            finished.map(OwnedPods::name).orElse(null),
+            finished.flatMap(_ -> backupName(restore)).orElse(null),
+            result.map(SubtreeResult::created).orElse(null),
+            result.map(SubtreeResult::deleted).orElse(null),
+            result.map(SubtreeResult::conflicts).orElse(null),
+            result.map(SubtreeResult::conflictPaths).orElse(null),
+            dataTime.map(Instant::toString).orElse(null),
+            BackupConditions.ofBackup(
+                new StatusConditions(previous, generation, clock.instant()), condition));
+    statusReporter.updateStatus(restore, new ZookeeperRestore(), status, context);
+    statusReporter.publishEventIfChanged(restore, previous, condition);
+  }
+
+  @Override
+  public List<EventSource<?, ZookeeperRestore>> prepareEventSources(
+      EventSourceContext<ZookeeperRestore> context) {
+    return List.of(
+        new InformerEventSource<>(
+            InformerEventSourceConfiguration.from(Pod.class, ZookeeperRestore.class)
+                .withLabelSelector(Labels.BACKUP_OF)
+                .build(),
+            context));
+  }
+}

@@ -1,0 +1,90 @@
+package dev.quorate.backup.subtree;
+
+import dev.quorate.model.job.ChangeReport;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.apache.zookeeper.txn.TxnHeader;
+
+/** Combines the changes of a subtree into the groups of a {@link ChangeReport}. */
+final class ChangeRecorder {
+  static final String DELETE = "delete";
+  private static final long MAX_PAUSE_MILLIS = 2000;
+  private static final int MASS_DELETION_ZNODES = 10;
+  private static final int MAX_LISTED_GROUPS = 2000;
+  private static final DateTimeFormatter TIME_FORMAT =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+
+  private final List<OpenGroup> groups = new ArrayList<>();
+  private final Map<Key, OpenGroup> latest = new HashMap<>();
+
+  /** Deleting ephemeral znodes and empty containers is routine, and is not an accident. */
+  private record Key(long session, String operation, boolean isRoutine) {}
+
+  private static final class OpenGroup {
+    Key key;
+    long from;
+    long to;
+    int count;
+    long bytes;
+    String path;
+
+    ChangeReport.Group toGroup() {
+      return new ChangeReport.Group(
+          format(from),
+          format(to),
+          "0x" + Long.toHexString(key.session()),
+          key.operation(),
+          count,
+          bytes,
+          path);
+    }
+  }
+
+  void record(TxnHeader header, String operation, String path, int bytes, boolean isRoutine) {
+    var key = new Key(header.getClientId(), operation, isRoutine);
+    var group = latest.get(key);
+    if (group == null || header.getTime() - group.to > MAX_PAUSE_MILLIS) {
+      group = new OpenGroup();
+      group.key = key;
+      group.from = header.getTime();
+      group.path = path;
+      groups.add(group);
+      latest.put(key, group);
+    }
+    group.to = header.getTime();
+    group.count++;
+    group.bytes += bytes;
+    group.path = ZnodePaths.commonAncestor(group.path, path);
+  }
+
+  ChangeReport toReport(String path, Instant since) {
+    var deletions =
+        groups.stream()
+            .filter(group -> group.key.operation().equals(DELETE) && !group.key.isRoutine())
+            .toList();
+    var deletion =
+        deletions.stream()
+            .filter(group -> group.count >= MASS_DELETION_ZNODES)
+            .findFirst()
+            .or(() -> deletions.stream().max(Comparator.comparingInt(group -> group.count)));
+    return new ChangeReport(
+        path,
+        TIME_FORMAT.format(since),
+        groups.stream().limit(MAX_LISTED_GROUPS).map(OpenGroup::toGroup).toList(),
+        Math.max(0, groups.size() - MAX_LISTED_GROUPS),
+        deletion.map(OpenGroup::toGroup).orElse(null),
+        deletion.map(group -> format(group.from - 1)).orElse(null));
+  }
+
+  private static String format(long millis) {
+    return TIME_FORMAT.format(Instant.ofEpochMilli(millis));
+  }
+}

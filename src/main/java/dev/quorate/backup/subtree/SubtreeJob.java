@@ -1,0 +1,168 @@
+package dev.quorate.backup.subtree;
+
+import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.job.BackupSelector;
+import dev.quorate.backup.job.BackupStorageFactory;
+import dev.quorate.backup.job.PointInTimeReplayer;
+import dev.quorate.backup.storage.BackupKey;
+import dev.quorate.backup.storage.BackupRepository;
+import dev.quorate.backup.storage.StoredBackup;
+import dev.quorate.backup.storage.TransactionLogArchive;
+import dev.quorate.model.job.ChangeReport;
+import dev.quorate.model.job.SubtreeResult;
+import dev.quorate.model.job.SubtreeTask;
+import dev.quorate.model.job.TaskJson;
+import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
+import dev.quorate.zookeeper.Login;
+import dev.quorate.zookeeper.RequestFailedException;
+import dev.quorate.zookeeper.SubtreeSession;
+import dev.quorate.zookeeper.Timeouts;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The work of the pod of a {@code ZookeeperRestore}. It replays the archived transaction log from a
+ * backup before the target time up to the present, and then reports the changes of a subtree or
+ * restores it.
+ *
+ * @param work an empty directory
+ * @param out receives the change report
+ */
+public record SubtreeJob(SubtreeTask task, Optional<BackupKey> key, Path work, PrintStream out) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final int MAX_IDLE_POLLS = 180;
+
+  /** A gap can be temporary while segments are merged. */
+  private static final int MAX_POLLS_WITH_GAP = 6;
+
+  private static final CountDownLatch NEVER_RELEASED = new CountDownLatch(1);
+
+  /**
+   * Runs the job.
+   *
+   * @throws RequestFailedException if the ensemble is unavailable at the start, so that a new pod
+   *     should try again
+   */
+  public SubtreeResult run() throws InterruptedException, RequestFailedException {
+    try (var session = openSession()) {
+      var history = replay(session.markLog());
+      if (!task.request().reportOnly()) {
+        return new SubtreeRestorer(session, task).restore(history.source());
+      }
+      out.println(ChangeReport.LOG_PREFIX + TaskJson.write(history.changes()));
+      return SubtreeResult.of(
+          true, "the log of the pod has the change report; no znode was changed");
+    } catch (IOException e) {
+      return SubtreeResult.of(false, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private SubtreeSession openSession() throws IOException {
+    var target = task.target();
+    var login =
+        Login.Superuser.of(
+                readSecret(target.superuserSecret()),
+                target.tlsSecret() == null ? Map.of() : readSecret(target.tlsSecret()))
+            .orElseThrow(() ->
+                new IOException(
+                    "the superuser Secret of the ensemble is missing or has no password; restore that Secret"));
+    return new SubtreeSession(
+        new CuratorZooKeeperAdmin(new Timeouts(TIMEOUT, TIMEOUT, TIMEOUT))
+            .openTreeSession(target.servers(), login));
+  }
+
+  /** Returns the files of a mounted Secret in the form of a Secret's data. */
+  private static Map<String, String> readSecret(String directory) throws IOException {
+    var data = new HashMap<String, String>();
+    try (var files = Files.list(Path.of(directory))) {
+      for (var file : files.filter(Files::isRegularFile).toList()) {
+        data.put(
+            file.getFileName().toString(),
+            Base64.getEncoder().encodeToString(Files.readAllBytes(file)));
+      }
+    }
+    return data;
+  }
+
+  private SubtreeHistory replay(long markerSession) throws IOException, InterruptedException {
+    try (var storage = BackupStorageFactory.open(task.place())) {
+      var repository = new BackupRepository(storage, key, work);
+      var backup = selectBackup(repository);
+      var file = work.resolve("backup");
+      repository.read(backup, file);
+      var database = OfflineDatabase.loadFromBackup(file);
+      Files.delete(file);
+      var history = new SubtreeHistory(task.request(), markerSession);
+      replayToPresent(
+          new TransactionLogArchive(storage, backup.logArchiveName(), key, work),
+          database,
+          history);
+      if (!history.hasPassedTargetTime()) {
+        throw new IOException(
+            "spec.until: %s is in the future by the clock of the leader; use an earlier time"
+                .formatted(task.request().until()));
+      }
+      return history;
+    }
+  }
+
+  private StoredBackup selectBackup(BackupRepository repository) throws IOException {
+    var backups =
+        repository.list().stream()
+            .filter(backup -> task.uid().equals(backup.backupManifest().uid()))
+            .toList();
+    var earliest =
+        backups.stream()
+            .map(BackupSelector::earliestRestoreTime)
+            .min(Comparator.naturalOrder())
+            .orElseThrow(() ->
+                new IOException(
+                    "spec.storage: the path %s has no backup of this ensemble; copy spec.storage from a ZookeeperBackupSchedule with continuous: true"
+                        .formatted(task.place().path())));
+    var until = task.request().until();
+    return backups.stream()
+        .filter(backup -> !BackupSelector.earliestRestoreTime(backup).isAfter(until))
+        .max(Comparator.comparing(StoredBackup::zxid, Long::compareUnsigned))
+        .orElseThrow(() ->
+            new IOException(
+                "the transaction log archive does not cover %s; use a time after %s"
+                    .formatted(until, earliest)));
+  }
+
+  /** Without every later transaction, the highest sequence numbers would be unknown. */
+  private void replayToPresent(
+      TransactionLogArchive log, OfflineDatabase database, SubtreeHistory history)
+      throws IOException, InterruptedException {
+    int idlePolls = 0;
+    while (true) {
+      long before = database.zxid();
+      var replayer = new PointInTimeReplayer(log, log.listSegments(), work);
+      boolean hasGap = !replayer.replayAvailable(database, history);
+      if (history.hasReachedMarker()) {
+        return;
+      }
+      idlePolls = database.zxid() == before ? idlePolls + 1 : 0;
+      if (idlePolls > (hasGap ? MAX_POLLS_WITH_GAP : MAX_IDLE_POLLS)) {
+        throw new IOException(
+            "the transaction log archive does not cover the period from %s to the present: it %s after zxid 0x%x; check the LogStored condition of the schedule, use a later time, or restore into a new ensemble"
+                .formatted(task.request().until(), hasGap ? "has a gap" : "ends", database.zxid()));
+      }
+      pause();
+    }
+  }
+
+  static void pause() throws InterruptedException {
+    NEVER_RELEASED.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+  }
+}

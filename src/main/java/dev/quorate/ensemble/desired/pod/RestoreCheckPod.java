@@ -1,0 +1,69 @@
+package dev.quorate.ensemble.desired.pod;
+
+import dev.quorate.model.BackupStorage;
+import dev.quorate.model.JobImage;
+import dev.quorate.model.MemberMount;
+import dev.quorate.model.PodSecurityDefaults;
+import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RestoreSource;
+import dev.quorate.model.job.RestoreParameters;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Builds the pod of a restore check, which runs in a Kubernetes cluster that may have no ensemble.
+ */
+public final class RestoreCheckPod {
+  private static final long DEADLINE_SECONDS = 6 * 3600;
+
+  private RestoreCheckPod() {}
+
+  /**
+   * What the pod reads, and with which resources.
+   *
+   * @param backup the name of a backup that selects the ensemble; may be null
+   * @param serviceAccount null for the default
+   */
+  public record Parameters(
+      BackupStorage storage, String backup, int memoryMebibytes, String serviceAccount) {}
+
+  /** Builds a pod that runs once. */
+  public static Pod of(ObjectMeta metadata, Parameters parameters, JobImage image) {
+    var storage = parameters.storage();
+    var mounts = new ArrayList<>(BackupStorageAccess.mounts(storage));
+    var volumes = new ArrayList<>(BackupStorageAccess.volumes(storage));
+    mounts.add(MemberMount.TMP.toVolumeMount());
+    volumes.add(MemberVolumes.emptyDir(MemberMount.TMP));
+    var task =
+        new RestoreParameters(
+            BackupStorageAccess.location(storage), parameters.backup(), RestoreSource.LATEST, true);
+    var memory = new Quantity(parameters.memoryMebibytes() + "Mi");
+    var container =
+        new ContainerBuilder(BackupContainer.of(image, "check"))
+            .withName(ResourceKeys.BACKUP_CONTAINER)
+            .withEnv(BackupStorageAccess.environment(task, storage))
+            .withNewResources()
+            .addToRequests("memory", memory)
+            .addToRequests("cpu", new Quantity("100m"))
+            .addToLimits("memory", memory)
+            .endResources()
+            .withVolumeMounts(mounts)
+            .build();
+    var spec =
+        new PodSpecBuilder()
+            .withAutomountServiceAccountToken(false)
+            .withEnableServiceLinks(false)
+            .withSecurityContext(PodSecurityDefaults.restrictedContext(false))
+            .withServiceAccountName(parameters.serviceAccount())
+            .withImagePullSecrets(image.mergePullSecrets(List.of()))
+            .withRestartPolicy("Never")
+            .withActiveDeadlineSeconds(DEADLINE_SECONDS)
+            .build();
+    return BackupContainer.standalonePod(container, metadata, spec, volumes).build();
+  }
+}

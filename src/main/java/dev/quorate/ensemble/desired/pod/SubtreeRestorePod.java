@@ -1,0 +1,123 @@
+package dev.quorate.ensemble.desired.pod;
+
+import dev.quorate.ensemble.desired.config.ZooCfg;
+import dev.quorate.model.BackupStorage;
+import dev.quorate.model.Ensemble;
+import dev.quorate.model.JobImage;
+import dev.quorate.model.MemberMount;
+import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.Topology;
+import dev.quorate.model.job.MemberLimits;
+import dev.quorate.model.job.SubtreeTask;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Builds the pod of a {@code ZookeeperRestore}. The pod reads the backup storage, and is a client
+ * of the ensemble with the operator's identity.
+ */
+public final class SubtreeRestorePod {
+  private static final String SUPERUSER = "superuser";
+  private static final String TLS = "operator-tls";
+  private static final long DEADLINE_SECONDS = 24 * 3600;
+
+  private SubtreeRestorePod() {}
+
+  /**
+   * What the pod restores.
+   *
+   * @param servers the client addresses of the members
+   */
+  public record Parameters(
+      SubtreeTask.Request request, BackupStorage storage, List<String> servers) {}
+
+  /** Builds a pod that runs once. */
+  public static Pod of(
+      ObjectMeta metadata,
+      Ensemble ensemble,
+      Topology topology,
+      Parameters parameters,
+      JobImage image) {
+    var storage = parameters.storage();
+    var mounts = new ArrayList<>(BackupStorageAccess.mounts(storage));
+    var volumes = new ArrayList<>(BackupStorageAccess.volumes(storage));
+    mounts.add(MemberMount.TMP.toVolumeMount());
+    volumes.add(MemberVolumes.emptyDir(MemberMount.TMP));
+    mounts.add(mount(SUPERUSER));
+    volumes.add(volume(SUPERUSER, ensemble.names().superuserSecret(), ResourceKeys.PASSWORD));
+    boolean hasTls = topology.tls().servesTls();
+    if (hasTls) {
+      mounts.add(mount(TLS));
+      volumes.add(
+          volume(
+              TLS,
+              ensemble.names().tlsSecret(),
+              ResourceKeys.OPERATOR_PEM,
+              ResourceKeys.MEMBERS_CA,
+              ResourceKeys.RECENT_SERVER_CERTS));
+    }
+    var target =
+        new SubtreeTask.Target(
+            parameters.servers(),
+            mountPath(SUPERUSER),
+            hasTls ? mountPath(TLS) : null,
+            MemberLimits.of(ZooCfg.userSettingsWithDefaults(ensemble), ensemble.jvm()).maxBuffer(),
+            MemberLimits.supportsTtlZnodes(ensemble.config()));
+    var task =
+        new SubtreeTask(
+            ensemble.owner().uid(),
+            BackupStorageAccess.location(storage),
+            parameters.request(),
+            target);
+    var container =
+        new ContainerBuilder(BackupContainer.of(image, "subtree"))
+            .withName(ResourceKeys.BACKUP_CONTAINER)
+            .withEnv(BackupStorageAccess.environment(task, storage))
+            .withResources(ensemble.pod().resources())
+            .withVolumeMounts(mounts)
+            .build();
+    var member =
+        new PodTemplateSpecBuilder().withSpec(MemberTemplate.jobPodSpec(ensemble, image)).build();
+    var spec =
+        HostAliasesTemplate.applyTo(member, ensemble.names(), topology.addresses()).getSpec();
+    return BackupContainer.standalonePod(container, metadata, spec, volumes)
+        .editSpec()
+        .withRestartPolicy("Never")
+        .withActiveDeadlineSeconds(DEADLINE_SECONDS)
+        .endSpec()
+        .build();
+  }
+
+  private static String mountPath(String name) {
+    return "/quorate/" + name;
+  }
+
+  private static VolumeMount mount(String name) {
+    return new VolumeMountBuilder()
+        .withName("quorate-" + name)
+        .withMountPath(mountPath(name))
+        .withReadOnly(true)
+        .build();
+  }
+
+  /** The volume is optional, because not every Secret has all of the keys. */
+  private static Volume volume(String name, String secret, String... keys) {
+    return new VolumeBuilder()
+        .withName("quorate-" + name)
+        .withNewSecret()
+        .withSecretName(secret)
+        .withOptional(true)
+        .withItems(Stream.of(keys).map(MemberVolumes::keyAsFile).toList())
+        .endSecret()
+        .build();
+  }
+}

@@ -1,0 +1,161 @@
+package dev.quorate.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.api.ZookeeperRestore;
+import dev.quorate.cli.CliRunner;
+import dev.quorate.testing.Manifests;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+
+/**
+ * Undoes a deletion with the CLI in an ensemble that uses TLS, and checks that its archive can be
+ * restored.
+ */
+@Tag("storage")
+class SubtreeRestoreIT extends EnsembleTestBase {
+  private CliRunner cli;
+
+  @BeforeAll
+  void start() throws Exception {
+    startEnsemble("subtree", Manifests.ensemble(ZK, 1, "tls: {clients: Accepted}"));
+    cli = CliRunner.using(cluster.local().kubeconfig());
+    user.apply(Manifests.BACKUP_PVC);
+    user.apply(
+        """
+        apiVersion: zookeeper.quorate.dev/v1beta1
+        kind: ZookeeperBackupSchedule
+        metadata: {name: nightly, namespace: default}
+        spec: {clusterRef: {name: zk}, schedule: "@yearly", continuous: true, storage: {claimName: backups}}
+        """);
+    var store = new AtomicReference<Path>();
+    cluster.await(
+        "a base backup",
+        () -> {
+          try (var files =
+              Files.list(
+                  cluster
+                      .local()
+                      .kubelet()
+                      .volumeDirectory("default", "backups")
+                      .resolve("default/zk"))) {
+            files.filter(file -> file.toString().endsWith(".json")).forEach(store::set);
+            return store.get() != null;
+          } catch (IOException _) {
+            return false;
+          }
+        });
+    // The first minute after a backup is not a valid target time.
+    Files.writeString(
+        store.get(),
+        Files.readString(store.get())
+            .replaceFirst("(?<=\"taken\" : \")[^\"]+", Instant.now().minusSeconds(600).toString()));
+  }
+
+  @Test
+  @Order(1)
+  @SuppressWarnings("try")
+  void deletionIsFoundAndUndone(TestReporter reporter) throws Exception {
+    try (var client = liveMembers.connect()) {
+      client.addAuthInfo("digest", "shop:password".getBytes(StandardCharsets.UTF_8));
+      for (var path : List.of("/shop", "/shop/a", "/shop/b")) {
+        client.create(
+            path,
+            "confidential".getBytes(StandardCharsets.UTF_8),
+            ZooDefs.Ids.CREATOR_ALL_ACL,
+            CreateMode.PERSISTENT);
+      }
+      long created = System.currentTimeMillis();
+      cluster.await("the clock has moved", () -> System.currentTimeMillis() > created + 2);
+      client.delete("/shop/a", -1);
+      client.setData("/shop/b", new byte[1], -1);
+
+      var changes = cli.run("changes", ZK, "shop/", "--since", "5m", "-n", "default");
+      assertThat(changes.out())
+          .as(changes.err())
+          .contains("deleted 1 znodes under /shop/a")
+          .doesNotContain("confidential");
+      var until = changes.out().strip().replaceFirst("(?s).*--until ", "");
+      var preview = cli.run("restore", ZK, "--path", "/shop", "--until", until, "-n", "default");
+      assertThat(preview.out())
+          .as(preview.err())
+          .contains("would create 1 znodes", "differs: /shop/b", "Nothing was changed");
+      assertThat(client.exists("/shop/a", false)).isNull();
+      var start = Instant.now();
+      var restore =
+          cli.run(
+              "restore",
+              ZK,
+              "--path",
+              "/shop",
+              "--until",
+              until,
+              "--replace",
+              "--yes",
+              "-n",
+              "default");
+
+      assertThat(restore.out()).as(restore.err()).contains("has the previous data");
+      for (var path : List.of("/shop/a", "/shop/b")) {
+        assertThat(client.getData(path, false, null))
+            .asString(StandardCharsets.UTF_8)
+            .isEqualTo("confidential");
+      }
+      reporter.publishEntry(
+          "replace in %d s".formatted(Duration.between(start, Instant.now()).toSeconds()),
+          changes.out() + preview.out() + restore.out());
+    }
+  }
+
+  @Test
+  @Order(2)
+  void badRequestsAreRejected() {
+    for (var path : List.of("/", " //zookeeper/quota/")) {
+      assertThat(cli.run("restore", ZK, "--path", path, "--until", "1m", "--yes").err())
+          .contains("--path", "cannot be restored");
+    }
+    apply(
+        "foreign",
+        "clusterRef: {name: zk, namespace: other}, path: /shop, until: '2026-01-01T00:00:00Z', storage: {claimName: backups}");
+    awaitReady("foreign", "InvalidSpec", "cannot restore into an ensemble in the namespace other");
+  }
+
+  @Test
+  @Order(3)
+  void checkReportsTheAgeOfTheDataWithoutAnEnsemble() {
+    apply(
+        "check",
+        "clusterRef: {name: absent}, mode: Check, storage: {claimName: backups, path: default/zk}");
+    awaitReady("check", "DataRestorable", "znodes");
+    apply("empty", "clusterRef: {name: absent}, mode: Check, storage: {claimName: backups}");
+    awaitReady("empty", "DataNotRestorable", "found no backup");
+  }
+
+  private void apply(String name, String spec) {
+    user.apply(
+        "{apiVersion: zookeeper.quorate.dev/v1beta1, kind: ZookeeperRestore, metadata: {name: %s, namespace: default}, spec: {%s}}"
+            .formatted(name, spec)
+            .replaceFirst("^", "---\n"));
+  }
+
+  private void awaitReady(String name, String reason, String message) {
+    var restore =
+        kubernetes.resources(ZookeeperRestore.class).inNamespace("default").withName(name);
+    cluster.await(() ->
+        assertThat(Serialization.asJson(restore.get().getStatus())).contains(reason, message));
+  }
+}
