@@ -2,18 +2,16 @@ package dev.quorate.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.cli.CliRunner;
 import dev.quorate.testing.Manifests;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,28 +40,23 @@ class SubtreeRestoreIT extends EnsembleTestBase {
         metadata: {name: nightly, namespace: default}
         spec: {clusterRef: {name: zk}, schedule: "@yearly", continuous: true, storage: {claimName: backups}}
         """);
-    var store = new AtomicReference<Path>();
+    var schedule =
+        kubernetes
+            .resources(ZookeeperBackupSchedule.class)
+            .inNamespace("default")
+            .withName("nightly");
     cluster.await(
-        "a base backup",
-        () -> {
-          try (var files =
-              Files.list(
-                  cluster
-                      .local()
-                      .kubelet()
-                      .volumeDirectory("default", "backups")
-                      .resolve("default/zk"))) {
-            files.filter(file -> file.toString().endsWith(".json")).forEach(store::set);
-            return store.get() != null;
-          } catch (IOException _) {
-            return false;
-          }
-        });
+        () -> assertThat(Serialization.asJson(schedule.get())).contains("is archived within"));
+    var store =
+        cluster.local().kubelet().volumeDirectory("default", "backups").resolve("default/zk");
     // The first minute after a backup is not a valid target time.
-    Files.writeString(
-        store.get(),
-        Files.readString(store.get())
-            .replaceFirst("(?<=\"taken\" : \")[^\"]+", Instant.now().minusSeconds(600).toString()));
+    var taken = Instant.now().minusSeconds(600).toString();
+    try (var files = Files.list(store)) {
+      for (var file : files.filter(one -> one.toString().endsWith(".json")).toList()) {
+        Files.writeString(
+            file, Files.readString(file).replaceFirst("(?<=\"taken\" : \")[^\"]+", taken));
+      }
+    }
   }
 
   @Test

@@ -198,7 +198,7 @@ class SubtreeUnderLoadIT {
             """
             <yandex>
               <logger><console>1</console><level>warning</level></logger>
-              <listen_host>%1$s</listen_host><http_port>8123</http_port>
+              <listen_host>%1$s</listen_host><http_port>8123</http_port><tcp_port>9000</tcp_port>
               <interserver_http_host>%1$s</interserver_http_host><interserver_http_port>9009</interserver_http_port>
               <path>%2$s/clickhouse/</path><mark_cache_size>5368709120</mark_cache_size>
               <zookeeper><node><host>%1$s</host><port>2181</port></node></zookeeper>
