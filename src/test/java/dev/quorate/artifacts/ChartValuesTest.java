@@ -62,7 +62,7 @@ class ChartValuesTest {
     var own = "annotations: {%s: ServerSideApply=true}".formatted(SYNC_OPTIONS);
 
     assertThat(render(new Chart(chart), values.formatted(own), CustomResourceDefinition.class))
-        .hasSize(5)
+        .hasSize(6)
         .extracting(crd -> annotations(crd).get(SYNC_OPTIONS))
         .containsOnly("Prune=false,ServerSideApply=true");
   }

@@ -123,10 +123,10 @@ class ProtectionApiServerIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"-k crds", "-k deploy", "-f deploy/install.yaml"})
-  void allFiveCrdsAreProtected(String arguments) {
+  void allCrdsAreProtected(String arguments) {
     var lines = delete(arguments + " --ignore-not-found --dry-run=server").text().lines().toList();
 
-    assertThat(lines).filteredOn(line -> line.contains("kubectl annotate crd")).hasSize(5);
+    assertThat(lines).filteredOn(line -> line.contains("kubectl annotate crd")).hasSize(6);
     assertThat(lines).noneMatch(line -> line.matches("customresourcedefinition.* deleted.*"));
   }
 

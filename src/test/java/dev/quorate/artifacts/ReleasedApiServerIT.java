@@ -340,7 +340,7 @@ class ReleasedApiServerIT {
     Eventually.passes(() ->
         assertThat(read("/apis/" + GROUP + "/v1beta1").findValuesAsText("singularName"))
             .filteredOn(name -> !name.isEmpty())
-            .hasSize(5));
+            .hasSize(6));
   }
 
   private void awaitNotServed(String version) {

@@ -24,7 +24,7 @@ record SubtreeRestorer(SubtreeSession session, SubtreeTask task) {
   private static final int MAX_LISTED_PATH_BYTES = 200;
 
   /** A cautious rate for the estimate; see docs/reference/performance.md. */
-  private static final int WRITES_PER_SECOND = 4000;
+  private static final int WRITES_PER_SECOND = 1000;
 
   /**
    * Restores the source, or only plans the restore in a dry run.
