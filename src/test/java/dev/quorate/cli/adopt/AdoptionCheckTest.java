@@ -99,15 +99,15 @@ class AdoptionCheckTest {
       delimiter = '|',
       textBlock =
           """
-          -server                                                | authProvider.1=SASLAuthenticationProvider | with SASL
-          -server                                                | sessionRequireClientSASLAuth: true        | with SASL
-          -server                                                | enforce.auth.enabled=true                 | with SASL
-          -Djava.security.auth.login.config=/conf/jaas.conf      |                                           | with SASL
-          -server                                                | quorum.auth.enableSasl=true               | SASL between its servers
+          -server                                                | authProvider.1=com.example.Provider       | custom authentication provider
+          -server                                                | sessionRequireClientSASLAuth: true        | rejects clients without a login
+          -server                                                | enforce.auth.enabled=true                 | rejects clients without a login
+          -Djava.security.auth.login.config=/conf/jaas.conf      |                                           | JAAS file cannot be read
+          -Dzookeeper.quorum.auth.enableSasl=true                | quorum.auth.learnerRequireSasl=true       | different mechanism than DIGEST-MD5
           -Dzookeeper.DigestAuthenticationProvider.superDigest=x |                                           | has a superuser
-          -server                                                | secureClientPort=2281                     | TLS connections from clients
-          -Dzookeeper.client.portUnification=true                |                                           | TLS connections from clients
-          -server                                                | sslQuorum true                            | TLS between its servers
+          -server                                                | secureClientPort=2281                     | ssl.keyStore.location
+          -Dzookeeper.client.portUnification=true                |                                           | ssl.keyStore.location
+          -server                                                | sslQuorum true                            | ssl.quorum.keyStore.location
           """)
   void saslAndTlsAreFoundHoweverTheyAreConfigured(String option, String line, String expected) {
     assertThat(

@@ -1,0 +1,101 @@
+package dev.quorate.cli.adopt;
+
+import static dev.quorate.testing.SecuredSource.STORE_PASSWORD;
+import static dev.quorate.testing.SourceKind.CLOUD_PIRATES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.cli.adopt.source.Sources;
+import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.Jaas;
+import dev.quorate.model.SecretData;
+import dev.quorate.testing.SecuredSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SecuredSourceCheckTest {
+  private static Sources withLogin(String login, String password) {
+    return Sources.of(CLOUD_PIRATES)
+        .process("-Djava.security.auth.login.config=/jaas", "")
+        .file("/jaas", jaas(login, password));
+  }
+
+  private static String jaas(String login, String password) {
+    return Jaas.section("Server", Jaas.DIGEST_MODULE, Map.of("user_" + login, password));
+  }
+
+  private static Sources withStore(String type, Map<String, String> pem) throws Exception {
+    var source =
+        Sources.of(CLOUD_PIRATES)
+            .process(
+                "-Dzookeeper.ssl.keyStore.password=%1$s -Dzookeeper.ssl.trustStore.password=%1$s"
+                    .formatted(STORE_PASSWORD),
+                "secureClientPort=3181\nssl.keyStore.location=/key\nssl.trustStore.location=/trust");
+    return type.equals("PEM")
+        ? source
+            .file("/key", pem.get("tls.key") + pem.get("tls.crt"))
+            .file("/trust", pem.get("ca.crt"))
+        : source
+            .file("/key", SecuredSource.keyStore(type, pem))
+            .file("/trust", SecuredSource.trustStore(type, pem));
+  }
+
+  private static void assertBlocked(Sources source, String expected) {
+    assertThat(source.check().blockers())
+        .singleElement()
+        .asString()
+        .contains(expected)
+        .doesNotContain("hidden");
+  }
+
+  @Test
+  void passwordIsOnlyInTheSecret() {
+    var check = withLogin("kafka", "hidden\"\\").check();
+
+    assertThat(check.blockers()).isEmpty();
+    assertThat(check.manifest().yaml()).contains("ZookeeperUser").doesNotContain("hidden");
+    assertThat(check.manifest().resource().getSpec().adopt().logins()).containsExactly("kafka");
+    assertThat(check.manifest().credentials().secrets())
+        .containsEntry(
+            "zk-previous-password-kafka", SecretData.encode(Map.of("password", "hidden\"\\")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"JKS", "PKCS12", "PEM"})
+  void storesAreConvertedToPem(String type) throws Exception {
+    var pem = SecuredSource.issue("ns", Instant.now());
+    var check = withStore(type, pem).check();
+
+    assertThat(check.blockers()).isEmpty();
+    assertThat(check.manifest().resource().getSpec().adopt().tlsClientPort()).isEqualTo(3181);
+    assertThat(
+            SecretData.decodeAll(
+                check.manifest().credentials().secrets().get("zk-previous-server")))
+        .containsEntry("tls.crt", pem.get("tls.crt"))
+        .containsEntry("ca.crt", pem.get("ca.crt"));
+  }
+
+  @Test
+  void unusableCredentialsAreBlockers() throws Exception {
+    assertBlocked(withLogin("super", "hidden"), "bypasses all ACLs");
+    assertBlocked(withLogin("kafka", "hidden${x}"), "contains ${");
+    assertBlocked(
+        withLogin("kafka", "hidden").loginResult(Probed.known(false)), "rejects the login");
+    assertBlocked(
+        withLogin("kafka", "hidden").file("zk-1:/jaas", jaas("kafka", "hidden too")),
+        "zk-0 and zk-1 have different logins");
+    assertBlocked(withLogin("kafka", "x").file("/jaas", "Server { hidden"), "syntax error");
+    assertBlocked(
+        withStore("JKS", SecuredSource.issue("ns", Instant.now().minus(Duration.ofDays(100)))),
+        "expired");
+  }
+
+  @Test
+  void securedSourceCannotMigrateToNewMembers() {
+    assertThat(withLogin("kafka", "hidden").checkMigrationTo("new").blockers())
+        .anyMatch(blocker -> blocker.contains("can only be adopted in place"));
+  }
+}
