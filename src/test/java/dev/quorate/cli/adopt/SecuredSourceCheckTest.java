@@ -9,8 +9,13 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Jaas;
 import dev.quorate.model.SecretData;
 import dev.quorate.testing.SecuredSource;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +96,43 @@ class SecuredSourceCheckTest {
     assertBlocked(
         withStore("JKS", SecuredSource.issue("ns", Instant.now().minus(Duration.ofDays(100)))),
         "expired");
+  }
+
+  private static Sources withKerberos(String principal) throws IOException {
+    var entry = new ByteArrayOutputStream();
+    var fields = new DataOutputStream(entry);
+    fields.writeShort(2);
+    for (String part : List.of("EXAMPLE.COM", "zookeeper", "zk")) {
+      fields.writeUTF(part);
+    }
+    fields.write(new byte[] {0, 0, 0, 1, 0, 0, 0, 0, 1, 0, 17}); // name type, time, version, AES
+    fields.writeUTF("0123456789abcdef");
+    var keytab =
+        ByteBuffer.allocate(6 + entry.size()).putShort((short) 0x0502).putInt(entry.size());
+    return Sources.of(CLOUD_PIRATES)
+        .process(
+            "-Djava.security.auth.login.config=/jaas",
+            "kerberos.removeRealmFromPrincipal=true\nsecurity.auth_to_local=RULE:[1:$1] DEFAULT")
+        .file(
+            "/jaas",
+            Jaas.section(
+                "Server",
+                Jaas.KERBEROS_MODULE,
+                Map.of("principal", principal, "keyTab", "/keytab")))
+        .file("/keytab", keytab.put(entry.toByteArray()).array())
+        .file("/etc/krb5.conf", "[libdefaults]\ndefault_realm = EXAMPLE.COM\n");
+  }
+
+  @Test
+  void kerberosForClientsIsCarriedOver() throws IOException {
+    var check = withKerberos("zookeeper/zk").check();
+
+    assertThat(check.blockers()).isEmpty();
+    assertThat(check.manifest().yaml())
+        .contains("zookeeper/zk@EXAMPLE.COM", "WithoutRealm", "RULE:[1:$1]", "3.9.7");
+    assertThat(check.manifest().credentials().secrets().get("zk-previous-kerberos"))
+        .containsOnlyKeys("keytab", "krb5.conf");
+    assertBlocked(withKerberos("zookeeper/other"), "keytab without the principal");
   }
 
   @Test
