@@ -50,10 +50,9 @@ record SaslLogins(
       ZookeeperUser user, CachedEnsemble ensemble, Map<String, String> published)
       throws SaslUserSpec.RejectedException {
     var spec = SaslUserSpec.of(user, ensemble.ensemble());
+    // A user that changes from the type Password keeps its password, which running pods still use.
     var publishedPassword =
-        SecretData.decode(published, ResourceKeys.PASSWORD)
-            .map(LoginHistory::withoutLineEnd)
-            .filter(_ -> published.containsKey(SaslCredentials.JAAS_KEY));
+        SecretData.decode(published, ResourceKeys.PASSWORD).map(LoginHistory::withoutLineEnd);
     var login = register(user, spec, ensemble, publishedPassword);
     boolean isPublished =
         published.containsKey(SaslCredentials.JAAS_KEY)

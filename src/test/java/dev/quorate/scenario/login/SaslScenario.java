@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -242,8 +243,10 @@ public final class SaslScenario implements AutoCloseable {
         .getItems();
   }
 
+  /** A pod whose server has exited can remain for a while, but no client reaches it. */
   private List<String> stages() {
     return pods().stream()
+        .filter(pod -> !Set.of("Failed", "Succeeded").contains(pod.getStatus().getPhase()))
         .map(pod -> AuthStage.of(pod.getMetadata().getAnnotations()).sasl().text())
         .toList();
   }

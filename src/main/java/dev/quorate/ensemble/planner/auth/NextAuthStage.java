@@ -7,8 +7,6 @@ import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.TlsStage;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -101,10 +99,8 @@ public final class NextAuthStage {
     if (lowest == highest && !state.isFullyHealthy()) {
       return lowest;
     }
-    var all = EnumSet.allOf(target.getDeclaringClass());
-    return all.stream()
-        .filter(stage -> stage.compareTo(highest) >= -1 && stage.compareTo(lowest) <= 1)
-        .min(Comparator.comparingInt(stage -> Math.abs(stage.compareTo(target))))
-        .orElse(highest);
+    var all = List.of(target.getDeclaringClass().getEnumConstants());
+    int atMost = Math.min(all.indexOf(target), all.indexOf(lowest) + 1);
+    return all.get(Math.max(atMost, all.indexOf(highest) - 1));
   }
 }
