@@ -9,6 +9,7 @@ class HBaseClient {
     var settings = HBaseConfiguration.create();
     settings.set("hbase.zookeeper.quorum", Files.readString(Path.of("ZOOKEEPER_HOSTS")));
     settings.set("zookeeper.znode.parent", Files.readString(Path.of("ZOOKEEPER_CHROOT")));
+    settings.set("hbase.security.authentication", "kerberos");
     settings.set("hbase.superuser", "hbase");
     new ZKWatcher(settings, "master", null, true).close();
   }

@@ -9,9 +9,12 @@ class HadoopClient {
     var settings = new Configuration();
     settings.set("hadoop.zk.address", Files.readString(Path.of("connectString")));
     settings.set("hadoop.zk.acl", "sasl:yarn:cdrwa");
-    try (var manager = new ZKCuratorManager(settings)) {
+    var manager = new ZKCuratorManager(settings);
+    try {
       manager.start();
       manager.create("/rmstore", ZKCuratorManager.getZKAcls(settings));
+    } finally {
+      manager.close();
     }
   }
 }
