@@ -98,7 +98,7 @@ class DigestMd5ClientsIT extends EnsembleTestBase {
     assertThat(orders.zkCli("ls", "/")).contains("saslToken is null");
 
     cluster.await(() ->
-        assertThat(findProblem("D59").orElseThrow().message())
+        assertThat(findProblem("SaslLoginFailures").orElseThrow().message())
             .startsWith("zk-0 rejects SASL logins with a wrong password"));
   }
 

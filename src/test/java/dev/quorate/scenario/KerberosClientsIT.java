@@ -85,14 +85,14 @@ class KerberosClientsIT extends EnsembleTestBase {
   @Test
   @Order(5)
   void statusAndDoctorExplainOneLoginWithAWrongPrincipal() throws Exception {
-    assertThat(findProblem("D59")).isEmpty();
+    assertThat(findProblem("SaslLoginFailures")).isEmpty();
     kdc.addPrincipal("zookeeper/other");
     orders.edit("client.properties", PRINCIPAL, "zookeeper/other@" + Kdc.REALM);
     assertThat(orders.zkCli("ls", "/")).contains("saslToken is null");
     orders.edit("client.properties", "zookeeper/other@" + Kdc.REALM, PRINCIPAL);
 
     cluster.await(() ->
-        assertThat(findProblem("D59").orElseThrow().message())
+        assertThat(findProblem("SaslLoginFailures").orElseThrow().message())
             .contains("tickets for a different principal", "zookeeper/other@EXAMPLE.COM"));
     assertThat(
             CliRunner.using(cluster.local().kubeconfig()).run("doctor", ZK, "-n", "default").out())
