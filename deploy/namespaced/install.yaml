@@ -3436,7 +3436,7 @@ spec:
                         type: string
                       rules:
                         description: 'The auth_to_local rules for the first part of
-                          a principal, for example RULE:[1:$1@$0](.*@CORP.COM)s/@.*//.
+                          a principal, for example the one in docs/how-to/kerberos.md.
                           DEFAULT is always the last rule. Default: none. Changing
                           this field causes a rolling restart.'
                         items:

@@ -52,13 +52,8 @@ class FailoverE2E {
       var cluster = env.cluster();
       var secondary = new EnsembleOnCluster(cluster, SECONDARY, "zk");
       secondary.apply(TestBucket.CREDENTIALS);
-      cluster.kubectlIn(
-          SECONDARY,
-          "create",
-          "secret",
-          "generic",
-          "backup-key",
-          "--from-literal=key=" + TestBucket.KEY);
+      var key = "--from-literal=key=" + TestBucket.KEY;
+      cluster.kubectlIn(SECONDARY, "create", "secret", "generic", "backup-key", key);
       var storage = bucket.storageSpec();
       env.zk().apply(ensemble(""));
       env.zk().awaitReady();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The log lines were recorded from ZooKeeper 3.9.7, with real clients and an MIT KDC. */
+/** The log lines are those of ZooKeeper 3.9.7, the JDK and the member extension. */
 class SaslLoginFailuresTest {
   private static final String REFUSED =
       "WARN  [NIOWorkerThread-3] ZooKeeperServer - Client /127.0.0.1:49580 failed to SASL authenticate: {}";
