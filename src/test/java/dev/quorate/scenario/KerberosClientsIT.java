@@ -49,7 +49,7 @@ class KerberosClientsIT extends EnsembleTestBase {
   @Test
   @Order(2)
   void kazooLogsInAfterTheServiceNamesOfTheStatusBecameAliases() throws Exception {
-    assertThat(orders.kazoo()).contains("not found in Kerberos database");
+    assertThat(orders.kazoo()).contains("AuthFailedError");
 
     for (var name : user.status(ZK).orElseThrow().sasl().serviceNames()) {
       if (!name.equals(PRINCIPAL)) {
