@@ -301,12 +301,12 @@
       <scope>provided</scope>
     </dependency>
 
-    <!-- Appears in the signatures of ZooKeeper's authentication providers, which some tests implement. -->
+    <!-- Appears in the signatures of ZooKeeper's authentication providers, which src/member and some tests implement. -->
     <dependency>
       <groupId>javax.servlet</groupId>
       <artifactId>javax.servlet-api</artifactId>
       <version>3.1.0</version>
-      <scope>test</scope>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -372,13 +372,6 @@
       <artifactId>google-java-format</artifactId>
       <version>${google-java-format.version}</version>
       <scope>test</scope>
-    </dependency>
-    <!-- The ZooKeeper classes that src/member extends refer to it. -->
-    <dependency>
-      <groupId>javax.servlet</groupId>
-      <artifactId>javax.servlet-api</artifactId>
-      <version>3.1.0</version>
-      <scope>provided</scope>
     </dependency>
   </dependencies>
   <build>

@@ -1475,7 +1475,7 @@ spec:
                     - message: 'diagnosis.thresholds: a key is not a rule with a threshold;
                         use a rule from docs/reference/diagnostic-rules.md, such as
                         SlowLogDisk'
-                      rule: self.all(k,k in['DiskFilling','FileDescriptors','HeapPressure','ProcessorLimit','ZxidRollOver','AuthFailures','ConnectionChurn','ConnectionImbalance','ConnectionLimit','ContainerRestarted','DataDivergence','DataTooLarge','EphemeralSurge','HeapFilling','LaggingMember','LeaderFlapping','LongPauses','OversizeData','PendingSyncs','ProbeSlow','QuotaNearlyUsed','RequestQueue','SessionsExpiring','SlowElection','SlowLogDisk','SlowReads','SlowSnapshots','SlowSync','SlowWrites','SyncLoops','ThrottlingActive','TooManyNodes','TooManyWatches','UnrecoverableError','WatchStorm'])
+                      rule: self.all(k,k in['DiskFilling','FileDescriptors','HeapPressure','ProcessorLimit','ZxidRollOver','AuthFailures','ConnectionChurn','ConnectionImbalance','ConnectionLimit','ContainerRestarted','DataDivergence','DataTooLarge','EphemeralSurge','HeapFilling','LaggingMember','LeaderFlapping','LongPauses','OversizeData','PendingSyncs','ProbeSlow','QuotaNearlyUsed','RequestQueue','SaslLoginFailures','SessionsExpiring','SlowElection','SlowLogDisk','SlowReads','SlowSnapshots','SlowSync','SlowWrites','SyncLoops','ThrottlingActive','TooManyNodes','TooManyWatches','UnrecoverableError','WatchStorm'])
                     - message: 'diagnosis.thresholds: values must not be negative,
                         and percentages must be below 100, for example DiskFilling:
                         80'
@@ -4581,7 +4581,7 @@ spec:
                     - message: 'diagnosis.thresholds: a key is not a rule with a threshold;
                         use a rule from docs/reference/diagnostic-rules.md, such as
                         SlowLogDisk'
-                      rule: self.all(k,k in['DiskFilling','FileDescriptors','HeapPressure','ProcessorLimit','ZxidRollOver','AuthFailures','ConnectionChurn','ConnectionImbalance','ConnectionLimit','ContainerRestarted','DataDivergence','DataTooLarge','EphemeralSurge','HeapFilling','LaggingMember','LeaderFlapping','LongPauses','OversizeData','PendingSyncs','ProbeSlow','QuotaNearlyUsed','RequestQueue','SessionsExpiring','SlowElection','SlowLogDisk','SlowReads','SlowSnapshots','SlowSync','SlowWrites','SyncLoops','ThrottlingActive','TooManyNodes','TooManyWatches','UnrecoverableError','WatchStorm'])
+                      rule: self.all(k,k in['DiskFilling','FileDescriptors','HeapPressure','ProcessorLimit','ZxidRollOver','AuthFailures','ConnectionChurn','ConnectionImbalance','ConnectionLimit','ContainerRestarted','DataDivergence','DataTooLarge','EphemeralSurge','HeapFilling','LaggingMember','LeaderFlapping','LongPauses','OversizeData','PendingSyncs','ProbeSlow','QuotaNearlyUsed','RequestQueue','SaslLoginFailures','SessionsExpiring','SlowElection','SlowLogDisk','SlowReads','SlowSnapshots','SlowSync','SlowWrites','SyncLoops','ThrottlingActive','TooManyNodes','TooManyWatches','UnrecoverableError','WatchStorm'])
                     - message: 'diagnosis.thresholds: values must not be negative,
                         and percentages must be below 100, for example DiskFilling:
                         80'

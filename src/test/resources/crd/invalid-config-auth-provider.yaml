@@ -1,6 +1,6 @@
 # not supported in spec.config
 # api server: accepted
-# operator: spec.config.authProvider.1: configures authentication, which the operator manages (SASL is not supported); remove it
+# operator: spec.config.authProvider.1: configures authentication, which the operator manages; remove it, and use spec.sasl or spec.tls
 # differs: only the operator has this rule, to keep the CRD small
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

@@ -110,7 +110,7 @@ sasl.kerberos.secretName: {from: keys, to: others, given: {version: 3.9.7, sasl:
 sasl.kerberos.names: {from: Short, to: Full, given: {version: 3.9.7, sasl: {clients: Accepted, kerberos: {principal: zookeeper/a@EXAMPLE.COM, secretName: keys}}}}
 sasl.kerberos.rules: {from: ["RULE:[1:$1]"], to: ["RULE:[2:$1]"], given: {version: 3.9.7, sasl: {clients: Accepted, kerberos: {principal: zookeeper/a@EXAMPLE.COM, secretName: keys}}}}
 tls.trustedCAs: {from: [{secretName: company}], to: [{secretName: others}], given: {tls: {clients: Accepted}}}
-adopt.members.tlsSecretName: {from: previous, to: others, given: {tls: {clients: Accepted}, adopt: {from: StatefulSet}}}
-adopt.members.saslSecretName: {from: previous, to: others, given: {tls: {clients: Accepted}, adopt: {from: StatefulSet}}}
+adopt.members.tlsSecretName: {from: previous, to: others, given: {tls: {clients: Accepted}, adopt: {from: StatefulSet, members: {}}}}
+adopt.members.saslSecretName: {from: previous, to: others, given: {tls: {clients: Accepted}, adopt: {from: StatefulSet, members: {}}}}
 adopt.tlsClientPort: {from: 3181, to: 3182, given: {tls: {clients: Accepted}, adopt: {from: StatefulSet}}}
 adopt.logins: {from: [kafka], to: [solr], given: {sasl: {clients: Accepted}, adopt: {from: StatefulSet}}}

@@ -46,7 +46,7 @@ public record DiagnosisSpec(
           + ", 'AuthFailures', 'ConnectionChurn', 'ConnectionImbalance', 'ConnectionLimit',"
           + " 'ContainerRestarted', 'DataDivergence', 'DataTooLarge', 'EphemeralSurge', 'HeapFilling',"
           + " 'LaggingMember', 'LeaderFlapping', 'LongPauses', 'OversizeData', 'PendingSyncs', 'ProbeSlow',"
-          + " 'QuotaNearlyUsed', 'RequestQueue', 'SessionsExpiring', 'SlowElection', 'SlowLogDisk', 'SlowReads',"
+          + " 'QuotaNearlyUsed', 'RequestQueue', 'SaslLoginFailures', 'SessionsExpiring', 'SlowElection', 'SlowLogDisk', 'SlowReads',"
           + " 'SlowSnapshots', 'SlowSync', 'SlowWrites', 'SyncLoops', 'ThrottlingActive',"
           + " 'TooManyNodes', 'TooManyWatches', 'UnrecoverableError', 'WatchStorm'";
 }

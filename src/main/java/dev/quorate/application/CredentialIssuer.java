@@ -2,6 +2,7 @@ package dev.quorate.application;
 
 import dev.quorate.api.UserType;
 import dev.quorate.application.ClientCertificateIssuer.CaMaterial;
+import dev.quorate.application.sasl.SaslCredentials;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
@@ -180,8 +181,7 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
   }
 
   private static Optional<String> currentPassword(CurrentSecret secret) {
-    return SecretData.decode(secret.data(), ResourceKeys.PASSWORD)
-        .map(LoginHistory::withoutLineEnd);
+    return SecretData.decode(secret.data(), ResourceKeys.PASSWORD).map(SecretData::withoutLineEnd);
   }
 
   private IssuedCredentials toCredentials(

@@ -1,6 +1,7 @@
 package dev.quorate.application;
 
 import dev.quorate.api.UserType;
+import dev.quorate.application.sasl.SaslCredentials;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.certificate.CertificateReader;
 import dev.quorate.model.ClusterEvent;

@@ -1,6 +1,7 @@
 package dev.quorate.application;
 
 import dev.quorate.api.UserType;
+import dev.quorate.application.sasl.SaslCredentials;
 import dev.quorate.application.tree.SubtreeOwnership;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.model.Labels;
@@ -86,16 +87,11 @@ record LoginHistory(String current, Instant changedAt, SortedMap<String, Instant
     }
     return password.map(text -> {
       var rawLogin = UserIdentity.passwordLogin(name, text);
-      var login = UserIdentity.passwordLogin(name, withoutLineEnd(text));
+      var login = UserIdentity.passwordLogin(name, SecretData.withoutLineEnd(text));
       var history = fromAnnotations(annotatedLogin.orElse(rawLogin), annotations);
       // Some clients treat a trailing newline as part of the password, and others do not.
       return history.withNewLogin(rawLogin, now).withNewLogin(login, now);
     });
-  }
-
-  /** Removes the trailing newline that editors and {@code echo} add. */
-  static String withoutLineEnd(String password) {
-    return password.replaceAll("[\\r\\n]+$", "");
   }
 
   private static LoginHistory fromAnnotations(String login, Map<String, String> annotations) {

@@ -2,6 +2,8 @@ package dev.quorate.application;
 
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperZnode;
+import dev.quorate.application.sasl.DeletedLoginRemover;
+import dev.quorate.application.sasl.SaslLogins;
 import dev.quorate.application.tree.TreeWalkScheduler;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleCache;

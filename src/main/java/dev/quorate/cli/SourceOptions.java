@@ -57,6 +57,10 @@ final class SourceOptions {
             ? reader.read(name, target(apiConnection).namespace())
             : reader.read(name, servers.stream().map(String::strip).toList());
     var mode = to == null ? AdoptionMode.of(source) : AdoptionMode.migrateTo(source, to);
-    return AdoptionCheck.of(source, mode, apiConnection.client().getKubernetesSerialization());
+    return AdoptionCheck.of(
+        source,
+        mode,
+        apiConnection.client().getKubernetesSerialization(),
+        context.clock().instant());
   }
 }

@@ -34,4 +34,9 @@ public final class SecretData {
         (key, text) -> data.put(key, Base64.getEncoder().encodeToString(text.getBytes(UTF_8))));
     return data;
   }
+
+  /** Removes the trailing newline that editors and {@code echo} add to a password. */
+  public static String withoutLineEnd(String password) {
+    return password.replaceAll("[\\r\\n]+$", "");
+  }
 }

@@ -27,6 +27,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ArchitectureTest {
   private static final JavaClasses MAIN_CLASSES =
       new ClassFileImporter()
+          // The member extension is a resource of the operator, and runs in ZooKeeper.
+          .withImportOption(location -> !location.contains("/member-extension/"))
           .importUrl(OperatorConfig.class.getProtectionDomain().getCodeSource().getLocation());
 
   private static final int MAX_DEPENDENCIES = 12;

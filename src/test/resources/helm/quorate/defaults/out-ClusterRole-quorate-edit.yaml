@@ -21,6 +21,7 @@ rules:
   - "zookeeperznodes"
   - "zookeeperbackups"
   - "zookeeperbackupschedules"
+  - "zookeeperrestores"
   verbs:
   - "create"
   - "update"

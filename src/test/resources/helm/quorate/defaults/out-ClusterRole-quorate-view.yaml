@@ -28,6 +28,8 @@ rules:
   - "zookeeperbackups/status"
   - "zookeeperbackupschedules"
   - "zookeeperbackupschedules/status"
+  - "zookeeperrestores"
+  - "zookeeperrestores/status"
   verbs:
   - "get"
   - "list"

@@ -26,6 +26,7 @@ spec:
       - "zookeeperznodes.zookeeper.quorate.dev"
       - "zookeeperbackups.zookeeper.quorate.dev"
       - "zookeeperbackupschedules.zookeeper.quorate.dev"
+      - "zookeeperrestores.zookeeper.quorate.dev"
       resources:
       - "customresourcedefinitions"
   validations:

@@ -21,6 +21,7 @@ rules:
   - "zookeeperznodes/status"
   - "zookeeperbackups/status"
   - "zookeeperbackupschedules/status"
+  - "zookeeperrestores/status"
   verbs:
   - "patch"
 - apiGroups:
@@ -31,5 +32,6 @@ rules:
   - "zookeeperznodes/finalizers"
   - "zookeeperbackups/finalizers"
   - "zookeeperbackupschedules/finalizers"
+  - "zookeeperrestores/finalizers"
   verbs:
   - "update"

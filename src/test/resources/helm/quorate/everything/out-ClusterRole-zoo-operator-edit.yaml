@@ -22,6 +22,7 @@ rules:
   - "zookeeperznodes"
   - "zookeeperbackups"
   - "zookeeperbackupschedules"
+  - "zookeeperrestores"
   verbs:
   - "create"
   - "update"

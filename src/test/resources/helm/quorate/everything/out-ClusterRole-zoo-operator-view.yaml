@@ -29,6 +29,8 @@ rules:
   - "zookeeperbackups/status"
   - "zookeeperbackupschedules"
   - "zookeeperbackupschedules/status"
+  - "zookeeperrestores"
+  - "zookeeperrestores/status"
   verbs:
   - "get"
   - "list"

@@ -59,8 +59,8 @@ spec:
       \ and set spec.tls'"
   - expression: "variables.forbidden7.size() == 0"
     messageExpression: "'The operator will reject this spec: spec.config.' + variables.forbidden7.join(',\
-      \ spec.config.') + ': configures authentication, which the operator manages\
-      \ (SASL is not supported); remove it'"
+      \ spec.config.') + ': configures authentication, which the operator manages;\
+      \ remove it, and use spec.sasl or spec.tls'"
   - expression: "variables.forbidden8.size() == 0"
     messageExpression: "'The operator will reject this spec: spec.config.' + variables.forbidden8.join(',\
       \ spec.config.') + ': has no effect, because ZooKeeper adds the \"zookeeper.\"\

@@ -20,6 +20,7 @@ rules:
   - "zookeeperznodes/status"
   - "zookeeperbackups/status"
   - "zookeeperbackupschedules/status"
+  - "zookeeperrestores/status"
   verbs:
   - "patch"
 - apiGroups:
@@ -30,5 +31,6 @@ rules:
   - "zookeeperznodes/finalizers"
   - "zookeeperbackups/finalizers"
   - "zookeeperbackupschedules/finalizers"
+  - "zookeeperrestores/finalizers"
   verbs:
   - "update"

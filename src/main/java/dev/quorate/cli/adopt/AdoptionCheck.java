@@ -32,17 +32,17 @@ public record AdoptionCheck(
 
   /** Evaluates a source without any further request. */
   public static AdoptionCheck of(
-      SourceEnsemble source, AdoptionMode mode, KubernetesSerialization json) {
+      SourceEnsemble source, AdoptionMode mode, KubernetesSerialization json, Instant now) {
     var tables = BundledTables.read();
     var manifest = AdoptionManifest.of(source, mode, tables, json);
     var blockers = new ArrayList<>(AdoptionBlockers.of(source, mode));
-    if (blockers
-        .isEmpty()) { // otherwise the manifest is incomplete for a reason that is already listed
+    // With blockers, the manifest is incomplete for a reason that is already listed.
+    if (blockers.isEmpty()) {
       manifest
           .violations()
           .forEach(violation ->
               blockers.add("The operator would reject the manifest: " + violation.message() + "."));
-      blockers.addAll(SecurityBlockers.ofSecrets(source, manifest, Instant.now()));
+      blockers.addAll(SecurityBlockers.ofSecrets(source, manifest, now));
     }
     List<String> warnings = new ArrayList<>();
     findBlockedRelease(source.versions(), tables.versions())

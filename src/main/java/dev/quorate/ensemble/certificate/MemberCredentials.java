@@ -164,7 +164,7 @@ public final class MemberCredentials {
       throws GeneralSecurityException {
     var login = SecretData.decode(source, ResourceKeys.USERNAME).orElse("").strip();
     var password =
-        SecretData.decode(source, ResourceKeys.PASSWORD).orElse("").replaceAll("[\\r\\n]+$", "");
+        SecretData.decode(source, ResourceKeys.PASSWORD).map(SecretData::withoutLineEnd).orElse("");
     var problem =
         Jaas.findPasswordProblem(login)
             .map(cause -> "has a username that " + cause)

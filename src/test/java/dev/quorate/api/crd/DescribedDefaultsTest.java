@@ -25,6 +25,8 @@ class DescribedDefaultsTest {
   static Stream<FieldCase> fieldsWithAPlainDefault() {
     return FieldCases.all()
         .filter(field -> !field.field().isRequired())
+        // No port is the same as omitting this field.
+        .filter(field -> !field.field().path().equals("adopt.tlsClientPort"))
         .filter(field -> {
           Class<?> type = field.field().component().getType();
           return type == Integer.class

@@ -29,7 +29,11 @@ class ClientPortScriptTest extends MemberScriptTestBase {
   }
 
   @ParameterizedTest
-  @CsvSource({"enforce.auth.enabled=true, false", "tickTime=2000, true"})
+  @CsvSource({
+    "enforce.auth.schemes=x509, false",
+    "enforce.auth.schemes=sasl, true",
+    "tickTime=2000, true"
+  })
   void memberOpensAClientPortOnlyIfItAcceptsPlaintext(String setting, boolean opens)
       throws Exception {
     givenEnsembleWithoutClientPorts();

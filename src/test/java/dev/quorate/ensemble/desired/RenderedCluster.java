@@ -38,7 +38,10 @@ record RenderedCluster(Topology topology, DesiredResources desired) {
 
   /** Renders a changed resource with the same topology, as before any member was changed. */
   RenderedCluster withChangedSpec(ObjectNode cluster) {
-    return of(FieldCase.toEnsemble(cluster), topology);
+    var changed = FieldCase.toEnsemble(cluster);
+    // The SASL settings reach the pods only through the stage in the topology.
+    var next = Topologies.formed(changed);
+    return of(changed, next.auth().equals(topology.auth()) ? topology : next);
   }
 
   Optional<String> revision(Role role) {

@@ -39,6 +39,8 @@ class NamespaceReferenceTest {
           Map.entry("CertificateSpec.issuerRef", "cert-manager resolves and authorizes it"),
           Map.entry("CertificateSpec.secretName", "is read in the ensemble's namespace"),
           Map.entry("NetworkPolicySpec.clients", "is written by the ensemble's owner"),
+          Map.entry("RestoreCheckSpec.serviceAccountName", "is resolved beside the pod"),
+          Map.entry("ZookeeperUserSpec.login", "can be chosen only in the ensemble's namespace"),
           Map.entry("S3Spec.secretName", "the kubelet resolves it beside the pod"),
           Map.entry("ZookeeperClusterSpec.applications", "contains the list that the rule reads"),
           Map.entry("ZookeeperClusterSpec.networkPolicy", "is written by the ensemble's owner"),
@@ -113,6 +115,6 @@ class NamespaceReferenceTest {
     assertThat(reference.findViolation("bi", ensemble).orElseThrow().message())
         .startsWith(reference.field() + ": ");
     assertThat(reference.findViolation("shop", ensemble).isPresent())
-        .isEqualTo(reference.kind().startsWith("ZookeeperBackup"));
+        .isEqualTo(reference.kind().matches("Zookeeper(Backup.*|Restore)"));
   }
 }

@@ -91,6 +91,10 @@ class MetricTest {
             "nightly",
             new BackupMeters.ScheduleValues(
                 Instant.EPOCH, false, Optional.of(false), Optional.of(Instant.EPOCH)));
+    clusters
+        .backups()
+        .recordCheck(
+            "ns", "drill", new BackupMeters.CheckValues(Optional.of(Instant.EPOCH), false));
     clusters.probe().register(new PerformanceProbeMeters.MemberKey("orders", "zk", "zk-0"));
     clusters.recordActions(
         "orders",

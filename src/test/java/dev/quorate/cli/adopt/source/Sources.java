@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -193,12 +194,12 @@ public final class Sources {
 
   public AdoptionCheck check() {
     var source = build();
-    return AdoptionCheck.of(source, AdoptionMode.of(source), JSON);
+    return AdoptionCheck.of(source, AdoptionMode.of(source), JSON, Instant.now());
   }
 
   public AdoptionCheck checkMigrationTo(String target) {
     var source = build();
-    return AdoptionCheck.of(source, AdoptionMode.migrateTo(source, target), JSON);
+    return AdoptionCheck.of(source, AdoptionMode.migrateTo(source, target), JSON, Instant.now());
   }
 
   private SourceEnsemble build() {

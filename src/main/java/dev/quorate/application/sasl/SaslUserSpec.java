@@ -1,4 +1,4 @@
-package dev.quorate.application;
+package dev.quorate.application.sasl;
 
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.application.tree.UserIdentity;
@@ -17,9 +17,9 @@ import java.util.Optional;
  * @param aclName the name in ACLs
  * @param login the DIGEST-MD5 login, or the Kerberos principal
  */
-record SaslUserSpec(String aclName, String login) {
+public record SaslUserSpec(String aclName, String login) {
   /** The user cannot get its login. */
-  static final class RejectedException extends Exception {
+  public static final class RejectedException extends Exception {
     private final transient ConditionValue condition;
 
     RejectedException(ConditionValue condition) {
@@ -30,7 +30,7 @@ record SaslUserSpec(String aclName, String login) {
       return new RejectedException(ConditionValue.invalidSpec(message));
     }
 
-    ConditionValue condition() {
+    public ConditionValue condition() {
       return condition;
     }
   }

@@ -1,4 +1,4 @@
-package dev.quorate.application;
+package dev.quorate.application.sasl;
 
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.application.tree.SubtreeOwnership;
@@ -34,7 +34,7 @@ import java.util.function.Supplier;
  *
  * @param memberRevision returns the revision of the logins that the member at an address has
  */
-record SaslLogins(
+public record SaslLogins(
     KubernetesClient client,
     Function<String, OptionalLong> memberRevision,
     Supplier<String> passwordGenerator,
@@ -46,13 +46,13 @@ record SaslLogins(
    * @param published the current data of that Secret
    * @throws SaslUserSpec.RejectedException if the user cannot have a login, or not yet
    */
-  SaslCredentials provide(
+  public SaslCredentials provide(
       ZookeeperUser user, CachedEnsemble ensemble, Map<String, String> published)
       throws SaslUserSpec.RejectedException {
     var spec = SaslUserSpec.of(user, ensemble.ensemble());
     // A user that changes from the type Password keeps its password, which running pods still use.
     var publishedPassword =
-        SecretData.decode(published, ResourceKeys.PASSWORD).map(LoginHistory::withoutLineEnd);
+        SecretData.decode(published, ResourceKeys.PASSWORD).map(SecretData::withoutLineEnd);
     var login = register(user, spec, ensemble, publishedPassword);
     boolean isPublished =
         published.containsKey(SaslCredentials.JAAS_KEY)
@@ -220,7 +220,7 @@ record SaslLogins(
             client.secrets().inNamespace(user.getMetadata().getNamespace()).withName(name).get())
         .map(Secret::getData)
         .flatMap(data -> SecretData.decode(data, ResourceKeys.PASSWORD))
-        .map(LoginHistory::withoutLineEnd)
+        .map(SecretData::withoutLineEnd)
         .orElseThrow(() ->
             invalidCredentials(
                 "spec.passwordSecretName: Secret %s does not exist or has no key password; create it in the namespace of this user"
@@ -246,7 +246,7 @@ record SaslLogins(
    *
    * @param isUnused receives the owner and the name of a login
    */
-  void removeUnused(CachedEnsemble ensemble, BiPredicate<String, String> isUnused) {
+  public void removeUnused(CachedEnsemble ensemble, BiPredicate<String, String> isUnused) {
     if (ensemble.sasl().loginOwners().entrySet().stream()
         .noneMatch(login -> isUnused.test(login.getValue(), login.getKey()))) {
       return;

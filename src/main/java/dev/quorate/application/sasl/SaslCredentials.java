@@ -1,4 +1,4 @@
-package dev.quorate.application;
+package dev.quorate.application.sasl;
 
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.model.Jaas;
@@ -21,25 +21,25 @@ import java.util.TreeMap;
  * @param condition the Ready condition while the members do not have the newest password yet
  * @param previousValidUntil when the last replaced password expires
  */
-record SaslCredentials(
+public record SaslCredentials(
     String aclName,
     String login,
     Optional<String> password,
     boolean needsCertificate,
     Optional<ConditionValue> condition,
     Optional<Instant> previousValidUntil) {
-  static final String JAAS_KEY = "jaas.conf";
-  static final Set<String> SECRET_KEYS =
+  public static final String JAAS_KEY = "jaas.conf";
+  public static final Set<String> SECRET_KEYS =
       Set.of(JAAS_KEY, ResourceKeys.USERNAME, ResourceKeys.PASSWORD);
 
   /** The path at which an application is expected to mount its keytab. */
   private static final String KEYTAB_PATH = "/zookeeper-kerberos/keytab";
 
-  String aclLogin() {
+  public String aclLogin() {
     return UserIdentity.saslLogin(aclName);
   }
 
-  Map<String, String> toSecretData() {
+  public Map<String, String> toSecretData() {
     return SecretData.encode(
         password
             .map(text -> {

@@ -1,4 +1,4 @@
-package dev.quorate.application;
+package dev.quorate.application.sasl;
 
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Removes the SASL logins of deleted ZookeeperUsers. It also runs periodically, because a user may
  * be deleted while the operator is down.
  */
-final class DeletedLoginRemover implements AutoCloseable {
+public final class DeletedLoginRemover implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DeletedLoginRemover.class);
   private static final long INTERVAL_SECONDS = 10;
 
@@ -27,14 +27,14 @@ final class DeletedLoginRemover implements AutoCloseable {
   /**
    * @param isDeleted receives a cluster, and a user as {@code namespace/name}
    */
-  DeletedLoginRemover(
+  public DeletedLoginRemover(
       EnsembleCache ensembles, SaslLogins logins, BiPredicate<ResourceID, String> isDeleted) {
     this.ensembles = ensembles;
     this.logins = logins;
     this.isDeleted = isDeleted;
   }
 
-  void start() {
+  public void start() {
     var _ =
         executor.scheduleWithFixedDelay(
             () -> ensembles.ids().forEach(this::removeFrom),

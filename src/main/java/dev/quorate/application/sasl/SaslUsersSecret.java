@@ -1,4 +1,4 @@
-package dev.quorate.application;
+package dev.quorate.application.sasl;
 
 import dev.quorate.ensemble.desired.AuthSecrets;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
