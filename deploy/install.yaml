@@ -8213,6 +8213,25 @@ rules:
 - apiGroups:
   - zookeeper.quorate.dev
   resources:
+  - zookeeperrestores
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - zookeeper.quorate.dev
+  resources:
+  - zookeeperrestores/status
+  verbs:
+  - patch
+- apiGroups:
+  - zookeeper.quorate.dev
+  resources:
+  - zookeeperrestores/finalizers
+  verbs:
+  - update
+- apiGroups:
+  - zookeeper.quorate.dev
+  resources:
   - zookeeperbackups/status
   verbs:
   - patch

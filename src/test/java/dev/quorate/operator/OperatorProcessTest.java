@@ -99,7 +99,7 @@ class OperatorProcessTest {
           loops.set(OperatorWiring.assemble(dependencies));
           return loops.get();
         });
-    assertThat(loops.get().otherLoops()).hasSize(4);
+    assertThat(loops.get().otherLoops()).hasSize(5);
   }
 
   @Test
