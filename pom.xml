@@ -544,6 +544,8 @@
             <goals><goal>compile</goal></goals>
             <configuration>
               <release>11</release>
+              <!-- Otherwise its own output counts as a changed dependency, and every build recompiles all tests. -->
+              <useIncrementalCompilation>false</useIncrementalCompilation>
               <compileSourceRoots><root>${project.basedir}/src/member/java</root></compileSourceRoots>
               <outputDirectory>${project.build.outputDirectory}/META-INF/member-extension</outputDirectory>
             </configuration>
