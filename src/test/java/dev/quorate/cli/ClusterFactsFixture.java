@@ -160,6 +160,7 @@ final class ClusterFactsFixture {
             restarts,
             "node-a",
             Optional.empty(),
+            false,
             false));
     volumes.put(name, new VolumeSizes(OptionalDouble.of(10 * 1024 * MIB), OptionalDouble.empty()));
     return this;

@@ -191,6 +191,7 @@ class ClusterStatusGateTest {
             2,
             "node-a",
             Optional.empty(),
+            false,
             false);
     assertThat(blockersOf(healthyCluster().withPod(pod)))
         .containsExactly("pod zk-1 is not ready: CrashLoopBackOff, 2 restarts");
@@ -207,6 +208,7 @@ class ClusterStatusGateTest {
             0,
             "node-a",
             Optional.empty(),
+            false,
             false);
     assertThat(blockersOf(healthyCluster().withPod(pod)))
         .containsExactly("pod zk-1 is not ready: Running, not ready");

@@ -121,6 +121,7 @@ final class SampleScreens {
                     7,
                     "node-a",
                     Optional.empty(),
+                    false,
                     false)));
     screens.put(
         "status-all",

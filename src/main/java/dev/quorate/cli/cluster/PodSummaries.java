@@ -1,5 +1,6 @@
 package dev.quorate.cli.cluster;
 
+import dev.quorate.model.AuthStage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import io.fabric8.kubernetes.api.model.ContainerState;
@@ -41,7 +42,8 @@ public final class PodSummaries {
         server.map(ContainerStatus::getRestartCount).orElse(0),
         Objects.toString(pod.getSpec().getNodeName(), ""),
         requestedAction(annotations),
-        Labels.REFUSED.equals(annotations.get(Labels.PLAINTEXT)));
+        Labels.REFUSED.equals(annotations.get(Labels.PLAINTEXT)),
+        AuthStage.of(annotations).sasl() == AuthStage.Sasl.REQUIRED);
   }
 
   /** Whether the pod cannot be scheduled, or one of its containers cannot start or has crashed. */

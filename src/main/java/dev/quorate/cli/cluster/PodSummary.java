@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param requestedAction the action that a user has requested and the operator has not performed
  *     yet
  * @param needsTls whether its server rejects plaintext sessions, and may have no port for them
+ * @param requiresSasl whether its server closes sessions that do not log in
  */
 public record PodSummary(
     String name,
@@ -21,7 +22,8 @@ public record PodSummary(
     int restarts,
     String node,
     Optional<String> requestedAction,
-    boolean needsTls) {
+    boolean needsTls,
+    boolean requiresSasl) {
   public static final String RUNNING = "Running";
 
   public boolean isRunning() {

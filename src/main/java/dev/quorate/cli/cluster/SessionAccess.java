@@ -44,12 +44,15 @@ public record SessionAccess(int port, Login login) {
   }
 
   /**
-   * The spec counts too, because the status shows Required only after the last member has
-   * restarted.
+   * During a rolling restart, single members require SASL while the status shows a different stage.
+   * The status and the spec count too, because the pods may be unreadable or restart soon.
    */
   private static Optional<String> admission(ApiConnection apiConnection, ClusterFacts facts) {
     boolean requiresSasl =
-        facts
+        facts.pods().ifKnown().stream()
+                .flatMap(pods -> pods.values().stream())
+                .anyMatch(PodSummary::requiresSasl)
+            || facts
                 .status()
                 .map(ZookeeperClusterStatus::sasl)
                 .filter(sasl -> AuthStage.Sasl.REQUIRED.text().equals(sasl.stage()))
