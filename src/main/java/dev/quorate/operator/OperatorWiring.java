@@ -9,6 +9,7 @@ import dev.quorate.ensemble.diagnosis.sample.DiagnosisContext;
 import dev.quorate.ensemble.execute.ClusterWriterFactory;
 import dev.quorate.ensemble.execute.PlanExecutor;
 import dev.quorate.ensemble.execute.ResourceApplier;
+import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.monitor.ClusterMeters;
 import dev.quorate.ensemble.monitor.PerformanceProbe;
@@ -50,8 +51,10 @@ import dev.quorate.zookeeper.ClientProbeSession;
 import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
 import dev.quorate.zookeeper.FourLetterClient;
 import dev.quorate.zookeeper.HostResolver;
+import dev.quorate.zookeeper.LogUploadRequest;
 import dev.quorate.zookeeper.Login;
 import dev.quorate.zookeeper.MemberProbe;
+import dev.quorate.zookeeper.RequestFailedException;
 import dev.quorate.zookeeper.SaslRevisionProbe;
 import dev.quorate.zookeeper.Timeouts;
 import dev.quorate.zookeeper.WriteCheck;
@@ -71,12 +74,15 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates the {@link ClusterReconciler}, the other controllers and all of their collaborators. This
  * is the operator's manual dependency injection.
  */
 public final class OperatorWiring {
+  private static final Logger LOG = LoggerFactory.getLogger(OperatorWiring.class);
   private static final Duration BUSY_REQUEUE_DELAY = Duration.ofSeconds(1);
   private static final int PASSWORD_BYTES = 24;
 
@@ -151,7 +157,9 @@ public final class OperatorWiring {
         new ClusterReconciler(parts, settings, context(dependencies, performance, ensembles));
     var applications =
         new UserAndZnodeControllers(applicationDependencies(dependencies), ensembles);
-    var backups = new BackupControllers(backupDependencies(dependencies, image), ensembles);
+    var backups =
+        new BackupControllers(
+            backupDependencies(dependencies, image, openShiftDetector), ensembles);
     BiConsumer<String, String> onDeleted = applier::forgetCluster;
     return new OperatorProcess.Controllers(
         reconciler,
@@ -245,13 +253,32 @@ public final class OperatorWiring {
   }
 
   private static BackupControllers.Dependencies backupDependencies(
-      OperatorProcess.SharedDependencies dependencies, BackupImageResolver image) {
+      OperatorProcess.SharedDependencies dependencies,
+      BackupImageResolver image,
+      OpenShiftDetector openShiftDetector) {
     return new BackupControllers.Dependencies(
         resourceLoopSettings(dependencies),
         installation(dependencies),
         image,
+        () -> openShiftDetector.get().orElse(false),
+        ensemble -> requestLogUpload(dependencies.client(), ensemble),
         dependencies.meters().backups(),
         Clock.systemUTC());
+  }
+
+  private static void requestLogUpload(KubernetesClient client, CachedEnsemble ensemble) {
+    var names = ensemble.ensemble().names();
+    var login = superuser(client, names).orElseGet(Login.Anonymous::new);
+    try (var session =
+        new CuratorZooKeeperAdmin(ADMIN_TIMEOUTS)
+            .openTreeSession(ensemble.connectAddresses(), login)) {
+      LogUploadRequest.send(session);
+    } catch (RequestFailedException e) {
+      LOG.info(
+          "cannot request a log upload from {}, will retry: {}",
+          names.qualifiedName(),
+          e.getMessage());
+    }
   }
 
   private static ControllerGroup.SharedContext resourceLoopSettings(

@@ -30,19 +30,6 @@ public record SubtreeSession(TreeSession session) implements AutoCloseable {
     session.send(() -> session.zooKeeper().multi(operations));
   }
 
-  /** Adds a transaction that changes nothing to the log, and returns the ID of its session. */
-  public long markLog() throws RequestFailedException {
-    return session.send(() -> {
-      var client = session.zooKeeper();
-      try {
-        client.multi(List.of(FAILING_CHECK));
-      } catch (KeeperException.BadVersionException _) {
-        // Servers also log a multi that fails.
-      }
-      return client.getSessionId();
-    });
-  }
-
   /**
    * Returns whether the servers accept an ACL. The test changes nothing, because its multi always
    * fails.

@@ -5,15 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.cli.CliRunner;
+import dev.quorate.model.job.ChangeReport;
+import dev.quorate.model.job.TaskJson;
+import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Manifests;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -83,6 +90,8 @@ class SubtreeRestoreIT extends EnsembleTestBase {
           .contains("deleted 1 znodes under /shop/a")
           .doesNotContain("confidential");
       var until = changes.out().strip().replaceFirst("(?s).*--until ", "");
+      var json = cli.run("changes", ZK, "/shop", "--since", "5m", "-o", "json", "-n", "default");
+      assertThat(TaskJson.read(json.out(), ChangeReport.class).restorePoint()).isEqualTo(until);
       var preview = cli.run("restore", ZK, "--path", "/shop", "--until", until, "-n", "default");
       assertThat(preview.out())
           .as(preview.err())
@@ -136,6 +145,41 @@ class SubtreeRestoreIT extends EnsembleTestBase {
     awaitReady("check", "DataRestorable", "znodes");
     apply("empty", "clusterRef: {name: absent}, mode: Check, storage: {claimName: backups}");
     awaitReady("empty", "DataNotRestorable", "found no backup");
+  }
+
+  @Test
+  @Order(4)
+  @SuppressWarnings("try")
+  void restoreContinuesAfterItsPodIsKilled() throws Exception {
+    int steps = 100_000;
+    try (var client = liveMembers.connect()) {
+      client.create("/busy", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      for (int i = 0; i < steps / 1000; i++) {
+        client.multi(Collections.nCopies(1000, Op.setData("/busy", new byte[] {7}, -1)));
+      }
+      var until = Instant.now().plusMillis(2);
+      cluster.await("the clock has moved", () -> Instant.now().isAfter(until.plusMillis(2)));
+      client.delete("/busy", -1);
+      var started = new CompletableFuture<Boolean>();
+      client.exists("/busy", _ -> started.complete(true));
+      apply(
+          "busy",
+          "clusterRef: {name: zk}, path: /busy, until: '%s', storage: {claimName: backups}"
+              .formatted(until));
+      Eventually.awaitResult("the first write", started);
+
+      var pod = kubernetes.pods().inNamespace("default").withName("busy-subtree");
+      var killed = pod.get().getMetadata().getUid();
+      pod.withGracePeriod(0).delete();
+
+      assertThat(client.exists("/busy", false).getVersion()).isLessThan(steps);
+      awaitReady("busy", "RestoreCompleted", "busy-subtree");
+      assertThat(kubernetes.pods().inNamespace("default").list().getItems())
+          .noneMatch(other -> other.getMetadata().getUid().equals(killed));
+      var stat = new Stat();
+      assertThat(client.getData("/busy", false, stat)).containsExactly(7);
+      assertThat(stat.getVersion()).isEqualTo(steps);
+    }
   }
 
   private void apply(String name, String spec) {

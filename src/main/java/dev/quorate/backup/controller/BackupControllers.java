@@ -4,6 +4,7 @@ import dev.quorate.api.KeepSpec;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperRestore;
+import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.job.BackupTask;
@@ -19,6 +20,8 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -35,20 +38,27 @@ public final class BackupControllers implements AutoCloseable {
   private final ControllerGroup restoreLoop;
 
   private final EnsembleCache ensembles;
+  private final LogUploadRequester uploads;
+  private final InstantSource clock;
   private final ControlLoop<ZookeeperBackup> backups;
   private final ControlLoop<ZookeeperBackupSchedule> schedules;
 
   /**
-   * The external dependencies of both controllers.
+   * The external dependencies of the controllers.
    *
    * @param installation the name that identifies this installation of the operator to other
    *     installations
    * @param image provides the image of backup pods
+   * @param assignsUids whether the Kubernetes cluster assigns the user IDs of pods, as OpenShift
+   *     does
+   * @param logUploadSender asks the log archive pods of an ensemble to upload at once
    */
   public record Dependencies(
       ControllerGroup.SharedContext loopContext,
       String installation,
       BackupImageProvider image,
+      BooleanSupplier assignsUids,
+      Consumer<CachedEnsemble> logUploadSender,
       BackupMeters meters,
       InstantSource clock) {}
 
@@ -56,7 +66,8 @@ public final class BackupControllers implements AutoCloseable {
     this.loops = new ControllerGroup(dependencies.loopContext());
     this.ensembles = ensembles;
     var client = dependencies.loopContext().client();
-    var clock = dependencies.clock();
+    clock = dependencies.clock();
+    uploads = new LogUploadRequester(ensembles, dependencies.logUploadSender());
     var writer = new ObjectWriter(client);
     var source =
         new BackupEnsembleLookup(
@@ -76,8 +87,8 @@ public final class BackupControllers implements AutoCloseable {
         loops.add(
             ZookeeperBackupSchedule.class,
             new BackupScheduleReconciler(
-                writer,
                 new LogArchivePods(writer, dependencies.image(), source),
+                uploads,
                 () -> backups().resources(),
                 dependencies.meters(),
                 statusReporter,
@@ -90,6 +101,7 @@ public final class BackupControllers implements AutoCloseable {
             source.ensembles(),
             new RestoreCheck(
                 new BackupPodLauncher(writer, dependencies.image(), this::findRetention),
+                dependencies.assignsUids(),
                 dependencies.meters()),
             () -> backups().resources(),
             statusReporter,
@@ -132,11 +144,13 @@ public final class BackupControllers implements AutoCloseable {
         .filter(backup -> EnsembleLookup.refersTo(cluster, backup, backup.getSpec().clusterRef()))
         .map(ResourceID::fromResource)
         .forEach(backups::requestReconcile);
+    boolean mayWaitForLog = uploads.hasRecentTarget(cluster, clock.instant());
     schedules
         .resources()
         .filter(schedule -> schedule.getSpec() != null)
-        .filter(
-            schedule -> EnsembleLookup.refersTo(cluster, schedule, schedule.getSpec().clusterRef()))
+        .filter(schedule ->
+            mayWaitForLog
+                || EnsembleLookup.refersTo(cluster, schedule, schedule.getSpec().clusterRef()))
         .map(ResourceID::fromResource)
         .forEach(schedules::requestReconcile);
   }

@@ -15,7 +15,6 @@ import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -23,7 +22,6 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -42,6 +40,7 @@ import java.util.stream.Stream;
 final class BackupScheduleReconciler implements Reconciler<ZookeeperBackupSchedule> {
   private final ObjectWriter writer;
   private final LogArchivePods logArchivePods;
+  private final LogUploadRequester uploads;
   private final Supplier<Stream<ZookeeperBackup>> backups;
   private final BackupMeters meters;
   private final StatusReporter statusReporter;
@@ -53,13 +52,14 @@ final class BackupScheduleReconciler implements Reconciler<ZookeeperBackupSchedu
    * @param backups supplies all ZookeeperBackup resources
    */
   BackupScheduleReconciler(
-      ObjectWriter writer,
       LogArchivePods logArchivePods,
+      LogUploadRequester uploads,
       Supplier<Stream<ZookeeperBackup>> backups,
       BackupMeters meters,
       StatusReporter statusReporter,
       InstantSource clock) {
-    this.writer = writer;
+    this.writer = logArchivePods.writer();
+    this.uploads = uploads;
     this.logArchivePods = logArchivePods;
     this.backups = backups;
     this.meters = meters;
@@ -106,8 +106,12 @@ final class BackupScheduleReconciler implements Reconciler<ZookeeperBackupSchedu
             .or(() -> state.nextBackupName(now).flatMap(name -> createBackup(name, schedule)))
             .or(() -> archiveBlocker);
     report(schedule, health, blocker.orElseGet(() -> health.readyCondition(now)), context);
+    boolean isRestoreWaiting =
+        logArchivePods.isArchivingEnabled(schedule) && uploads.requestIfNeeded(schedule, now);
     boolean isWaiting =
-        blocker.isPresent() || ownedPods.active().stream().anyMatch(OwnedPods::isTerminating);
+        isRestoreWaiting
+            || blocker.isPresent()
+            || ownedPods.active().stream().anyMatch(OwnedPods::isTerminating);
     return UpdateControl.<ZookeeperBackupSchedule>noUpdate()
         .rescheduleAfter(
             isWaiting ? ResourceRequeueDelays.WHILE_WAITING : health.requeueDelay(now));
@@ -291,11 +295,6 @@ final class BackupScheduleReconciler implements Reconciler<ZookeeperBackupSchedu
   @Override
   public List<EventSource<?, ZookeeperBackupSchedule>> prepareEventSources(
       EventSourceContext<ZookeeperBackupSchedule> context) {
-    return List.of(
-        new InformerEventSource<>(
-            InformerEventSourceConfiguration.from(Pod.class, ZookeeperBackupSchedule.class)
-                .withLabelSelector(Labels.BACKUP_OF)
-                .build(),
-            context));
+    return List.of(OwnedPods.eventSource(ZookeeperBackupSchedule.class, context));
   }
 }

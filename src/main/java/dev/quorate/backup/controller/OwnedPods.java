@@ -1,9 +1,14 @@
 package dev.quorate.backup.controller;
 
 import dev.quorate.ensemble.observe.JobPodStatus;
+import dev.quorate.model.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
+import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -112,5 +117,15 @@ record OwnedPods(List<Pod> all, Instant now) {
         .filter(name -> all.stream().noneMatch(pod -> name(pod).equals(name)))
         .findFirst()
         .orElseThrow();
+  }
+
+  /** Returns an informer that reconciles a resource of the type when one of its pods changes. */
+  static <P extends HasMetadata> EventSource<Pod, P> eventSource(
+      Class<P> type, EventSourceContext<P> context) {
+    return new InformerEventSource<>(
+        InformerEventSourceConfiguration.from(Pod.class, type)
+            .withLabelSelector(Labels.BACKUP_OF)
+            .build(),
+        context);
   }
 }

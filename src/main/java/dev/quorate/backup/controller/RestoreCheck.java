@@ -18,12 +18,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs the recurring pod of a ZookeeperRestore with {@code mode: Check}, and evaluates the age of
  * the data that it restored.
  */
-record RestoreCheck(BackupPodLauncher pods, BackupMeters meters) {
+record RestoreCheck(BackupPodLauncher pods, BooleanSupplier assignsUids, BackupMeters meters) {
   private static final int DEFAULT_INTERVAL_MINUTES = 60;
   private static final int DEFAULT_MEMORY_MEBIBYTES = 1024;
   private static final int AGE_TOLERANCE_MINUTES = 5;
@@ -136,7 +137,8 @@ record RestoreCheck(BackupPodLauncher pods, BackupMeters meters) {
                 restore.getSpec().storage(), EnsembleLookup.format(source)),
             check.backup() == null ? null : check.backup().strip(),
             Objects.requireNonNullElse(check.memoryMebibytes(), DEFAULT_MEMORY_MEBIBYTES),
-            check.serviceAccountName());
+            check.serviceAccountName(),
+            assignsUids.getAsBoolean());
     var pod =
         RestoreCheckPod.of(
             BackupPodLauncher.metadata(

@@ -24,7 +24,6 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -32,7 +31,6 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -297,11 +295,6 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
   @Override
   public List<EventSource<?, ZookeeperRestore>> prepareEventSources(
       EventSourceContext<ZookeeperRestore> context) {
-    return List.of(
-        new InformerEventSource<>(
-            InformerEventSourceConfiguration.from(Pod.class, ZookeeperRestore.class)
-                .withLabelSelector(Labels.BACKUP_OF)
-                .build(),
-            context));
+    return List.of(OwnedPods.eventSource(ZookeeperRestore.class, context));
   }
 }

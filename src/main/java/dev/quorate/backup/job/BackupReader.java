@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -38,7 +39,8 @@ public record BackupReader(
   private static final Duration MAX_ARCHIVE_DELAY = Duration.ofMinutes(3);
 
   private static final Duration MAX_GAP_WAIT = Duration.ofSeconds(30);
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final int MAX_POLLS_PER_ATTEMPT = 10;
 
   /** Used only to sleep. Nothing but the termination of the pod interrupts the wait. */
   private static final CountDownLatch NEVER_RELEASED = new CountDownLatch(1);
@@ -131,6 +133,7 @@ public record BackupReader(
       throws IOException {
     while (true) {
       var isLastAttempt = !clock.instant().isBefore(request.until().plus(MAX_ARCHIVE_DELAY));
+      var files = Set.copyOf(backupRepository.storage().list());
       try {
         return replayToTargetTime(backupRepository, selector);
       } catch (TimeNotArchivedException e) {
@@ -138,7 +141,18 @@ public record BackupReader(
           throw e;
         }
         LOG.info("retrying, because the transactions may not be archived yet: {}", e.getMessage());
-        pause();
+        awaitChange(backupRepository.storage(), files);
+      }
+    }
+  }
+
+  /** Each attempt loads the backup again, which costs far more than a listing. */
+  private static void awaitChange(BackupStorageBackend store, Set<String> files)
+      throws IOException {
+    for (int i = 0; i < MAX_POLLS_PER_ATTEMPT; i++) {
+      pause();
+      if (!files.equals(Set.copyOf(store.list()))) {
+        return;
       }
     }
   }

@@ -1,6 +1,7 @@
 package dev.quorate.backup.job;
 
 import dev.quorate.backup.HistoryEpochs;
+import dev.quorate.zookeeper.LogUploadRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,7 +9,12 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.OptionalLong;
 import javax.security.sasl.SaslException;
+import org.apache.jute.Record;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
+import org.apache.zookeeper.txn.TxnDigest;
+import org.apache.zookeeper.txn.TxnHeader;
 
 /**
  * The quorum peer of a backup observer, which detects whether it has missed transactions, so that
@@ -25,6 +31,7 @@ final class GapDetectingPeer extends QuorumPeer {
   private volatile long connectedAtNanos;
   private volatile boolean isConnected;
   private volatile boolean hasGap;
+  private volatile long requestedZxid;
   private volatile OptionalLong zxidAtDisconnect = OptionalLong.empty();
 
   /**
@@ -35,6 +42,30 @@ final class GapDetectingPeer extends QuorumPeer {
   GapDetectingPeer(Optional<Instant> lastContact, InstantSource clock) throws SaslException {
     this.lastContact = lastContact;
     this.clock = clock;
+  }
+
+  /**
+   * Replaces ZooKeeper's new, empty database with one that notices each {@link LogUploadRequest}.
+   */
+  @Override
+  public void setZKDatabase(ZKDatabase database) {
+    super.setZKDatabase(
+        new ZKDatabase(getTxnFactory()) {
+          @Override
+          public DataTree.ProcessTxnResult processTxn(
+              TxnHeader header, Record transaction, TxnDigest digest) {
+            var result = super.processTxn(header, transaction, digest);
+            if (LogUploadRequest.matches(transaction)) {
+              requestedZxid = header.getZxid();
+            }
+            return result;
+          }
+        });
+  }
+
+  /** Returns the zxid of the last {@link LogUploadRequest}; 0 if there was none. */
+  long requestedZxid() {
+    return requestedZxid;
   }
 
   @Override

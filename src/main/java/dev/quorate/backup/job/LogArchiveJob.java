@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * @param address the address at which members can reach this pod
  * @param work an empty directory
  * @param syncTimeout how long to wait for a leader to appear and send all data
- * @param uploadInterval the interval between two uploads
+ * @param uploadInterval the interval between two uploads, unless a restore requests one sooner
  * @param progress receives the outcome of each upload
  */
 public record LogArchiveJob(
@@ -46,6 +46,9 @@ public record LogArchiveJob(
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration FINAL_UPLOAD_RETRY_DELAY = Duration.ofSeconds(1);
   private static final int FINAL_UPLOAD_ATTEMPTS = 10;
+
+  /** Any client can request an upload, so requests must not flood the storage. */
+  private static final Duration MIN_REQUEST_INTERVAL = Duration.ofSeconds(1);
 
   /**
    * Runs until the process is told to terminate, and delays its exit until the transactions that it
@@ -149,13 +152,16 @@ public record LogArchiveJob(
       BooleanSupplier shouldStop)
       throws IOException, InterruptedException {
     boolean hasEnded = false;
-    long nextUploadNanos = System.nanoTime() + uploadInterval.toNanos();
+    long lastUploadNanos = System.nanoTime();
     while (!hasEnded
         && !shouldStop.getAsBoolean()
         && observer.peer().filter(GapDetectingPeer::hasGap).isEmpty()) {
-      if (System.nanoTime() - nextUploadNanos >= 0 && observer.peer().isPresent()) {
-        uploadNewTransactions(observer.peer().get(), uploader, store);
-        nextUploadNanos = System.nanoTime() + uploadInterval.toNanos();
+      var elapsed = Duration.ofNanos(System.nanoTime() - lastUploadNanos);
+      var peer = observer.peer();
+      if (peer.isPresent()
+          && isUploadDue(elapsed, !uploader.hasUploaded(peer.get().requestedZxid()))) {
+        uploadNewTransactions(peer.get(), uploader, store);
+        lastUploadNanos = System.nanoTime();
       }
       hasEnded = observer.awaitTermination(POLL_INTERVAL);
     }
@@ -163,6 +169,11 @@ public record LogArchiveJob(
     if (hasEnded) {
       throw new IOException("the observer that receives the ensemble's transactions has stopped");
     }
+  }
+
+  private boolean isUploadDue(Duration elapsed, boolean isRequested) {
+    return elapsed.compareTo(uploadInterval) >= 0
+        || (isRequested && elapsed.compareTo(MIN_REQUEST_INTERVAL) >= 0);
   }
 
   /** The files of this pod may be the only copy outside the members' volumes. */

@@ -89,6 +89,11 @@ final class LogSegmentUploader {
     return isComplete;
   }
 
+  /** Returns whether the archive has the transaction with this zxid. */
+  boolean hasUploaded(long zxid) {
+    return Long.compareUnsigned(uploadedZxid, zxid) >= 0;
+  }
+
   /** Returns the zxids at which to split a backlog that is too large for one segment. */
   private List<Long> intermediateEnds(long committed) throws IOException {
     var ahead =

@@ -125,9 +125,6 @@ public record PointInTimeReplayer(TransactionLogArchive log, List<Segment> segme
     private Instant latestTime = Instant.EPOCH;
     private Instant completeUntil = Instant.EPOCH;
 
-    /** False for segments of earlier releases, which do not record up to when they are complete. */
-    private boolean hasCompleteTime = true;
-
     ScanState(long lastZxid, Instant until) {
       this.lastZxid = lastZxid;
       this.targetZxid = lastZxid;
@@ -135,8 +132,8 @@ public record PointInTimeReplayer(TransactionLogArchive log, List<Segment> segme
     }
 
     void add(Segment segment) {
-      hasCompleteTime = segment.completeUntil() != null;
-      if (hasCompleteTime && segment.completeUntil().minus(MAX_CLOCK_SKEW).isAfter(completeUntil)) {
+      if (segment.completeUntil() != null
+          && segment.completeUntil().minus(MAX_CLOCK_SKEW).isAfter(completeUntil)) {
         completeUntil = segment.completeUntil().minus(MAX_CLOCK_SKEW);
       }
     }
@@ -156,14 +153,13 @@ public record PointInTimeReplayer(TransactionLogArchive log, List<Segment> segme
       return latestTime.isAfter(until.plus(MAX_CLOCK_SKEW));
     }
 
+    /** A later transaction shows that the leader's own clock had passed the target time. */
     boolean coversTarget() {
-      return !completeUntil.isBefore(until)
-          || isBeyondClockSkew()
-          || (!hasCompleteTime && hasPassedTarget());
+      return hasPassedTarget() || !completeUntil.isBefore(until);
     }
 
     Instant coveredUntil() {
-      return hasCompleteTime || completeUntil.isAfter(latestTime) ? completeUntil : latestTime;
+      return completeUntil.isAfter(latestTime) ? completeUntil : latestTime;
     }
   }
 }

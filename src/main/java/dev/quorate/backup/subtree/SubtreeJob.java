@@ -13,6 +13,7 @@ import dev.quorate.model.job.SubtreeResult;
 import dev.quorate.model.job.SubtreeTask;
 import dev.quorate.model.job.TaskJson;
 import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
+import dev.quorate.zookeeper.LogUploadRequest;
 import dev.quorate.zookeeper.Login;
 import dev.quorate.zookeeper.RequestFailedException;
 import dev.quorate.zookeeper.SubtreeSession;
@@ -56,7 +57,7 @@ public record SubtreeJob(SubtreeTask task, Optional<BackupKey> key, Path work, P
    */
   public SubtreeResult run() throws InterruptedException, RequestFailedException {
     try (var session = openSession()) {
-      var history = replay(session.markLog());
+      var history = replay(LogUploadRequest.send(session.session()));
       if (!task.request().reportOnly()) {
         return new SubtreeRestorer(session, task).restore(history.source());
       }

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
+import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.monitor.ClusterMeters;
 import dev.quorate.local.api.ApiServer;
+import dev.quorate.model.BackupStorage;
 import dev.quorate.model.JobImage;
+import dev.quorate.model.RestoreSource;
+import dev.quorate.model.job.RestoreCheckResult;
+import dev.quorate.model.job.TaskJson;
 import dev.quorate.runtime.loop.LoopSettings;
 import dev.quorate.runtime.metrics.OperatorMeters;
 import dev.quorate.runtime.resource.BackupImageProvider;
@@ -27,20 +32,26 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 /**
  * Tests the backup and schedule controllers against an API server. The test plays the kubelet and
@@ -54,6 +65,7 @@ class BackupControllersTest {
   private final EnsembleCache ensembles = new EnsembleCache();
   private final ClusterMeters meters = new ClusterMeters();
   private volatile Optional<String> imageFailure = Optional.empty();
+  private final Queue<String> uploadRequests = new ConcurrentLinkedQueue<>();
   private volatile Duration clockOffset = Duration.ZERO;
   private final BackupControllers controllers =
       new BackupControllers(
@@ -66,6 +78,8 @@ class BackupControllersTest {
                   _ -> {}),
               "quorate",
               new FakeImageProvider(),
+              () -> true,
+              cached -> uploadRequests.add(cached.ensemble().names().cluster()),
               meters.backups(),
               this::now),
           ensembles);
@@ -87,17 +101,24 @@ class BackupControllersTest {
   }
 
   @BeforeEach
-  void setUp() throws Exception {
+  void setUp(TestInfo test) throws Exception {
     client
         .resource(
             new NamespaceBuilder().withNewMetadata().withName(NAMESPACE).endMetadata().build())
         .create();
-    for (String kind : List.of("zookeeperbackups", "zookeeperbackupschedules")) {
-      try (var crd = Files.newInputStream(Path.of("crds", kind + ".zookeeper.quorate.dev.yaml"))) {
-        client.load(crd).create();
-      }
+    installCrd("zookeeperbackups");
+    installCrd("zookeeperbackupschedules");
+    // The other tests show that backups work after an upgrade that lacks this CRD.
+    if (test.getDisplayName().startsWith("restore")) {
+      installCrd("zookeeperrestores");
     }
     controllers.start();
+  }
+
+  private void installCrd(String plural) throws IOException {
+    try (var crd = Files.newInputStream(Path.of("crds", plural + ".zookeeper.quorate.dev.yaml"))) {
+      client.load(crd).create();
+    }
   }
 
   @AfterEach
@@ -306,8 +327,12 @@ class BackupControllersTest {
   }
 
   private List<Double> overdue() {
+    return gauge("quorate_backup_overdue");
+  }
+
+  private List<Double> gauge(String name) {
     return meters.collect().stream()
-        .filter(metric -> metric.getMetadata().getName().equals("quorate_backup_overdue"))
+        .filter(metric -> metric.getMetadata().getName().equals(name))
         .flatMap(metric -> ((GaugeSnapshot) metric).getDataPoints().stream())
         .map(point -> point.getValue())
         .toList();
@@ -351,5 +376,69 @@ class BackupControllersTest {
 
     EnsembleCacheFixture.reconcile(ensembles, stopped, last.podMissing(3));
     Eventually.holds("the log pod is deleted", () -> pod("nightly-log").isMarkedForDeletion());
+  }
+
+  @Test
+  void restoreCheckRecursAndFailsWhenTheDataGetsTooOld() throws Exception {
+    create(
+        "ZookeeperRestore",
+        "drill",
+        ", mode: Check, check: {intervalMinutes: 10, maxAgeMinutes: 30}");
+    assertThat(awaitPod("drill-check").getSpec().getSecurityContext().getRunAsUser())
+        .as("OpenShift assigns it")
+        .isNull();
+    var dataTime = now().truncatedTo(ChronoUnit.SECONDS);
+    var result = TaskJson.write(new RestoreCheckResult(dataTime, "loaded"));
+    terminatePod("drill-check", 0, result);
+    awaitReady(ZookeeperRestore.class, "drill", "True DataRestorable", Kstatus.CURRENT);
+    assertThat(gauge("quorate_restore_check_failing")).containsExactly(0.0);
+    assertThat(gauge("quorate_restore_check_data_timestamp_seconds"))
+        .containsExactly((double) dataTime.getEpochSecond());
+
+    clockOffset = Duration.ofMinutes(31);
+    client
+        .resource(resource(ZookeeperRestore.class, "drill"))
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"labels\": {\"a\": \"b\"}}}");
+    awaitPod("drill-check-r2");
+    Eventually.passes(() ->
+        assertThat(condition(resource(ZookeeperRestore.class, "drill"), "Ready"))
+            .contains("False DataNotRestorable"));
+    assertThat(gauge("quorate_restore_check_failing")).containsExactly(1.0);
+
+    client.resource(resource(ZookeeperRestore.class, "drill")).delete();
+    Eventually.passes(() -> assertThat(gauge("quorate_restore_check_failing")).isEmpty());
+  }
+
+  @Test
+  void recentTargetTimeOfANewEnsembleRequestsALogUploadFromItsSource() {
+    EnsembleCacheFixture.reconcile(ensembles, Ensembles.three(), ObservedStates.healthy(3));
+    create("ZookeeperBackupSchedule", "nightly", ", schedule: '@daily', continuous: true");
+    awaitLog("False LogNotStored");
+    restoreIntoNewEnsemble("ns/zk", now().minusSeconds(600));
+    restoreIntoNewEnsemble("ns/other", now());
+    awaitPod("nightly-log");
+    setPodStatus("nightly-log", podStatus(true));
+    awaitLog("True LogStored");
+    assertThat(uploadRequests).isEmpty();
+
+    restoreIntoNewEnsemble("ns/zk", now());
+
+    Eventually.passes(() -> assertThat(uploadRequests).containsOnly("zk"));
+  }
+
+  private void restoreIntoNewEnsemble(String path, Instant until) {
+    var bucket =
+        new BackupStorage.Bucket(
+            "backups", "us-east-1", Optional.empty(), false, Optional.of("read-only"));
+    var storage = new BackupStorage(path, Optional.empty(), Optional.of(bucket), Optional.empty());
+    var restore =
+        new RestoreSource(JobImage.of("quorate:1"), Optional.empty(), Optional.of(until), storage);
+    var cached =
+        EnsembleCacheFixture.of(
+            Ensembles.of(3).restore(restore).build(), ObservedStates.healthy(3));
+    ensembles.put(
+        new ResourceID("copy", NAMESPACE),
+        cached.find(new ResourceID("zk", NAMESPACE)).orElseThrow());
   }
 }

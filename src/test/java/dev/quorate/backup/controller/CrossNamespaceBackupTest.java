@@ -51,6 +51,8 @@ class CrossNamespaceBackupTest {
                   _ -> {}),
               "quorate",
               () -> JobImage.of("quorate:1"),
+              () -> false,
+              _ -> {},
               new BackupMeters(),
               () -> Instant.now().plus(Duration.ofDays(2))),
           ensembles);

@@ -10,6 +10,10 @@ import dev.quorate.model.job.BackupTask;
 import dev.quorate.model.job.StorageLocation;
 import dev.quorate.testing.BareEnsemble;
 import dev.quorate.testing.Eventually;
+import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
+import dev.quorate.zookeeper.LogUploadRequest;
+import dev.quorate.zookeeper.Login;
+import dev.quorate.zookeeper.Timeouts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -168,5 +172,20 @@ class LogArchiveJobIT {
     ensemble.server(1).kill();
 
     Eventually.holds("the last write is stored", () -> lastArchivedZxid() == last);
+  }
+
+  @Test
+  void uploadsAtOnceOnRequest() throws Exception {
+    long last = followWrites(NEVER);
+    var timeout = Duration.ofSeconds(30);
+    var admin = new CuratorZooKeeperAdmin(new Timeouts(timeout, timeout, timeout));
+
+    try (var session =
+        admin.openTreeSession(
+            List.of(ensemble.server(1).host() + ":2181"), new Login.Anonymous())) {
+      LogUploadRequest.send(session);
+    }
+
+    Eventually.holds("the request is stored", () -> lastArchivedZxid() > last);
   }
 }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs;
@@ -330,21 +331,26 @@ final class SimulatedHistory {
     var summary = offlineDatabase.summary();
     for (int i = 0; i < histories.size(); i++) {
       var end = i + 1 < histories.size() ? histories.get(i + 1).start() : now;
-      var state = stateAt(histories.get(i), targetTime);
+
       if (!targetTime.isBefore(histories.get(i).start().minus(SKEW))
           && !targetTime.isAfter(end.plus(SKEW))
-          && state.digest() == summary.digest()
-          && state.nodes() == summary.znodeCount()) {
+          && statesAt(histories.get(i), targetTime)
+              .anyMatch(state ->
+                  state.digest() == summary.digest() && state.nodes() == summary.znodeCount())) {
         return true;
       }
     }
     return false;
   }
 
-  private static State stateAt(RecordedHistory history, Instant targetTime) {
-    return history.states().stream()
-        .filter(state -> state.time() <= targetTime.toEpochMilli())
-        .reduce((_, later) -> later)
-        .orElseThrow();
+  /** If a new leader's clock is behind that of the old one, the target time passes twice. */
+  private static Stream<State> statesAt(RecordedHistory history, Instant targetTime) {
+    var states = history.states();
+    long time = targetTime.toEpochMilli();
+    return IntStream.range(0, states.size())
+        .filter(i ->
+            states.get(i).time() <= time
+                && (i + 1 == states.size() || states.get(i + 1).time() > time))
+        .mapToObj(states::get);
   }
 }

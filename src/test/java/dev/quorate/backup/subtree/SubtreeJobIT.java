@@ -15,12 +15,18 @@ import dev.quorate.model.job.RestoreParameters;
 import dev.quorate.model.job.SubtreeTask;
 import dev.quorate.model.job.TaskJson;
 import dev.quorate.testing.Eventually;
+import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
+import dev.quorate.zookeeper.Login;
+import dev.quorate.zookeeper.SubtreeSession;
+import dev.quorate.zookeeper.Timeouts;
 import dev.quorate.zookeeper.ZnodeState;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -306,5 +312,59 @@ class SubtreeJobIT {
 
     assertThatThrownBy(() -> read(RestoreSource.LATEST)).hasMessageContaining("has a gap");
     assertThat(zk.restore("/last0", until, false).message()).contains("has a gap");
+  }
+
+  @Test
+  void rejectsZnodesThatTheMembersWouldNotAccept() throws Exception {
+    zk.create("/limits", 0);
+    zk.create("/limits/large", 9000);
+    client.create(
+        "/limits/ttl", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_WITH_TTL, null, 3_600_000);
+    var request = new SubtreeTask.Request("/limits", ArchivedEnsemble.now(), false, false, false);
+    zk.deleteAll("/limits");
+    var secret = zk.task(request).target().superuserSecret();
+    var out = OutputStream.nullOutputStream();
+
+    var smallBuffer = new SubtreeTask.Target(zk.servers(), secret, null, 5000, true);
+    assertThat(zk.run(new SubtreeTask("uid", zk.location, request, smallBuffer), out).message())
+        .contains("/limits/large", "raise jute.maxbuffer");
+    var withoutTtl = new SubtreeTask.Target(zk.servers(), secret, null, 20_000, false);
+    assertThat(zk.run(new SubtreeTask("uid", zk.location, request, withoutTtl), out).message())
+        .contains("/limits/ttl", "extendedTypesEnabled");
+    var timeout = Duration.ofSeconds(30);
+    try (var session =
+        new SubtreeSession(
+            new CuratorZooKeeperAdmin(new Timeouts(timeout, timeout, timeout))
+                .openTreeSession(zk.servers(), new Login.Anonymous()))) {
+      var certificateAcl = List.of(new ACL(ZooDefs.Perms.ALL, new Id("x509", "CN=shop")));
+      var source =
+          new TreeMap<>(
+              Map.of(
+                  "/limits",
+                  new ZnodeState(null, certificateAcl, 0, 0, CreateMode.PERSISTENT, -1, 1)));
+      assertThatThrownBy(() -> new SubtreeRestorer(session, zk.task(request)).restore(source))
+          .hasMessageContaining("scheme x509");
+    }
+    assertThat(client.exists("/limits", false)).isNull();
+  }
+
+  @Test
+  void wholeTreeIsRestorableAsSoonAsALaterTransactionIsArchived() throws Exception {
+    zk.create("/before", 0);
+    var until = ArchivedEnsemble.now();
+    zk.create("/after", 0);
+    Eventually.holds(
+        "the write is archived", () -> read(RestoreSource.LATEST).children("/").contains("after"));
+
+    // With this clock, the reader does not wait for more segments.
+    var reader =
+        new BackupReader(
+            new RestoreParameters(zk.location, null, until, true),
+            Optional.empty(),
+            InstantSource.fixed(until.plusSeconds(3600)));
+
+    assertThat(reader.read(zk.work()).offlineDatabase().children("/"))
+        .contains("before")
+        .doesNotContain("after");
   }
 }

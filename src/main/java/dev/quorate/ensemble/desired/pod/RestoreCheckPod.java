@@ -28,9 +28,14 @@ public final class RestoreCheckPod {
    *
    * @param backup the name of a backup that selects the ensemble; may be null
    * @param serviceAccount null for the default
+   * @param hasAssignedUid whether the Kubernetes cluster assigns the user ID
    */
   public record Parameters(
-      BackupStorage storage, String backup, int memoryMebibytes, String serviceAccount) {}
+      BackupStorage storage,
+      String backup,
+      int memoryMebibytes,
+      String serviceAccount,
+      boolean hasAssignedUid) {}
 
   /** Builds a pod that runs once. */
   public static Pod of(ObjectMeta metadata, Parameters parameters, JobImage image) {
@@ -58,7 +63,7 @@ public final class RestoreCheckPod {
         new PodSpecBuilder()
             .withAutomountServiceAccountToken(false)
             .withEnableServiceLinks(false)
-            .withSecurityContext(PodSecurityDefaults.restrictedContext(false))
+            .withSecurityContext(PodSecurityDefaults.restrictedContext(parameters.hasAssignedUid()))
             .withServiceAccountName(parameters.serviceAccount())
             .withImagePullSecrets(image.mergePullSecrets(List.of()))
             .withRestartPolicy("Never")
