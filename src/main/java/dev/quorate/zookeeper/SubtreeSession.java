@@ -1,7 +1,11 @@
 package dev.quorate.zookeeper;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +14,7 @@ import java.util.function.Supplier;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
@@ -21,6 +26,10 @@ import org.apache.zookeeper.data.Stat;
 public record SubtreeSession(TreeSession session) implements AutoCloseable {
   private static final int MAX_PENDING_READS = 1000;
   private static final int READ_TIMEOUT_SECONDS = 60;
+
+  /** Covers the headers and the stat of one read in a batch. */
+  private static final int READ_OVERHEAD_BYTES = 128;
+
   private static final Op FAILING_CHECK = Op.check("/zookeeper", Integer.MAX_VALUE);
 
   /**
@@ -62,17 +71,30 @@ public record SubtreeSession(TreeSession session) implements AutoCloseable {
    * call.
    */
   public NavigableMap<String, ZnodeState> read(String root) throws RequestFailedException {
+    return read(root, Map.of(), 0);
+  }
+
+  /**
+   * Like {@link #read(String)}, but reads znodes that the caller has just created in batches, which
+   * is many times faster. Their sizes are known, and so is their ACL while its version is 0.
+   *
+   * @param maxBytes the size limit for the request and the response of a batch
+   */
+  public NavigableMap<String, ZnodeState> read(
+      String root, Map<String, ZnodeState> created, int maxBytes) throws RequestFailedException {
     return session.send(() -> {
       var client = session.zooKeeper();
       var synced = new CompletableFuture<Boolean>();
       client.sync(root, (code, path, _) -> complete(synced, code, path, () -> true), null);
       synced.get(READ_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      var batched = readInBatches(client, created, maxBytes);
       var znodes = new TreeMap<String, ZnodeState>();
       var paths = new ArrayDeque<>(List.of(root));
       var pending = new ArrayDeque<PendingRead>();
       while (!paths.isEmpty() || !pending.isEmpty()) {
         while (!paths.isEmpty() && pending.size() < MAX_PENDING_READS) {
-          pending.add(startRead(client, paths.remove()));
+          var path = paths.remove();
+          pending.add(batched.containsKey(path) ? batched.get(path) : startRead(client, path));
         }
         var read = pending.remove();
         var data = read.data().get(READ_TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -93,6 +115,47 @@ public record SubtreeSession(TreeSession session) implements AutoCloseable {
 
   private record PendingRead(
       String path, CompletableFuture<Data> data, CompletableFuture<List<ACL>> acl) {}
+
+  private static Map<String, PendingRead> readInBatches(
+      ZooKeeper client, Map<String, ZnodeState> created, int maxBytes)
+      throws KeeperException, InterruptedException {
+    var reads = new HashMap<String, PendingRead>();
+    for (var batch : toBatches(created, maxBytes)) {
+      var results = client.multi(batch.stream().map(Op::getData).toList()).iterator();
+      for (var path : batch) {
+        if (results.next() instanceof OpResult.GetDataResult result
+            && result.getStat().getAversion() == 0) {
+          var data =
+              CompletableFuture.completedFuture(new Data(result.getData(), result.getStat()));
+          reads.put(
+              path,
+              new PendingRead(
+                  path, data, CompletableFuture.completedFuture(created.get(path).acl())));
+        }
+      }
+    }
+    return reads;
+  }
+
+  private static List<List<String>> toBatches(Map<String, ZnodeState> znodes, int maxBytes) {
+    var batches = new ArrayList<List<String>>();
+    long bytes = 0;
+    for (var znode : znodes.entrySet()) {
+      int size =
+          READ_OVERHEAD_BYTES
+              + znode.getValue().size()
+              + znode.getKey().getBytes(StandardCharsets.UTF_8).length;
+      if (batches.isEmpty()
+          || bytes + size > maxBytes
+          || batches.getLast().size() == MAX_PENDING_READS) {
+        batches.add(new ArrayList<>());
+        bytes = 0;
+      }
+      batches.getLast().add(znode.getKey());
+      bytes += size;
+    }
+    return batches;
+  }
 
   private static PendingRead startRead(ZooKeeper client, String path) {
     var read = new PendingRead(path, new CompletableFuture<>(), new CompletableFuture<>());

@@ -30,8 +30,12 @@ record BatchWriter(SubtreeSession session, int maxBuffer) {
   /** A result has at most a path with its length, and a stat. */
   private static final int RESULT_BYTES = 4 + 68;
 
+  int batchLimit() {
+    return Math.min(maxBuffer, MAX_BATCH_BYTES) - ENVELOPE_BYTES;
+  }
+
   void write(RestorePlan plan) throws RequestFailedException {
-    int limit = Math.min(maxBuffer, MAX_BATCH_BYTES) - ENVELOPE_BYTES;
+    int limit = batchLimit();
     var batch = new ArrayList<Op>();
     int bytes = 0;
     for (var step : plan.steps) {

@@ -7,6 +7,7 @@ import dev.quorate.zookeeper.SubtreeSession;
 import dev.quorate.zookeeper.ZnodeState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
@@ -41,9 +42,11 @@ record SubtreeRestorer(SubtreeSession session, SubtreeTask task) {
     }
     RestorePlan first = null;
     var obstacle = "";
+    var writer = new BatchWriter(session, task.target().maxBuffer());
+    Map<String, ZnodeState> justCreated = Map.of();
     for (int round = 0; round < MAX_ROUNDS; round++) {
       try {
-        var live = session.read(request.path());
+        var live = session.read(request.path(), justCreated, writer.batchLimit());
         var plan = new RestorePlan(source, live, request.replace());
         new RestoreChecks(session, task).check(plan, live);
         first = Objects.requireNonNullElse(first, plan);
@@ -52,8 +55,10 @@ record SubtreeRestorer(SubtreeSession session, SubtreeTask task) {
         }
         LOG.info("restoring {} with {} writes", request.path(), plan.writes());
         obstacle = "a client keeps changing the subtree";
-        new BatchWriter(session, task.target().maxBuffer()).write(plan);
+        writer.write(plan);
+        justCreated = plan.created;
       } catch (RequestFailedException e) {
+        justCreated = Map.of();
         obstacle = e.getMessage();
         LOG.warn("a request failed, so the subtree is read again: {}", obstacle);
         SubtreeJob.pause();
