@@ -1076,10 +1076,12 @@ spec:
                   from:
                     description: 'What manages the existing ensemble. PravegaOperator:
                       the pravega or adobe ZooKeeper operator. StatefulSet: a Helm
-                      chart or plain manifests. Changing this field does not restart
-                      members.'
+                      chart or plain manifests. PravegaResource: the operator sets
+                      this when it serves pravega''s ZookeeperCluster; a missing ensemble
+                      is created. Changing this field does not restart members.'
                     enum:
                     - PravegaOperator
+                    - PravegaResource
                     - StatefulSet
                     type: string
                   logins:
@@ -4198,7 +4200,7 @@ spec:
         x-kubernetes-validations:
         - message: 'metadata.name: must have at most 40 characters, because pod names
             and labels contain it; choose a shorter name'
-          rule: self.metadata.name.size()<=40
+          rule: self.metadata.name.size()<=40||self.metadata.name.size()<=50&&self.?spec.?adopt.?from.orValue('')=='PravegaResource'&&self.?spec.?observers.?replicas.orValue(0)==0
         - message: 'metadata.name: must be valid as a Service name; use lowercase
             letters, digits and dashes, and start with a letter'
           rule: self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')
@@ -4261,6 +4263,7 @@ spec:
                   from:
                     enum:
                     - PravegaOperator
+                    - PravegaResource
                     - StatefulSet
                     type: string
                   logins:
@@ -6819,7 +6822,7 @@ spec:
         x-kubernetes-validations:
         - message: 'metadata.name: must have at most 40 characters, because pod names
             and labels contain it; choose a shorter name'
-          rule: self.metadata.name.size()<=40
+          rule: self.metadata.name.size()<=40||self.metadata.name.size()<=50&&self.?spec.?adopt.?from.orValue('')=='PravegaResource'&&self.?spec.?observers.?replicas.orValue(0)==0
         - message: 'metadata.name: must be valid as a Service name; use lowercase
             letters, digits and dashes, and start with a letter'
           rule: self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')

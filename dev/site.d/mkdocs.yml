@@ -81,6 +81,7 @@ nav:
       - Migrate to Quorate:
           - "Choose a method": docs/how-to/migrate.md
           - "Adopt in place": docs/how-to/migrate-in-place.md
+          - "Solr and pravega": docs/how-to/solr-operator.md
           - "Adopt with SASL or TLS": docs/how-to/migrate-secured.md
           - "Migrate to new members": docs/how-to/migrate-new-members.md
           - "Migrate offline": docs/how-to/migrate-offline.md
@@ -251,3 +252,4 @@ nav:
           - docs/decisions/0061-migration-commands.md
           - docs/decisions/0062-sasl.md
           - docs/decisions/0063-subtree-restore.md
+          - docs/decisions/0064-pravega-api.md

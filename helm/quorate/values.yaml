@@ -68,6 +68,11 @@ certManager:
   # spec.tls.certificate.issuerRef.
   enabled: false
 
+pravegaApi:
+  # -- Also serves the ZookeeperCluster of zookeeper.pravega.io, which Solr's operator creates. Quorate takes over every such
+  # ensemble when pravega's operator has stopped. The chart does not install that CRD. See docs/how-to/solr-operator.md.
+  enabled: false
+
 serviceAccount:
   # -- Creates the operator's ServiceAccount.
   create: true

@@ -27,6 +27,10 @@
 - name: QUORATE_LASTING_POD_NAMES
   value: "true"
 {{- end }}
+{{- if (.Values.pravegaApi).enabled }}
+- name: QUORATE_PRAVEGA_API
+  value: "true"
+{{- end }}
 - name: QUORATE_IMAGE_REPOSITORY
   value: {{ .Values.zookeeper.imageRepository | quote }}
 - name: QUORATE_IMAGES

@@ -105,6 +105,20 @@ dev/generate (for this test alone: ./mvnw -q test -Dtest=PermissionsTest -Dquora
   resources: [endpointslices]
   verbs: [list, watch, create, patch]
 {{- end }}
+{{- if (.Values.pravegaApi).enabled }}
+- apiGroups: ["zookeeper.pravega.io"]
+  resources: [zookeeperclusters]
+  verbs: [get, list, watch, patch]
+- apiGroups: ["zookeeper.pravega.io"]
+  resources: [zookeeperclusters/status]
+  verbs: [patch]
+- apiGroups: ["zookeeper.pravega.io"]
+  resources: [zookeeperclusters/finalizers]
+  verbs: [update]
+- apiGroups: ["zookeeper.quorate.dev"]
+  resources: [zookeeperclusters]
+  verbs: [create, patch]
+{{- end }}
 {{- if include "quorate.isOpenShift" . }}
 - apiGroups: [""]
   resources: [secrets]

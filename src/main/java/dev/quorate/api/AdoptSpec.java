@@ -18,7 +18,8 @@ import java.util.List;
 public record AdoptSpec(
     @JsonPropertyDescription(
             "What manages the existing ensemble. PravegaOperator: the pravega or adobe"
-                + " ZooKeeper operator. StatefulSet: a Helm chart or plain manifests.")
+                + " ZooKeeper operator. StatefulSet: a Helm chart or plain manifests."
+                + " PravegaResource: the operator sets this when it serves pravega's ZookeeperCluster; a missing ensemble is created.")
         @Required
         @Change(Cost.NOTHING)
         AdoptionSource from,

@@ -10,5 +10,12 @@ public enum AdoptionSource {
   @JsonProperty("PravegaOperator")
   PRAVEGA_OPERATOR,
   @JsonProperty("StatefulSet")
-  STATEFUL_SET
+  STATEFUL_SET,
+
+  /**
+   * A pravega resource owns the ZookeeperCluster. An ensemble that does not exist yet is created
+   * with pravega's names.
+   */
+  @JsonProperty("PravegaResource")
+  PRAVEGA_RESOURCE
 }

@@ -22,7 +22,9 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @Plural("zookeeperclusters")
 @ShortNames({"zk", "zkc"})
 @ValidationRule(
-    value = "self.metadata.name.size() <= 40",
+    value =
+        "self.metadata.name.size() <= 40 || self.metadata.name.size() <= 50"
+            + " && self.?spec.?adopt.?from.orValue('') == 'PravegaResource' && self.?spec.?observers.?replicas.orValue(0) == 0",
     message =
         "metadata.name: must have at most 40 characters, because pod names and labels"
             + " contain it; choose a shorter name")
@@ -48,4 +50,10 @@ public class ZookeeperCluster extends CustomResource<ZookeeperClusterSpec, Zooke
    * have 63 characters; three are reserved for future use.
    */
   public static final int LONGEST_NAME = 40;
+
+  /**
+   * The maximum length of the name of a cluster that serves a pravega resource and has no
+   * observers. Pravega's operator has the same limit.
+   */
+  public static final int LONGEST_PRAVEGA_NAME = 50;
 }

@@ -13,9 +13,16 @@ import java.util.Optional;
  *     the volume
  * @param services the Services that its clients use, in addition to those that the operator always
  *     creates
+ * @param createsIfMissing whether the operator creates an ensemble with the same names if none
+ *     exists
  */
-public record Adoption(boolean fromPravega, Optional<String> subPath, List<String> services) {
-  public static final Adoption FROM_PRAVEGA = new Adoption(true, Optional.empty(), List.of());
+public record Adoption(
+    boolean fromPravega,
+    Optional<String> subPath,
+    List<String> services,
+    boolean createsIfMissing) {
+  public static final Adoption FROM_PRAVEGA =
+      new Adoption(true, Optional.empty(), List.of(), false);
 
   public Adoption {
     services = List.copyOf(services);

@@ -97,6 +97,11 @@ public final class Labels {
    */
   public static final String REPAIR = GROUP + "/repair";
 
+  /**
+   * Annotation on a pravega resource: {@code "true"} makes the operator leave that resource alone.
+   */
+  public static final String IGNORE = GROUP + "/ignore";
+
   /** Annotation on the cluster resource: a new value triggers a rolling restart. */
   public static final String RESTART_AT = GROUP + "/restart-at";
 

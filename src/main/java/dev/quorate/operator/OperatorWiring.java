@@ -44,6 +44,8 @@ import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ZooKeeperVersion;
 import dev.quorate.operator.config.ClusterDomainDetector;
 import dev.quorate.operator.config.OperatorConfig;
+import dev.quorate.pravega.PravegaCluster;
+import dev.quorate.pravega.PravegaReconciler;
 import dev.quorate.runtime.resource.ControllerGroup;
 import dev.quorate.runtime.write.EventPublisher;
 import dev.quorate.tables.BundledTables;
@@ -127,19 +129,12 @@ public final class OperatorWiring {
                 superuserReader,
                 tls,
                 stableAddressReader(config),
-                new AuthReader(
-                    logs(config, client),
-                    new ClientPodFinder(client, config.namespaces())::findByAddress),
+                authReader(config, client),
                 executor,
                 Clock.systemUTC()),
             new EnsembleValidator(validationTables),
             planner(config),
-            new ClusterWriterFactory(
-                applier,
-                passwordGenerator(),
-                new CuratorZooKeeperAdmin(ADMIN_TIMEOUTS),
-                writeCheck(config),
-                Clock.systemUTC()),
+            writerFactory(applier, config),
             new PlanExecutor(),
             new StatusComputer(config.diagnosis().runbooksUrl()),
             new EventPublisher(client, Clock.systemUTC(), dependencies.eventSink()),
@@ -160,6 +155,7 @@ public final class OperatorWiring {
     var backups =
         new BackupControllers(
             backupDependencies(dependencies, image, openShiftDetector), ensembles);
+    var pravega = pravegaControllers(dependencies, settings, validationTables);
     BiConsumer<String, String> onDeleted = applier::forgetCluster;
     return new OperatorProcess.Controllers(
         reconciler,
@@ -172,12 +168,16 @@ public final class OperatorWiring {
         new WarmUp(parts, defaults, client.getKubernetesSerialization())::run,
         reconciler::slotsTaken,
         reconciler::countOwnedElsewhere,
-        Stream.concat(applications.health().stream(), backups.health().stream()).toList(),
+        Stream.of(applications.health(), backups.health(), pravega.health())
+            .flatMap(List::stream)
+            .toList(),
         () -> {
           applications.start();
           backups.start();
+          pravega.startWhenCrdsExist(() -> {});
         },
         () -> {
+          pravega.close();
           backups.close();
           applications.close();
           performance.close();
@@ -207,6 +207,21 @@ public final class OperatorWiring {
         new MemberProbe(new FourLetterClient(config.probeTimeout())),
         executor,
         config.probeTimeout());
+  }
+
+  private static AuthReader authReader(OperatorConfig config, KubernetesClient client) {
+    return new AuthReader(
+        logs(config, client), new ClientPodFinder(client, config.namespaces())::findByAddress);
+  }
+
+  private static ClusterWriterFactory writerFactory(
+      ResourceApplier applier, OperatorConfig config) {
+    return new ClusterWriterFactory(
+        applier,
+        passwordGenerator(),
+        new CuratorZooKeeperAdmin(ADMIN_TIMEOUTS),
+        writeCheck(config),
+        Clock.systemUTC());
   }
 
   private static WriteCheck writeCheck(OperatorConfig config) {
@@ -264,6 +279,27 @@ public final class OperatorWiring {
         ensemble -> requestLogUpload(dependencies.client(), ensemble),
         dependencies.meters().backups(),
         Clock.systemUTC());
+  }
+
+  /** The group is empty unless the operator serves pravega's API. */
+  private static ControllerGroup pravegaControllers(
+      OperatorProcess.SharedDependencies dependencies,
+      ClusterReconciler.Settings settings,
+      ValidationTables tables) {
+    var group =
+        new ControllerGroup(resourceLoopSettings(dependencies), PravegaReconciler.CRD_REMEDY);
+    if (dependencies.config().servesPravegaApi()) {
+      var reconciler =
+          new PravegaReconciler(
+              new PravegaReconciler.Dependencies(
+                  dependencies.client(),
+                  settings.defaults(),
+                  tables,
+                  new CuratorZooKeeperAdmin(ADMIN_TIMEOUTS),
+                  Clock.systemUTC()));
+      group.add(PravegaCluster.class, reconciler, (_, _) -> {});
+    }
+    return group;
   }
 
   private static void requestLogUpload(KubernetesClient client, CachedEnsemble ensemble) {

@@ -133,6 +133,10 @@ final class ControlPlaneCluster implements AutoCloseable {
    * after their cause.
    */
   OperatorJvm startOperator(Duration diagnosisInterval) {
+    return startOperator(diagnosisInterval, Map.of());
+  }
+
+  OperatorJvm startOperator(Duration diagnosisInterval, Map<String, String> settings) {
     var kubeconfig = controlPlane.kubeconfigOf(OPERATOR_NAMESPACE, OPERATOR);
     Map<String, String> environment = new TreeMap<>(SlowMachineSettings.OPERATOR_ENV);
     environment.put("KUBECONFIG", kubeconfig.toString());
@@ -142,6 +146,7 @@ final class ControlPlaneCluster implements AutoCloseable {
     environment.put("QUORATE_DIAGNOSIS_INTERVAL", diagnosisInterval.toSeconds() + "s");
     environment.put("QUORATE_HTTP_HOST", "127.0.0.1");
     environment.put("QUORATE_HTTP_PORT", "0");
+    environment.putAll(settings);
     var log = controlPlane.folder().resolve("operator-%d.log".formatted(operators.size()));
     operators.add(OperatorJvm.start(Main.class, environment, log));
     return operators.getLast();

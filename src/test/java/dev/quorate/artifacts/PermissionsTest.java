@@ -48,6 +48,7 @@ class PermissionsTest {
     assertGranted(
         Permissions.CERT_MANAGER, "cert-manager.yaml/cluster-wide", "namespaced/cert-manager/role");
     assertGranted(Permissions.LASTING_POD_NAMES, "lasting-pod-names/cluster-wide");
+    assertGranted(Permissions.PRAVEGA_API, "pravega-api/cluster-wide");
     assertGranted(Permissions.OPENSHIFT, "openshift/cluster-wide", "namespaced/openshift/role");
   }
 
@@ -77,6 +78,8 @@ class PermissionsTest {
         %s{{- end }}
         {{- if .Values.zookeeper.lastingPodNames }}
         %s{{- end }}
+        {{- if (.Values.pravegaApi).enabled }}
+        %s{{- end }}
         {{- if include "quorate.isOpenShift" . }}
         %s{{- end }}
         {{- end }}
@@ -92,6 +95,7 @@ class PermissionsTest {
                     permission -> permission.resource().equals("pods/log")),
                 RoleYaml.rules(Permissions.CERT_MANAGER),
                 RoleYaml.rules(Permissions.LASTING_POD_NAMES),
+                RoleYaml.rules(Permissions.PRAVEGA_API),
                 RoleYaml.rules(Permissions.OPENSHIFT),
                 lease.replace("[quorate]", "[{{ include \"quorate.fullname\" . }}]"));
     GoldenFile.at("helm/quorate/templates/_permissions.tpl").assertUpToDate(templates, getClass());
@@ -114,6 +118,7 @@ class PermissionsTest {
             Permissions.CLUSTERS,
             Permissions.CERT_MANAGER,
             Permissions.LASTING_POD_NAMES,
+            Permissions.PRAVEGA_API,
             Permissions.OPENSHIFT,
             Permissions.LEASE)
         .flatMap(List::stream)

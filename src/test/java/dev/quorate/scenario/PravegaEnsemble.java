@@ -3,6 +3,7 @@ package dev.quorate.scenario;
 import static java.util.stream.Collectors.toMap;
 
 import dev.quorate.local.process.ZooKeeperDistribution;
+import dev.quorate.testing.Eventually;
 import dev.quorate.testing.MemberModes;
 import dev.quorate.zookeeper.FourLetterCommand;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  * members start together and are ready before they serve, because their names would not resolve
  * otherwise.
  */
-final class PravegaEnsemble {
+public final class PravegaEnsemble {
   static final String NAME = "zk";
   static final String KIND = "zookeeperclusters.zookeeper.pravega.io";
   private static final String NAMESPACE = "default";
@@ -125,6 +126,7 @@ final class PravegaEnsemble {
           metadata: {labels: {app: zk, release: zk, kind: ZookeeperMember}}
           spec:
             terminationGracePeriodSeconds: 30
+            automountServiceAccountToken: false
             containers:
               - name: zookeeper
                 image: "docker.io/library/zookeeper:RELEASE"
@@ -136,13 +138,16 @@ final class PravegaEnsemble {
             spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
       """;
 
-  private final RunningCluster cluster;
   private final KubernetesClient client;
 
   PravegaEnsemble(RunningCluster cluster) {
-    this.cluster = cluster;
-    this.client = cluster.local().client();
+    this(cluster.local().client());
     client.load(stream(CRD)).create();
+  }
+
+  /** Uses a Kubernetes cluster that already has the CRD. */
+  public PravegaEnsemble(KubernetesClient client) {
+    this.client = client;
   }
 
   private static InputStream stream(String yaml) {
@@ -150,7 +155,7 @@ final class PravegaEnsemble {
   }
 
   /** Creates the Pravega resource and any missing objects that its operator would create. */
-  void createResourceAndObjects() {
+  public void createResourceAndObjects() {
     client.resource(RESOURCE).create();
     createMissingObjects();
   }
@@ -184,7 +189,7 @@ final class PravegaEnsemble {
     var resource = client.resource(RESOURCE);
     resource.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"finalizers\":null}}");
     resource.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
-    cluster.await("nobody owns it", () -> resource.get() == null);
+    Eventually.holds("nobody owns it", () -> resource.get() == null);
   }
 
   /**
@@ -207,8 +212,8 @@ final class PravegaEnsemble {
         });
   }
 
-  void awaitServing() {
-    cluster.await(
+  public void awaitServing() {
+    Eventually.holds(
         "three that serve",
         () ->
             pods().size() == 3
@@ -226,13 +231,13 @@ final class PravegaEnsemble {
   }
 
   /** Returns the ensemble's pods, regardless of which operator manages them. */
-  List<Pod> pods() {
+  public List<Pod> pods() {
     return client.pods().inNamespace(NAMESPACE).list().getItems().stream()
         .filter(pod -> pod.getMetadata().getName().matches("zk-\\d"))
         .toList();
   }
 
-  SortedMap<String, String> addresses() {
+  public SortedMap<String, String> addresses() {
     SortedMap<String, String> addresses = new TreeMap<>();
     pods().stream()
         .filter(pod -> pod.getStatus() != null && pod.getStatus().getPodIP() != null)
@@ -241,7 +246,7 @@ final class PravegaEnsemble {
   }
 
   /** Returns the UIDs of the PVCs and Services by name. A recreated object has a different UID. */
-  SortedMap<String, String> pvcAndServiceUids() {
+  public SortedMap<String, String> pvcAndServiceUids() {
     return new TreeMap<>(
         Stream.<HasMetadata>concat(
                 client
@@ -256,7 +261,7 @@ final class PravegaEnsemble {
   }
 
   /** Returns the PVCs that the Pravega operator would find and delete. */
-  List<String> pvcsDeletableByPravega() {
+  public List<String> pvcsDeletableByPravega() {
     return client
         .persistentVolumeClaims()
         .inNamespace(NAMESPACE)

@@ -21,7 +21,7 @@ public final class Permissions {
               "zookeeper.quorate.dev",
               "zookeeperclusters",
               "get list watch",
-              "Read the spec of each ensemble. The operator never changes the spec."),
+              "Read the spec of each ensemble."),
           Permission.of(
               "zookeeper.quorate.dev", "zookeeperclusters/status", "patch", "Write the status."),
           Permission.of(
@@ -172,6 +172,25 @@ public final class Permissions {
               "list watch create patch",
               "Make the DNS names of voter pods resolve to stable Service IP addresses. Granted only with"
                   + " `zookeeper.lastingPodNames=true` or `deploy/lasting-pod-names`."));
+
+  /** Needed only to serve pravega's ZookeeperCluster. */
+  public static final List<Permission> PRAVEGA_API =
+      List.of(
+          Permission.of(
+              "zookeeper.pravega.io",
+              "zookeeperclusters",
+              "get list watch patch",
+              "Read pravega's resources, remove pravega's finalizer, and reset `triggerRollingRestart`. This and the next three permissions are granted only with"
+                  + " `pravegaApi.enabled=true` or `deploy/pravega-api`."),
+          Permission.of(
+              "zookeeper.pravega.io", "zookeeperclusters/status", "patch", "Write the status."),
+          Permission.of(
+              "zookeeper.pravega.io", "zookeeperclusters/finalizers", "update", OWNER_REFERENCES),
+          Permission.of(
+              "zookeeper.quorate.dev",
+              "zookeeperclusters",
+              "create patch",
+              "Create and update the ZookeeperCluster that a pravega resource owns."));
 
   /**
    * Needed only with OwnerReferencesPermissionEnforcement, which requires delete permission to set

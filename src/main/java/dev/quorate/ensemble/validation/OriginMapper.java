@@ -35,7 +35,8 @@ public final class OriginMapper {
         OriginRules.strippedValues(spec.services())
             .filter(OriginRules::isServiceName)
             .distinct()
-            .toList());
+            .toList(),
+        spec.from() == AdoptionSource.PRAVEGA_RESOURCE);
   }
 
   private static Migration migration(MigrationSpec spec) {

@@ -64,6 +64,7 @@ final class EnvironmentReader {
             namespaces(),
             matching(Setting.CLUSTER_DOMAIN, DOMAIN),
             isEnabled(Setting.LASTING_POD_NAMES),
+            isEnabled(Setting.PRAVEGA_API),
             images(),
             loop(),
             new OperatorConfig.DiagnosisConfig(

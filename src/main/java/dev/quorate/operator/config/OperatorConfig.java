@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param namespaces the namespaces to watch; empty for all
  * @param stablePodAddresses whether the DNS names of voter pods resolve to the stable addresses of
  *     their Services
+ * @param servesPravegaApi whether the operator also reconciles pravega's ZookeeperCluster
  * @param images the default images, for resources that specify none
  * @param probeTimeout how long one ZooKeeper server may take to respond
  * @param apiTimeout how long the Kubernetes API may take to respond to one request
@@ -26,6 +27,7 @@ public record OperatorConfig(
     Set<String> namespaces,
     String clusterDomain,
     boolean stablePodAddresses,
+    boolean servesPravegaApi,
     Images images,
     Loop loop,
     DiagnosisConfig diagnosis,

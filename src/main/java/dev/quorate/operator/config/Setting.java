@@ -26,6 +26,12 @@ enum Setting {
       "If true, pod DNS names such as zk-0.zk-members resolve to stable IP addresses that"
           + " survive pod restarts. A rolling restart with connected clients then skips a 30 s"
           + " wait for their DNS caches. Requires RBAC permission to write EndpointSlices."),
+  PRAVEGA_API(
+      "QUORATE_PRAVEGA_API",
+      "false",
+      "true or false",
+      "If true, the operator also serves the ZookeeperCluster of zookeeper.pravega.io, which Solr's"
+          + " operator creates. Requires that CRD and additional RBAC permissions."),
   IMAGE_REPOSITORY(
       "QUORATE_IMAGE_REPOSITORY",
       "docker.io/library/zookeeper",

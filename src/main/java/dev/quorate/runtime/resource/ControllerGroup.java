@@ -36,6 +36,7 @@ public final class ControllerGroup implements AutoCloseable {
 
   private final SharedContext context;
   private final Duration retryDelay;
+  private final String crdRemedy;
   private final List<Class<? extends HasMetadata>> types = new ArrayList<>();
   private final List<ControlLoop<?>> loops = new ArrayList<>();
   private final ScheduledExecutorService starter =
@@ -58,7 +59,21 @@ public final class ControllerGroup implements AutoCloseable {
     this(context, RETRY_DELAY);
   }
 
+  /**
+   * Creates a group for resources whose CRD is not part of Quorate.
+   *
+   * @param crdRemedy completes the log message "are not reconciled until"
+   */
+  public ControllerGroup(SharedContext context, String crdRemedy) {
+    this(context, RETRY_DELAY, crdRemedy);
+  }
+
   ControllerGroup(SharedContext context, Duration retryDelay) {
+    this(context, retryDelay, "you install the CRDs of this operator version (crds/)");
+  }
+
+  private ControllerGroup(SharedContext context, Duration retryDelay, String crdRemedy) {
+    this.crdRemedy = crdRemedy;
     this.context = context;
     this.retryDelay = retryDelay;
   }
@@ -158,7 +173,7 @@ public final class ControllerGroup implements AutoCloseable {
    * @param namespaces the watched namespaces; empty for all namespaces
    * @return what has to happen before the controllers can start; empty if every type can be listed
    */
-  private static Optional<String> findMissingPrerequisite(
+  private Optional<String> findMissingPrerequisite(
       KubernetesClient client, List<Class<? extends HasMetadata>> types, Set<String> namespaces) {
     try {
       types.forEach(type -> listOne(client, type, namespaces));
@@ -166,8 +181,7 @@ public final class ControllerGroup implements AutoCloseable {
     } catch (KubernetesClientException e) {
       return Optional.of(
           switch (e.getCode()) {
-            case HttpURLConnection.HTTP_NOT_FOUND ->
-                "you install the CRDs of this operator version (crds/)";
+            case HttpURLConnection.HTTP_NOT_FOUND -> crdRemedy;
             case HttpURLConnection.HTTP_FORBIDDEN ->
                 "you apply the RBAC rules of this operator version";
             default -> "the Kubernetes API responds: " + e.getMessage();

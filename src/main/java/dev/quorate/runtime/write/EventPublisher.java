@@ -156,7 +156,10 @@ public final class EventPublisher {
   /** {@code kubectl events --for} finds only events that refer to the preferred API version. */
   private static ObjectReference involvedObject(HasMetadata resource) {
     return new ObjectReferenceBuilder()
-        .withApiVersion(Labels.GROUP + "/" + ApiVersions.PREFERRED)
+        .withApiVersion(
+            resource.getApiVersion().startsWith(Labels.GROUP + "/")
+                ? Labels.GROUP + "/" + ApiVersions.PREFERRED
+                : resource.getApiVersion())
         .withKind(resource.getKind())
         .withNamespace(resource.getMetadata().getNamespace())
         .withName(resource.getMetadata().getName())

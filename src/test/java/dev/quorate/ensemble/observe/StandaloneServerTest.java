@@ -28,7 +28,7 @@ class StandaloneServerTest {
           "cluster.local",
           new EnsembleOrigin(
               ServerIdMapping.DEFAULT,
-              Optional.of(new Adoption(false, Optional.empty(), List.of())),
+              Optional.of(new Adoption(false, Optional.empty(), List.of(), false)),
               Optional.empty()));
 
   private static QuorumView quorum(int replicas, ObservedStates states) {

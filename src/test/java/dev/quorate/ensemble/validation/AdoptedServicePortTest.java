@@ -23,7 +23,7 @@ class AdoptedServicePortTest {
           "cluster.local",
           new EnsembleOrigin(
               ServerIdMapping.DEFAULT,
-              Optional.of(new Adoption(false, Optional.empty(), List.of("old"))),
+              Optional.of(new Adoption(false, Optional.empty(), List.of("old"), false)),
               Optional.empty()));
 
   @ParameterizedTest

@@ -32,6 +32,7 @@ class OperatorConfigTest {
                     Set.of(),
                     "cluster.local",
                     false,
+                    false,
                     new OperatorConfig.Images("docker.io/library/zookeeper", new TreeMap<>(), ""),
                     new OperatorConfig.Loop(10, 3, Duration.ofSeconds(10), Duration.ofSeconds(10)),
                     new OperatorConfig.DiagnosisConfig(
@@ -57,6 +58,7 @@ class OperatorConfigTest {
           Map.entry("QUORATE_NAMESPACES", "orders, payments"),
           Map.entry("QUORATE_CLUSTER_DOMAIN", "k8s.example.org"),
           Map.entry("QUORATE_LASTING_POD_NAMES", "true"),
+          Map.entry("QUORATE_PRAVEGA_API", "true"),
           Map.entry("QUORATE_IMAGE_REPOSITORY", "registry.example.com:5000/zookeeper"),
           Map.entry("QUORATE_BACKUP_IMAGE", "mirror/quorate:1"),
           Map.entry("QUORATE_IMAGES", "3.9.5=mirror/zk@sha256:1, 3.8.6=mirror/zk:old"),
@@ -90,6 +92,7 @@ class OperatorConfigTest {
             new OperatorConfig(
                 Set.of("orders", "payments"),
                 "k8s.example.org",
+                true,
                 true,
                 new OperatorConfig.Images(
                     "registry.example.com:5000/zookeeper",

@@ -1,6 +1,10 @@
 package dev.quorate.cli.adopt.manifest;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.carryover.ConfigCarryOver;
+import dev.quorate.carryover.JvmCarryOver;
+import dev.quorate.carryover.PravegaCarryOver;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
 import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.SourceInstaller;
@@ -64,7 +68,7 @@ public record AdoptionManifest(
     source
         .objects()
         .flatMap(SourceObjects::pravegaResource)
-        .ifPresent(resource -> addPravegaFields(spec, resource, notes));
+        .ifPresent(resource -> addPravegaFields(spec, resource, json, notes));
     for (var violation : validate(spec, credentials, mode, tables, json, notes).violations()) {
       // Without a key that affects the stored data, members might not be able to read it.
       String key = violation.field().replaceFirst("^spec\\.config\\.", "");
@@ -209,17 +213,13 @@ public record AdoptionManifest(
 
   /** Handles the fields of the Pravega resource that do not show in its StatefulSet. */
   private static void addPravegaFields(
-      Map<String, Object> spec, GenericKubernetesResource resource, List<String> notes) {
-    Object annotations = resource.get("spec", "clientService", "annotations");
-    if (annotations != null) {
-      spec.put("clientService", Map.of("annotations", annotations));
-    }
-    for (String field : List.of("headlessService", "adminServerService", "domainName")) {
-      Object value = resource.get("spec", field);
-      if (value != null && !value.equals(Map.of())) {
-        notes.add("spec." + field + ": Quorate has no equivalent setting");
-      }
-    }
+      Map<String, Object> spec,
+      GenericKubernetesResource resource,
+      KubernetesSerialization json,
+      List<String> notes) {
+    spec.putAll(
+        PravegaCarryOver.ofServices(
+            json.convertValue(resource.get("spec"), JsonNode.class), notes));
     // A rollback deletes the ZookeeperCluster, so its volumes must be retained until the last step.
     if ("Delete".equals(resource.get("spec", "persistence", "reclaimPolicy"))) {
       notes.add(

@@ -2,7 +2,7 @@ package dev.quorate.cli.adopt.manifest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.quorate.cli.adopt.source.ServerSettings;
+import dev.quorate.carryover.ServerSettings;
 import dev.quorate.cli.adopt.source.SourceCredentials;
 import dev.quorate.ensemble.validation.context.VersionTable;
 import dev.quorate.model.ApiVersions;

@@ -1,6 +1,8 @@
 package dev.quorate.cli.adopt.manifest;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import dev.quorate.carryover.MetadataKeys;
+import dev.quorate.carryover.PlacementCarryOver;
 import dev.quorate.cli.adopt.source.SourceInstaller;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.adopt.source.StatefulSetSettings;
@@ -57,16 +59,6 @@ record PodCarryOver(
   private static final Map<String, Object> KUBERNETES_DEFAULTS =
       Map.of(
           "dnsPolicy", "ClusterFirst", "schedulerName", "default-scheduler", "hostNetwork", false);
-  private static final Predicate<String> RESERVED_KEY =
-      Pattern.compile(
-              "(zookeeper\\.quorate\\.dev|(statefulset|apps|kubectl)\\.kubernetes\\.io)/.*|app\\.kubernetes\\.io/(name|managed-by|component)")
-          .asMatchPredicate();
-
-  /** Keys that describe the chart or the old pods' configuration, and would be wrong on members. */
-  private static final Predicate<String> OUTDATED_KEY =
-      Pattern.compile(
-              "(helm\\.sh/)?chart|heritage|app\\.kubernetes\\.io/version|checksum/.*|prometheus\\.io/.*")
-          .asMatchPredicate();
 
   /** Variables whose effect shows in zoo.cfg or on the command line. */
   private static final Predicate<String> SETTING_VARIABLE =
@@ -87,9 +79,7 @@ record PodCarryOver(
         pod,
         "annotations",
         without(
-            "pod annotations",
-            template().getMetadata().getAnnotations(),
-            OUTDATED_KEY.or(RESERVED_KEY)));
+            "pod annotations", template().getMetadata().getAnnotations(), MetadataKeys.OMITTED));
     new PlacementCarryOver(objects.podLabels(), mode.memberLabels(labels), spec()).addTo(pod);
     Optional.ofNullable(spec().getTerminationGracePeriodSeconds())
         .filter(seconds -> seconds > DEFAULT_GRACE_SECONDS)
@@ -129,7 +119,7 @@ record PodCarryOver(
     }
     var labels = new TreeMap<>(objects.podLabels());
     labels.entrySet().removeAll(Labels.commonLabels(mode.name()).entrySet());
-    return without("pod labels", labels, RESERVED_KEY.or(OUTDATED_KEY).or(identifying::contains));
+    return without("pod labels", labels, MetadataKeys.OMITTED.or(identifying::contains));
   }
 
   private Map<String, String> without(

@@ -2,6 +2,7 @@ package dev.quorate.cli.adopt.source;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.quorate.carryover.ServerSettings;
 import dev.quorate.ensemble.certificate.KeyStoreFile;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.SecretData;

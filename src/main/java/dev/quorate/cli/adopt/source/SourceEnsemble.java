@@ -1,5 +1,6 @@
 package dev.quorate.cli.adopt.source;
 
+import dev.quorate.carryover.ServerSettings;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ServerLine;

@@ -1,5 +1,6 @@
 package dev.quorate.cli.adopt.source;
 
+import dev.quorate.carryover.ServerSettings;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;

@@ -1,5 +1,6 @@
 package dev.quorate.cli.adopt.source;
 
+import dev.quorate.carryover.ServerSettings;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ServerPort;
@@ -7,14 +8,11 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,8 +54,6 @@ public record StatefulSetSettings(
 
   private static final Pattern SETTING_VARIABLE =
       Pattern.compile("(?:PULSAR_PREFIX|ZOO_CFG)_(?!EXTRA$)(.+)");
-  private static final Pattern JVM_OPTION =
-      Pattern.compile("(?<![\\w-])-(?:D\\w|Xm[sx]|XX:)[^\\s'\"]*");
 
   /** A quoted line of zoo.cfg in a start script. */
   private static final Pattern QUOTED_SETTING =
@@ -121,17 +117,7 @@ public record StatefulSetSettings(
       zooCfg.putAll(settingsInVariables(environment));
       QUOTED_SETTING.matcher(script).results().forEach(s -> zooCfg.put(s.group(1), s.group(2)));
     }
-    List<String> options = new ArrayList<>();
-    Stream.of("ZK_SERVER_HEAP", "ZOO_HEAP_SIZE")
-        .map(environment::get)
-        .filter(Objects::nonNull)
-        .forEach(mebibytes -> options.add("-Xmx" + mebibytes + "m"));
-    JVM_OPTION
-        .matcher(String.join(" ", environment.values()) + " " + script)
-        .results()
-        .map(MatchResult::group)
-        .forEach(options::add);
-    return ServerSettings.of(zooCfg, options);
+    return ServerSettings.of(zooCfg, ServerSettings.findJvmOptions(environment, script));
   }
 
   private static Map<String, String> settingsInVariables(Map<String, String> environment) {

@@ -1,5 +1,6 @@
 package dev.quorate.cli.adopt.steps;
 
+import dev.quorate.cli.adopt.source.PravegaResource;
 import dev.quorate.cli.adopt.source.SourceInstaller;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceNames;
@@ -185,7 +186,9 @@ record AdoptedObjects(Steps steps, ResourceNames names, SavedObjects saved) {
         .list()
         .getItems()
         .stream()
-        .filter(object -> object.getMetadata().getOwnerReferences().isEmpty())
+        .filter(object ->
+            object.getMetadata().getOwnerReferences().stream()
+                .allMatch(owner -> PravegaResource.API_VERSION.equals(owner.getApiVersion())))
         .toList();
   }
 }

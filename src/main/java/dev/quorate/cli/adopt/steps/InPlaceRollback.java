@@ -1,8 +1,10 @@
 package dev.quorate.cli.adopt.steps;
 
 import dev.quorate.api.AdoptedMembersSpec;
+import dev.quorate.api.AdoptionSource;
 import dev.quorate.api.ZookeeperClusterSpec;
 import dev.quorate.cli.adopt.SourceNameRedirector;
+import dev.quorate.cli.adopt.source.PravegaResource;
 import dev.quorate.cli.adopt.source.SourceInstaller;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;
@@ -19,6 +21,8 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -209,6 +213,18 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
   }
 
   private void deleteCluster() {
+    var cluster = takeover().resource().require();
+    if (cluster.getSpec().adopt().from() == AdoptionSource.PRAVEGA_RESOURCE) {
+      steps.change(
+          "Set %s=true on the Pravega resource, so that the operator does not take it over again"
+              .formatted(Labels.IGNORE),
+          () ->
+              PravegaResource.of(steps.client(), cluster)
+                  .patch(
+                      PatchContext.of(PatchType.JSON_MERGE),
+                      "{\"metadata\":{\"annotations\":{\"%s\":\"true\"}}}"
+                          .formatted(Labels.IGNORE)));
+    }
     steps.change(
         "Pause the operator for this ensemble",
         () ->

@@ -116,18 +116,22 @@ record PravegaOwnership(Steps steps, StatefulSet statefulSet) {
                 .unmarshal(json, GenericKubernetesResource.class));
   }
 
-  /** Recreates the Pravega resource, and makes it the owner of its objects again. */
+  /**
+   * Recreates the Pravega resource if it was deleted, and makes it the owner of its objects again.
+   */
   void restore() {
     var saved = savedResource();
     var resource = PravegaResource.of(steps.client(), statefulSet);
-    if (saved.isEmpty()) {
-      if (isPravega() && resource.get() == null) {
+    if (saved.isEmpty() && (!isPravega() || resource.get() == null)) {
+      if (isPravega()) {
         steps.say("The Pravega resource was not saved. Create it again from your own copy.");
       }
       return;
     }
     steps.change(
-        "Recreate the Pravega resource",
+        saved.isPresent()
+            ? "Recreate the Pravega resource"
+            : "Make the Pravega resource the controller of its objects again",
         () -> {
           var owner =
               Optional.ofNullable(resource.get())

@@ -9,6 +9,7 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.ServerFacts.Mode;
 import dev.quorate.ensemble.state.health.QuorumSummary;
+import dev.quorate.model.Adoption;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.QuorumConfig;
@@ -101,6 +102,7 @@ final class AdoptionChecks {
             || state.members().values().stream()
                 .anyMatch(member -> member.pvc().isPresent() || member.pod().isPresent());
     return exists
+            || ensemble.names().origin().adoption().filter(Adoption::createsIfMissing).isPresent()
         ? Optional.empty()
         : blocked(
             ("spec.adopt: found no StatefulSet %s and none of its PVCs in namespace %s; give this"

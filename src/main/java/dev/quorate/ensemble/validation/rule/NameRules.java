@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.validation.rule;
 
+import dev.quorate.api.AdoptionSource;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.SpecValues;
@@ -21,7 +22,15 @@ public final class NameRules {
 
   public static void checkLength(ValidationInput input, ValidationReport report) {
     String name = SpecValues.orDefault(input.metadata().getName(), "");
-    if (name.length() > ZookeeperCluster.LONGEST_NAME) {
+    var spec = input.spec();
+    boolean hasPravegaLimit =
+        spec.adopt() != null
+            && spec.adopt().from() == AdoptionSource.PRAVEGA_RESOURCE
+            && spec.observers().replicas() == 0;
+    if (name.length()
+        > (hasPravegaLimit
+            ? ZookeeperCluster.LONGEST_PRAVEGA_NAME
+            : ZookeeperCluster.LONGEST_NAME)) {
       report.reject(
           "metadata.name",
           "is longer than 40 characters, so the names and labels of the members would be too long",

@@ -1,5 +1,6 @@
 package dev.quorate.cli.adopt.source;
 
+import dev.quorate.carryover.ServerSettings;
 import dev.quorate.cli.adopt.AdoptionCheck;
 import dev.quorate.cli.adopt.manifest.AdoptionMode;
 import dev.quorate.ensemble.state.Probed;

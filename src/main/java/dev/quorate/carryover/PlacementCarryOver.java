@@ -1,4 +1,4 @@
-package dev.quorate.cli.adopt.manifest;
+package dev.quorate.carryover;
 
 import dev.quorate.ensemble.validation.context.LabelSelectors;
 import dev.quorate.model.Labels;
@@ -18,10 +18,11 @@ import java.util.stream.Stream;
  * Carries over the affinity and the topology spread constraints of a source. A rule that selected
  * the source's pods selects the members afterwards.
  */
-record PlacementCarryOver(
+public record PlacementCarryOver(
     Map<String, String> sourceLabels, Map<String, String> memberLabels, PodSpec source) {
 
-  void addTo(Map<String, Object> pod) {
+  /** Adds the rules to {@code spec.pod}. */
+  public void addTo(Map<String, Object> pod) {
     if (source.getAffinity() != null && !source.getAffinity().equals(new Affinity())) {
       pod.put("affinity", affinity());
     }

@@ -1,15 +1,17 @@
-package dev.quorate.cli.adopt.source;
+package dev.quorate.carryover;
 
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,8 +24,8 @@ import java.util.stream.Stream;
 public record ServerSettings(SortedMap<String, String> config, List<String> jvmOptions) {
   public static final String WHITELIST = "4lw.commands.whitelist";
 
-  static final String JAAS = "java.security.auth.login.config";
-  static final String KRB5 = "java.security.krb5.conf";
+  public static final String JAAS = "java.security.auth.login.config";
+  public static final String KRB5 = "java.security.krb5.conf";
 
   private static final String SECURITY_SWITCHES =
       "sslQuorum|(client\\.)?portUnification|secureClientPort|quorum\\.auth\\.enableSasl|requireClientAuthScheme";
@@ -34,12 +36,15 @@ public record ServerSettings(SortedMap<String, String> config, List<String> jvmO
           + "|ssl\\.(quorum\\.)?((key|trust)Store\\..*|clientAuth)|quorum\\.auth\\..*|authProvider\\..*|kerberos\\.remove.*"
           + "|security\\.auth_to_local|sasl\\.serverconfig|client\\.secure|fips-mode";
 
+  private static final Pattern JVM_OPTION =
+      Pattern.compile("(?<![\\w-])-(?:D\\w|Xm[sx]|XX:)[^\\s'\"]*");
+
   private static final Pattern PREFIXED = Pattern.compile("-Dzookeeper\\.([^=]+)=(.*)");
   private static final Pattern UNPREFIXED =
       Pattern.compile("-D((?:jute|znode|readonlymode)\\.[^=]+|(?:leader|follower)\\.nodelay)=(.*)");
 
   /** Combines both as ZooKeeper does: zoo.cfg overrides the {@code zookeeper.} properties. */
-  static ServerSettings of(Map<String, String> zooCfg, List<String> commandLine) {
+  public static ServerSettings of(Map<String, String> zooCfg, List<String> commandLine) {
     SortedMap<String, String> config = new TreeMap<>(zooCfg);
     List<String> jvmOptions = new ArrayList<>();
     for (String option : commandLine) {
@@ -56,8 +61,22 @@ public record ServerSettings(SortedMap<String, String> config, List<String> jvmO
     return new ServerSettings(config, jvmOptions);
   }
 
+  /** Returns the JVM options in a container's variables and in its start script. */
+  public static List<String> findJvmOptions(Map<String, String> environment, String script) {
+    return Stream.concat(
+            Stream.of("ZK_SERVER_HEAP", "ZOO_HEAP_SIZE")
+                .map(environment::get)
+                .filter(Objects::nonNull)
+                .map(mebibytes -> "-Xmx" + mebibytes + "m"),
+            JVM_OPTION
+                .matcher(String.join(" ", environment.values()) + " " + script)
+                .results()
+                .map(MatchResult::group))
+        .toList();
+  }
+
   /** Parses zoo.cfg as ZooKeeper does: as a properties file whose values are trimmed. */
-  static Map<String, String> parseZooCfg(String text) {
+  public static Map<String, String> parseZooCfg(String text) {
     var properties = new Properties();
     try {
       properties.load(new StringReader(text));
@@ -80,7 +99,7 @@ public record ServerSettings(SortedMap<String, String> config, List<String> jvmO
   }
 
   /** Returns a system property without the prefix {@code zookeeper.}. The last one counts. */
-  Optional<String> findProperty(String name) {
+  public Optional<String> findProperty(String name) {
     String prefix = "-D" + name + "=";
     return jvmOptions.reversed().stream()
         .filter(option -> option.startsWith(prefix))
@@ -104,7 +123,7 @@ public record ServerSettings(SortedMap<String, String> config, List<String> jvmO
         .findFirst();
   }
 
-  boolean acceptsTlsClients() {
+  public boolean acceptsTlsClients() {
     return isEnabled("secureClientPort") || isEnabled("client.portUnification");
   }
 
@@ -141,7 +160,7 @@ public record ServerSettings(SortedMap<String, String> config, List<String> jvmO
         .toList();
   }
 
-  ServerSettings withOverrides(Map<String, String> overrides) {
+  public ServerSettings withOverrides(Map<String, String> overrides) {
     var merged = new TreeMap<>(config);
     merged.putAll(overrides);
     return new ServerSettings(merged, jvmOptions);

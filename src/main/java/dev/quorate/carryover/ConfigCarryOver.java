@@ -1,6 +1,5 @@
-package dev.quorate.cli.adopt.manifest;
+package dev.quorate.carryover;
 
-import dev.quorate.cli.adopt.source.ServerSettings;
 import dev.quorate.ensemble.validation.context.ConfigKeys;
 import dev.quorate.zookeeper.ConfReport;
 import java.util.ArrayList;
@@ -18,7 +17,7 @@ import java.util.regex.Pattern;
  * the members' defaults is either carried over or listed. Keys that Quorate does not accept are
  * listed without their values, which may be passwords.
  */
-final class ConfigCarryOver {
+public final class ConfigCarryOver {
   /** The values that members have unless {@code spec.config} sets the key. */
   private static final Map<String, String> MEMBER_DEFAULTS =
       Map.ofEntries(
@@ -69,7 +68,7 @@ final class ConfigCarryOver {
   }
 
   /** Returns {@code spec.config}, and adds the other settings to {@code notCarriedOver}. */
-  static SortedMap<String, String> of(
+  public static SortedMap<String, String> of(
       ServerSettings settings, ConfigKeys keys, List<String> notCarriedOver) {
     var carryOver = new ConfigCarryOver(settings, keys);
     settings.config().forEach(carryOver::add);

@@ -1,6 +1,5 @@
-package dev.quorate.cli.adopt.manifest;
+package dev.quorate.carryover;
 
-import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.ensemble.validation.context.QuantityParser;
 import dev.quorate.model.DataSize;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -23,7 +22,7 @@ import java.util.stream.Collectors;
  *
  * @param notes receives the settings that are changed or not carried over
  */
-record JvmCarryOver(
+public record JvmCarryOver(
     List<String> sourceOptions,
     ResourceRequirements sourceResources,
     DataSize data,
@@ -55,7 +54,7 @@ record JvmCarryOver(
           .asMatchPredicate();
 
   /** Returns {@code spec.jvm}. */
-  Map<String, Object> jvm() {
+  public Map<String, Object> jvm() {
     Map<String, Object> jvm = new LinkedHashMap<>();
     heap().ifPresent(bytes -> jvm.put("heap", mebibytes(bytes)));
     noteHeap();
@@ -90,13 +89,13 @@ record JvmCarryOver(
           "heap size: the source's %s is kept, but its data occupies about %s; set spec.jvm.heap to at least %s"
               .formatted(
                   mebibytes(heap),
-                  HumanFormat.bytes((double) data.heapBytes()),
+                  mebibytes(data.heapBytes()),
                   mebibytes(data.recommendedHeapBytes())));
     }
   }
 
   /** Returns {@code spec.pod.resources}. */
-  ResourceRequirements resources() {
+  public ResourceRequirements resources() {
     var resources = new ResourceRequirementsBuilder(sourceResources);
     var heap = heap();
     var limit = memoryLimit();

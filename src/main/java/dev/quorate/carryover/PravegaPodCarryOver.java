@@ -1,0 +1,169 @@
+package dev.quorate.carryover;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.model.Labels;
+import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.Role;
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Converts the fields of pravega's {@code ZookeeperCluster} that describe its pods to {@code
+ * spec.pod}.
+ */
+final class PravegaPodCarryOver {
+  private static final List<String> COPIED =
+      List.of("nodeSelector", "tolerations", "imagePullSecrets", "securityContext");
+  private static final Set<String> JVM_VARIABLES =
+      Set.of("ZK_SERVER_HEAP", "JVMFLAGS", "SERVER_JVMFLAGS");
+
+  /** The start scripts of ZooKeeper, pravega and adobe read these variables. */
+  private static final Predicate<String> SCRIPT_VARIABLE =
+      Pattern.compile(
+              "(ZOO|ZK_|QUORATE_|JMX|SEED_).*|(SERVER_)?JVMFLAGS|OFFSET|FQDN_TEMPLATE|START_DELAY")
+          .asMatchPredicate();
+
+  private static final long PRAVEGA_GRACE_SECONDS = 30;
+  private static final long MIN_GRACE_SECONDS = 10;
+
+  private final SpecFields fields;
+  private final PravegaCarryOver.Target target;
+  private final List<String> notes;
+  private final List<EnvVar> environment;
+
+  PravegaPodCarryOver(SpecFields fields, PravegaCarryOver.Target target, List<String> notes) {
+    this.fields = fields;
+    this.target = target;
+    this.notes = notes;
+    environment = fields.takeList("pod.env", EnvVar.class);
+  }
+
+  List<String> jvmOptions() {
+    Map<String, String> values = new TreeMap<>();
+    environment.stream()
+        .filter(PravegaPodCarryOver::hasJvmOptions)
+        .forEach(variable -> values.put(variable.getName(), variable.getValue().strip()));
+    return ServerSettings.findJvmOptions(values, "");
+  }
+
+  private static boolean hasJvmOptions(EnvVar variable) {
+    return variable.getValue() != null
+        && JVM_VARIABLES.contains(Objects.toString(variable.getName(), ""));
+  }
+
+  Map<String, Object> pod(ResourceRequirements resources) {
+    Map<String, Object> pod = new LinkedHashMap<>();
+    if (!resources.equals(new ResourceRequirements())) {
+      pod.put("resources", resources);
+    }
+    COPIED.forEach(name ->
+        fields.take("pod." + name, JsonNode.class).ifPresent(value -> pod.put(name, value)));
+    if (target.keepsRoot() && pod.putIfAbsent("securityContext", Map.of("runAsUser", 0)) == null) {
+      notes.add(
+          "non-root user: members keep running as root, because root owns their files; if the volumes support fsGroup, set spec.pod.securityContext");
+    }
+    addMetadataAndPlacement(pod);
+    fields
+        .take("pod.serviceAccountName", String.class)
+        .filter(name -> !name.equals("default") && !name.equals(target.names().cluster()))
+        .ifPresent(name -> pod.put("serviceAccountName", name));
+    // Solr's operator always writes pravega's default.
+    fields
+        .take("pod.terminationGracePeriodSeconds", Long.class)
+        .filter(seconds -> seconds != PRAVEGA_GRACE_SECONDS)
+        .ifPresent(seconds -> {
+          pod.put("terminationGracePeriodSeconds", Math.max(seconds, MIN_GRACE_SECONDS));
+          if (seconds < MIN_GRACE_SECONDS) {
+            notes.add("spec.pod.terminationGracePeriodSeconds: raised to " + MIN_GRACE_SECONDS);
+          }
+        });
+    PravegaCarryOver.putIfNotEmpty(pod, "template", template());
+    return pod;
+  }
+
+  /** Members keep pravega's labels, because NetworkPolicies and monitors select them. */
+  private void addMetadataAndPlacement(Map<String, Object> pod) {
+    String name = target.names().cluster();
+    var sourceLabels = new TreeMap<>(Map.of("release", name));
+    sourceLabels.putAll(fields.takeMap("labels"));
+    sourceLabels.putAll(fields.takeMap("pod.labels"));
+    sourceLabels.putAll(Map.of("app", name, "kind", "ZookeeperMember"));
+    var labels = withoutOmittedKeys("pod labels", sourceLabels);
+    pod.put("labels", labels);
+    PravegaCarryOver.putIfNotEmpty(
+        pod,
+        "annotations",
+        withoutOmittedKeys("pod annotations", fields.takeMap("pod.annotations")));
+    var memberLabels = new TreeMap<>(labels);
+    memberLabels.putAll(Labels.memberLabels(name, Role.VOTER));
+    var placement =
+        new PodSpecBuilder()
+            .withAffinity(fields.take("pod.affinity", Affinity.class).orElse(null))
+            .withTopologySpreadConstraints(
+                fields.takeList("pod.topologySpreadConstraints", TopologySpreadConstraint.class))
+            .build();
+    new PlacementCarryOver(sourceLabels, memberLabels, placement).addTo(pod);
+  }
+
+  private Map<String, String> withoutOmittedKeys(String subject, SortedMap<String, String> all) {
+    note(subject, all.keySet().stream().filter(MetadataKeys.OMITTED), "members have their own");
+    var kept = new TreeMap<>(all);
+    kept.keySet().removeIf(MetadataKeys.OMITTED);
+    return kept;
+  }
+
+  private Map<String, Object> template() {
+    Predicate<EnvVar> isForScript =
+        variable -> SCRIPT_VARIABLE.test(Objects.toString(variable.getName(), ""));
+    note(
+        "environment variables",
+        environment.stream()
+            .filter(isForScript)
+            .filter(variable -> !hasJvmOptions(variable))
+            .map(EnvVar::getName),
+        "members have a different start script");
+    var server =
+        new ContainerBuilder()
+            .withName(ResourceKeys.SERVER_CONTAINER)
+            .withEnv(environment.stream().filter(isForScript.negate()).toList())
+            .withVolumeMounts(fields.takeList("volumeMounts", VolumeMount.class))
+            .build();
+    var containers = new ArrayList<>(fields.takeList("containers", Container.class));
+    if (!server.getEnv().isEmpty() || !server.getVolumeMounts().isEmpty()) {
+      containers.addFirst(server);
+    }
+    var spec =
+        new PodSpecBuilder()
+            .withContainers(containers)
+            .withInitContainers(fields.takeList("initContainers", Container.class))
+            .withVolumes(fields.takeList("volumes", Volume.class))
+            .build();
+    return spec.equals(new PodSpecBuilder().build()) ? Map.of() : Map.of("spec", spec);
+  }
+
+  private void note(String subject, Stream<String> names, String reason) {
+    String all = names.collect(Collectors.joining(", "));
+    if (!all.isEmpty()) {
+      notes.add("%s %s: %s".formatted(subject, all, reason));
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package dev.quorate.pravega;
+
+import dev.quorate.model.Labels;
+import dev.quorate.runtime.write.ObjectWriter;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The objects that pravega's operator has left behind for one resource. */
+record PravegaObjects(KubernetesClient client, PravegaCluster resource) {
+  /** Pravega's operator deletes the PVCs before it removes this finalizer. */
+  private static final String FINALIZER = "cleanUpZookeeperPVC";
+
+  private String name() {
+    return resource.getMetadata().getName();
+  }
+
+  private String namespace() {
+    return resource.getMetadata().getNamespace();
+  }
+
+  /** Returns the StatefulSet with the resource's name, unless Quorate manages it. */
+  Optional<StatefulSet> findStatefulSet() {
+    return find(StatefulSet.class, "")
+        .filter(
+            set -> !Labels.MANAGER.equals(set.getMetadata().getLabels().get(Labels.MANAGED_BY)));
+  }
+
+  /** Quorate's own PVCs do not have the label {@code app}. */
+  boolean hasVolumes() {
+    return client
+        .persistentVolumeClaims()
+        .inNamespace(namespace())
+        .withLabel("app", name())
+        .list()
+        .getItems()
+        .stream()
+        .anyMatch(
+            pvc -> pvc.getMetadata().getName().matches(Pattern.quote("data-" + name()) + "-\\d+"));
+  }
+
+  /**
+   * Lets the owned cluster become the controller of the objects. The resource remains an owner, so
+   * its deletion still deletes them if the adoption never finishes.
+   */
+  void release() {
+    Stream.<Optional<? extends HasMetadata>>of(
+            find(StatefulSet.class, ""),
+            find(Service.class, "-headless"),
+            find(Service.class, "-client"),
+            find(PodDisruptionBudget.class, ""),
+            find(ServiceAccount.class, ""))
+        .<HasMetadata>flatMap(Optional::stream)
+        .filter(resource::isControllerOf)
+        .forEach(object -> {
+          object.getOwnerReferenceFor(resource).orElseThrow().setController(false);
+          var metadata = object.getMetadata();
+          new ObjectWriter(client)
+              .mergePatch(
+                  object,
+                  Map.of(
+                      "metadata",
+                      Map.of(
+                          "resourceVersion",
+                          metadata.getResourceVersion(),
+                          "ownerReferences",
+                          metadata.getOwnerReferences())));
+        });
+  }
+
+  /** Removes the finalizer without deleting a volume, and returns whether the resource had it. */
+  boolean removeFinalizer() {
+    boolean isPresent = resource.getFinalizers().contains(FINALIZER);
+    if (isPresent) {
+      new ObjectWriter(client).removeFinalizer(resource, FINALIZER);
+    }
+    return isPresent;
+  }
+
+  private <T extends HasMetadata> Optional<T> find(Class<T> type, String suffix) {
+    return Optional.ofNullable(
+        client.resources(type).inNamespace(namespace()).withName(name() + suffix).get());
+  }
+}

@@ -1,0 +1,320 @@
+package dev.quorate.pravega;
+
+import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.carryover.InvalidFieldException;
+import dev.quorate.carryover.PravegaCarryOver;
+import dev.quorate.ensemble.validation.EnsembleValidator;
+import dev.quorate.ensemble.validation.ValidationContext;
+import dev.quorate.ensemble.validation.ValidationResult;
+import dev.quorate.ensemble.validation.context.OperatorDefaults;
+import dev.quorate.ensemble.validation.context.ValidationTables;
+import dev.quorate.model.ClusterEvent;
+import dev.quorate.model.Labels;
+import dev.quorate.model.Reason;
+import dev.quorate.model.ResourceNames;
+import dev.quorate.runtime.resource.ConditionValue;
+import dev.quorate.runtime.resource.ResourceRequeueDelays;
+import dev.quorate.runtime.write.ApiRejection;
+import dev.quorate.runtime.write.EventPublisher;
+import dev.quorate.runtime.write.ObjectWriter;
+import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
+import dev.quorate.zookeeper.Login;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reconciles pravega's ZookeeperCluster: applies the Quorate ZookeeperCluster that it owns, and
+ * copies that status back. Solr's operator reverts changes to the spec, so the only field that this
+ * class writes there is {@code triggerRollingRestart}.
+ */
+@ControllerConfiguration(name = "pravegacluster", fieldManager = Labels.MANAGER)
+public final class PravegaReconciler implements Reconciler<PravegaCluster> {
+  /** Completes the log message for a missing CRD. */
+  public static final String CRD_REMEDY =
+      "you install the CRD zookeeperclusters.zookeeper.pravega.io, which comes with Solr's operator and with pravega's, but not with Quorate";
+
+  private static final Logger LOG = LoggerFactory.getLogger(PravegaReconciler.class);
+  private static final int HTTP_UNPROCESSABLE = 422;
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+
+  private final Dependencies dependencies;
+  private final KubernetesClient client;
+
+  /**
+   * The external dependencies of the controller.
+   *
+   * @param defaults supplies the operator's current defaults
+   * @param admin opens sessions with the servers of pravega's operator
+   */
+  public record Dependencies(
+      KubernetesClient client,
+      Supplier<OperatorDefaults> defaults,
+      ValidationTables tables,
+      CuratorZooKeeperAdmin admin,
+      InstantSource clock) {}
+
+  public PravegaReconciler(Dependencies dependencies) {
+    this.dependencies = dependencies;
+    this.client = dependencies.client();
+  }
+
+  @Override
+  public UpdateControl<PravegaCluster> reconcile(
+      PravegaCluster resource, Context<PravegaCluster> context) {
+    var status = new PravegaStatus(resource.getStatus(), dependencies.clock().instant());
+    Duration delay;
+    try {
+      delay = serve(resource, status, context);
+      writeStatus(resource, status);
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+        throw e;
+      }
+      delay = ResourceRequeueDelays.SOON;
+    }
+    return UpdateControl.<PravegaCluster>noUpdate().rescheduleAfter(delay);
+  }
+
+  /** Returns when to reconcile again. */
+  private Duration serve(
+      PravegaCluster resource, PravegaStatus status, Context<PravegaCluster> context) {
+    if (resource.hasFlag(Labels.IGNORE)) {
+      status.withdraw();
+      return ResourceRequeueDelays.STEADY_STATE;
+    }
+    var existing =
+        context
+            .getSecondaryResource(ZookeeperCluster.class)
+            .or(() -> Optional.ofNullable(cluster(resource).get()));
+    var owned = existing.filter(resource::isControllerOf);
+    if (resource.isMarkedForDeletion()) {
+      // A running pravega operator gets the time to clean up an ensemble that is still its own.
+      var due =
+          Instant.parse(resource.getMetadata().getDeletionTimestamp())
+              .plus(PravegaOperatorCheck.QUIET_PERIOD);
+      if (owned.isPresent() || dependencies.clock().instant().isAfter(due)) {
+        new PravegaObjects(client, resource).removeFinalizer();
+      }
+      return POLL_INTERVAL;
+    }
+    if (owned.isPresent()) {
+      status.copyMembers(owned.get());
+      return update(resource, owned.get(), status);
+    }
+    var blocker = create(resource, existing, status);
+    blocker.ifPresent(status::block);
+    // The check of a takeover reads the whole tree.
+    return blocker.filter(cause -> cause.reason() == Reason.ADOPTION_HELD).isPresent()
+        ? ResourceRequeueDelays.STEADY_STATE
+        : POLL_INTERVAL;
+  }
+
+  private Optional<ConditionValue> create(
+      PravegaCluster resource, Optional<ZookeeperCluster> existing, PravegaStatus status) {
+    var objects = new PravegaObjects(client, resource);
+    var statefulSet = objects.findStatefulSet();
+    var otherOperator = PravegaOperatorCheck.findBlocker(status, statefulSet.isPresent());
+    if (existing.filter(cluster -> !isRestoredWithoutOwner(cluster)).isPresent()) {
+      return Optional.of(
+          ConditionValue.ofFalse(
+              Reason.NAME_CONFLICT,
+              "a Quorate ZookeeperCluster with this name exists, and does not belong to this resource; wait if it is being deleted, or use a different name"));
+    }
+    try {
+      var defaults = dependencies.defaults().get();
+      var desired =
+          convert(
+              resource,
+              existing
+                  .map(PravegaReconciler::hasRootFiles)
+                  .orElseGet(() -> !defaults.assignedUsers().orElse(false) && objects.hasVolumes()),
+              status);
+      var typed =
+          client
+              .getKubernetesSerialization()
+              .convertValue(desired.manifest(), ZookeeperCluster.class);
+      var check =
+          new TakeoverCheck(
+              client,
+              servers -> dependencies.admin().openTreeSession(servers, new Login.Anonymous()));
+      return switch (new EnsembleValidator(dependencies.tables())
+          .validate(typed, new ValidationContext(defaults, Optional.empty()))) {
+        case ValidationResult.Invalid invalid ->
+            Optional.of(rejected(invalid.violations().getFirst().message()));
+        case ValidationResult.Valid valid ->
+            otherOperator
+                .or(() ->
+                    statefulSet.flatMap(set -> check.findBlocker(resource, set, valid.ensemble())))
+                .or(() -> apply(desired, status));
+      };
+    } catch (InvalidFieldException e) {
+      return Optional.of(ConditionValue.invalidSpec(e.getMessage()));
+    }
+  }
+
+  /** Backup tools such as Velero restore objects without their owner references. */
+  private static boolean isRestoredWithoutOwner(ZookeeperCluster cluster) {
+    return cluster.getMetadata().getLabels().containsKey(DesiredCluster.LABEL)
+        && cluster.getMetadata().getOwnerReferences().isEmpty()
+        && !cluster.isMarkedForDeletion();
+  }
+
+  private static boolean hasRootFiles(ZookeeperCluster cluster) {
+    return cluster.getMetadata().getAnnotations().containsKey(DesiredCluster.ROOT_FILES);
+  }
+
+  private Duration update(PravegaCluster resource, ZookeeperCluster owned, PravegaStatus status) {
+    var objects = new PravegaObjects(client, resource);
+    boolean isReady =
+        PravegaStatus.findCurrentReady(owned)
+            .filter(ready -> "True".equals(ready.status()))
+            .isPresent();
+    if (!isReady) {
+      objects.release();
+    }
+    if (objects.removeFinalizer() && isReady) {
+      publish(
+          resource,
+          ClusterEvent.of(
+              Reason.PRAVEGA_OPERATOR_RUNNING,
+              "pravega's finalizer was added again, so that operator may be running; it cannot change the members or their PVCs, but scale its Deployment to 0"));
+    }
+    if (resource.requestsRestart()) {
+      var writer = new ObjectWriter(client);
+      // The value identifies the request, so repeating this step causes no second restart.
+      writer.mergePatch(
+          owned,
+          Map.of(
+              "metadata",
+              Map.of(
+                  "annotations",
+                  Map.of(
+                      Labels.RESTART_AT, "generation-" + resource.getMetadata().getGeneration()))));
+      writer.mergePatch(resource, Map.of("spec", Map.of("triggerRollingRestart", false)));
+    }
+    try {
+      if (!owned.isMarkedForDeletion()) {
+        apply(convert(resource, hasRootFiles(owned), status), status).ifPresent(status::block);
+      }
+    } catch (InvalidFieldException e) {
+      status.block(ConditionValue.invalidSpec(e.getMessage()));
+    }
+    return ResourceRequeueDelays.STEADY_STATE;
+  }
+
+  private DesiredCluster convert(PravegaCluster resource, boolean keepsRoot, PravegaStatus status) {
+    var names =
+        new ResourceNames(
+            resource.getMetadata().getNamespace(),
+            resource.getMetadata().getName(),
+            dependencies.defaults().get().clusterDomain());
+    var desired =
+        DesiredCluster.of(
+            resource,
+            new PravegaCarryOver.Target(names, keepsRoot),
+            dependencies.tables().configKeys(),
+            client.getKubernetesSerialization());
+    status.reportIgnored(desired.notes());
+    return desired;
+  }
+
+  /** Returns why the API server rejected the cluster. */
+  private Optional<ConditionValue> apply(DesiredCluster desired, PravegaStatus status) {
+    try {
+      var applied =
+          client
+              .genericKubernetesResources(DesiredCluster.KIND)
+              .inNamespace(desired.manifest().getMetadata().getNamespace())
+              .resource(desired.manifest())
+              .fieldManager(DesiredCluster.FIELD_MANAGER)
+              .forceConflicts()
+              .serverSideApply();
+      status.copyReady(
+          client.getKubernetesSerialization().convertValue(applied, ZookeeperCluster.class));
+      return Optional.empty();
+    } catch (KubernetesClientException e) {
+      // The API server answers an unknown field with the code 500.
+      if (e.getCode() == HTTP_UNPROCESSABLE
+          || e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
+          || String.valueOf(e.getMessage()).contains("failed to create typed patch object")) {
+        return Optional.of(rejected(ApiRejection.message(e)));
+      }
+      throw e;
+    }
+  }
+
+  private static ConditionValue rejected(String cause) {
+    return ConditionValue.invalidSpec(
+        "the Quorate ZookeeperCluster for this resource is invalid, so nothing was changed: "
+            + cause);
+  }
+
+  private Resource<ZookeeperCluster> cluster(PravegaCluster resource) {
+    return client
+        .resources(ZookeeperCluster.class)
+        .inNamespace(resource.getMetadata().getNamespace())
+        .withName(resource.getMetadata().getName());
+  }
+
+  /** The precondition keeps a stale cache from hiding a write of pravega's operator. */
+  private void writeStatus(PravegaCluster resource, PravegaStatus status) {
+    status
+        .findUpdate()
+        .filter(_ -> !resource.isMarkedForDeletion())
+        .ifPresent(update -> {
+          var patch =
+              Map.of(
+                  "metadata",
+                  Map.of("resourceVersion", resource.getMetadata().getResourceVersion()),
+                  "status",
+                  update);
+          client
+              .resource(resource)
+              .subresource("status")
+              .patch(
+                  PatchContext.of(PatchType.JSON_MERGE),
+                  client.getKubernetesSerialization().asJson(patch));
+          status.events().forEach(event -> publish(resource, event));
+        });
+  }
+
+  private void publish(PravegaCluster resource, ClusterEvent event) {
+    LOG.atInfo().addKeyValue("reason", event.reason().text()).log(event.message());
+    new EventPublisher(client, dependencies.clock(), _ -> {}).publish(resource, List.of(event));
+  }
+
+  @Override
+  public List<EventSource<?, PravegaCluster>> prepareEventSources(
+      EventSourceContext<PravegaCluster> context) {
+    return List.of(
+        new InformerEventSource<>(
+            InformerEventSourceConfiguration.from(ZookeeperCluster.class, PravegaCluster.class)
+                .withLabelSelector(DesiredCluster.LABEL)
+                .withSecondaryToPrimaryMapper(cluster -> Set.of(ResourceID.fromResource(cluster)))
+                .build(),
+            context));
+  }
+}

@@ -1,0 +1,115 @@
+package dev.quorate.pravega;
+
+import dev.quorate.model.Ensemble;
+import dev.quorate.model.HostName;
+import dev.quorate.model.Labels;
+import dev.quorate.model.Reason;
+import dev.quorate.model.ServerLine;
+import dev.quorate.runtime.resource.ConditionValue;
+import dev.quorate.zookeeper.RequestFailedException;
+import dev.quorate.zookeeper.TreeSession;
+import dev.quorate.zookeeper.TreeSurvey;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks, before anything is changed, that the members of pravega's operator and their clients will
+ * survive the takeover.
+ */
+record TakeoverCheck(KubernetesClient client, ZooKeeperSessions sessions) {
+  /**
+   * Annotation on a pravega resource: {@code "true"} confirms that its clients have the credentials
+   * that the ACLs require.
+   */
+  static final String ENFORCE_ACLS = Labels.GROUP + "/enforce-acls";
+
+  /** Below this, a server that starts or receives a snapshot may run out of memory. */
+  private static final double MIN_HEAP_FACTOR = 1.5;
+
+  private static final long MEBIBYTE = 1 << 20;
+
+  /** Opens an anonymous session with any of the servers. */
+  @FunctionalInterface
+  interface ZooKeeperSessions {
+    TreeSession open(List<String> servers);
+  }
+
+  Optional<ConditionValue> findBlocker(
+      PravegaCluster resource, StatefulSet statefulSet, Ensemble ensemble) {
+    var spec = statefulSet.getSpec();
+    if (!"ZookeeperMember".equals(spec.getTemplate().getMetadata().getLabels().get("kind"))) {
+      return Optional.of(
+          ConditionValue.ofFalse(
+              Reason.NAME_CONFLICT,
+              "StatefulSet %s exists, and pravega's operator did not create it; use a different name for this resource"
+                  .formatted(ensemble.names().cluster())));
+    }
+    if (spec.getReplicas() == 1 && spec.getVolumeClaimTemplates().isEmpty()) {
+      return held(
+          "the only member has no persistent volume, and would lose its data in the restart; let pravega's operator scale the ensemble to 3 first");
+    }
+    if (spec.getReplicas() != ensemble.voters()) {
+      return held(
+          "spec.replicas is %d, but the ensemble has %d members; let pravega's operator finish scaling, or restore the previous value until Quorate has taken over"
+              .formatted(ensemble.voters(), spec.getReplicas()));
+    }
+    var servers =
+        client
+            .pods()
+            .inNamespace(ensemble.names().namespace())
+            .withLabels(spec.getSelector().getMatchLabels())
+            .list()
+            .getItems()
+            .stream()
+            .filter(Readiness::isPodReady)
+            .map(pod -> HostName.withPort(pod.getStatus().getPodIP(), ServerLine.CLIENT_PORT))
+            .toList();
+    if (servers.isEmpty()) {
+      return waiting("no pod is ready");
+    }
+    try (var session = sessions.open(servers)) {
+      return evaluate(TreeSurvey.of(session), resource, ensemble);
+    } catch (RequestFailedException e) {
+      return waiting(e.getMessage());
+    }
+  }
+
+  static Optional<ConditionValue> evaluate(
+      TreeSurvey survey, PravegaCluster resource, Ensemble ensemble) {
+    var names = ensemble.names();
+    if (survey.restricted().isPresent() && !resource.hasFlag(ENFORCE_ACLS)) {
+      return held(
+          ("pravega's servers ignore ACLs, but Quorate enforces them, and znodes such as %s have one that restricts access. Check that"
+                  + " your clients log in (for Solr: zookeeperRef.provided.acl), and then run: kubectl -n %s annotate %s %s %s=true")
+              .formatted(
+                  survey.restricted().get(),
+                  names.namespace(),
+                  HasMetadata.getFullResourceName(PravegaCluster.class),
+                  names.cluster(),
+                  ENFORCE_ACLS));
+    }
+    return survey.size().heapBytes() * MIN_HEAP_FACTOR
+            > ensemble.jvm().heapMebibytes() * (double) MEBIBYTE
+        ? held(
+            "the data does not fit into the members' heap of %d MiB; set the variable ZK_SERVER_HEAP in spec.pod.env to at least %d"
+                .formatted(
+                    ensemble.jvm().heapMebibytes(),
+                    Math.ceilDiv(survey.size().recommendedHeapBytes(), 256 * MEBIBYTE) * 256))
+        : Optional.empty();
+  }
+
+  private static Optional<ConditionValue> held(String message) {
+    return Optional.of(ConditionValue.ofFalse(Reason.ADOPTION_HELD, message));
+  }
+
+  private static Optional<ConditionValue> waiting(String cause) {
+    return Optional.of(
+        ConditionValue.ofFalse(
+            Reason.WAITING_FOR_CLUSTER,
+            "the takeover waits until the operator can read the ACLs of the ensemble: " + cause));
+  }
+}

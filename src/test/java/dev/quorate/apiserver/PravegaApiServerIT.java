@@ -1,0 +1,168 @@
+package dev.quorate.apiserver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.model.Labels;
+import dev.quorate.scenario.PravegaEnsemble;
+import dev.quorate.testing.Eventually;
+import java.time.Duration;
+import java.util.Map;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * Serves pravega's resource with only the shipped RBAC permissions, for a new ensemble and for a
+ * running one.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class PravegaApiServerIT {
+  private static final String KIND = "zookeeperclusters.zookeeper.pravega.io";
+  private static final String NAME = "catalog-of-the-european-shops-solrcloud-zookeeper";
+
+  @AutoClose private ControlPlaneCluster cluster;
+
+  @BeforeAll
+  void start() {
+    cluster = ControlPlaneCluster.start();
+    cluster.kubectl(
+        "apply",
+        "-f",
+        "deploy/pravega-api",
+        "-f",
+        "deploy/openshift",
+        "-f",
+        "src/test/resources/pravega/crd.yaml");
+    cluster.kubectl("wait", "--for=condition=Established", "crd/" + KIND);
+    cluster.startOperator(Duration.ofSeconds(5), Map.of("QUORATE_PRAVEGA_API", "true"));
+  }
+
+  private String get(String name, String path) {
+    return cluster.kubectl("get", KIND, name, "-o", "jsonpath=" + path);
+  }
+
+  private void await(String name, ThrowingRunnable assertions) {
+    new ControlPlaneEnsemble(cluster, name).await(assertions);
+  }
+
+  private void awaitReady(String name, String... texts) {
+    await(
+        name,
+        () -> assertThat(get(name, "{.status.conditions[?(@.type=='Ready')]}")).contains(texts));
+  }
+
+  private void patch(String name, String json) {
+    cluster.kubectl("patch", KIND, name, "--type=merge", "-p", json);
+  }
+
+  private void deleteAndAwaitCleanup(String name) {
+    cluster.kubectl("delete", KIND, name, "--wait=false");
+    await(
+        name,
+        () ->
+            assertThat(cluster.kubectl("get", KIND + ",zkc,sts,pods,pvc,svc", "-o", "name"))
+                .doesNotContain(name + "-", "/" + name));
+  }
+
+  @Test
+  @Order(1)
+  void requestsOfSolrsOperatorCreateScaleAndDeleteAnEnsemble() {
+    cluster.kubectl("create", "-f", "src/test/resources/pravega/solr.yaml");
+    awaitReady(NAME, "EnsembleReady");
+    assertThat(get(NAME, "{.metadata.generation} {.status.readyReplicas}")).isEqualTo("1 1");
+    assertThat(cluster.kubectl("get", "sts", NAME, "-o", "jsonpath={.spec.serviceName}"))
+        .isEqualTo(NAME + "-headless");
+    assertThat(cluster.kubectl("get", "zkc", NAME, "-o", "jsonpath={.spec}"))
+        .contains("96Mi", "4194304");
+    assertThat(cluster.kubectl("get", "events", "--field-selector=reason=FieldsIgnored"))
+        .contains("spec.image", "spec.probes", "syncLimit=2", "managed-by");
+
+    patch(NAME, "{\"spec\": {\"replicas\": 2}}");
+    awaitReady(NAME, "InvalidSpec", "spec.replicas: is 2");
+    patch(NAME, "{\"spec\": {\"replicas\": 1, \"storageType\": \"ephemeral\"}}");
+    awaitReady(NAME, "InvalidSpec", "storage.type: cannot change");
+    assertThat(cluster.kubectl("get", "zkc", NAME, "-o", "jsonpath={.metadata.generation}"))
+        .isEqualTo("1");
+
+    cluster.kubectl(
+        "patch",
+        "zkc",
+        NAME,
+        "--type=merge",
+        "-p",
+        "{\"spec\": {\"rollout\": {\"canarySoakSeconds\": 1}}}");
+    patch(NAME, "{\"spec\": {\"replicas\": 3, \"storageType\": \"persistence\"}}");
+    await(
+        NAME,
+        () ->
+            assertThat(get(NAME, "{.metadata.generation} {.status.readyReplicas}"))
+                .isEqualTo("4 3"));
+    assertThat(
+            cluster.kubectl("get", "zkc", NAME, "-o", "jsonpath={.spec.rollout.canarySoakSeconds}"))
+        .isEqualTo("1");
+
+    deleteAndAwaitCleanup(NAME);
+  }
+
+  @Test
+  @Order(2)
+  @SuppressWarnings("try")
+  void runningEnsembleIsTakenOverOnceItsOperatorHasStoppedAndItsAclsAreConfirmed()
+      throws Exception {
+    var pravega = new PravegaEnsemble(cluster.client());
+    pravega.createResourceAndObjects();
+    cluster.kubectl("annotate", KIND, "zk", Labels.IGNORE + "=true");
+    patch(
+        "zk",
+        "{\"spec\": {\"persistence\": {\"spec\": {\"resources\": {\"requests\": {\"storage\": \"1Gi\"}}}},"
+            + " \"pod\": {\"env\": [{\"name\": \"ZK_SERVER_HEAP\", \"value\": \"96\"}]}}}");
+    pravega.awaitServing();
+    try (var client = new ZooKeeper(pravega.addresses().get("zk-0") + ":2181", 30_000, _ -> {})) {
+      Eventually.holds("a session", () -> client.getState().isConnected());
+      client.create("/solr", new byte[] {7}, ZooDefs.Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+    var uids = pravega.pvcAndServiceUids();
+    String identity = get("zk", "{.metadata.uid} {.metadata.generation}");
+    cluster.kubectl("annotate", KIND, "zk", Labels.IGNORE + "-");
+    awaitReady("zk", "CheckingPravegaOperator");
+    // Pravega's operator does this every 30 seconds.
+    cluster.kubectl(
+        "patch",
+        KIND,
+        "zk",
+        "--subresource=status",
+        "--type=json",
+        "-p",
+        "[{\"op\": \"remove\", \"path\": \"/status/conditions/0/reason\"}]");
+    awaitReady("zk", "PravegaOperatorRunning");
+    awaitReady("zk", "AdoptionHeld", "/solr", "enforce-acls=true");
+    assertThat(cluster.kubectl("get", "zkc", "-o", "name")).doesNotContain("/zk");
+    assertThat(pravega.pvcsDeletableByPravega()).hasSize(3);
+
+    cluster.kubectl("annotate", KIND, "zk", "zookeeper.quorate.dev/enforce-acls=true");
+
+    awaitReady("zk", "EnsembleReady");
+    assertThat(pravega.pods())
+        .allMatch(pod -> pod.getMetadata().getAnnotations().containsKey(Labels.REVISION));
+    assertThat(pravega.pvcAndServiceUids()).isEqualTo(uids);
+    assertThat(pravega.pvcsDeletableByPravega()).isEmpty();
+    assertThat(get("zk", "{.metadata.uid} {.metadata.generation}{.metadata.finalizers}"))
+        .isEqualTo(identity);
+    try (var client = new ZooKeeper(pravega.addresses().get("zk-1") + ":2181", 30_000, _ -> {})) {
+      Eventually.passes(() -> assertThat(client.getData("/solr", false, null)).containsExactly(7));
+    }
+    deleteAndAwaitCleanup("zk");
+    assertThat(cluster.operatorRequests())
+        .filteredOn(request -> request.statusCode() == 403)
+        .isEmpty();
+  }
+}

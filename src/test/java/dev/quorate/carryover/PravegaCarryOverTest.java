@@ -1,0 +1,81 @@
+package dev.quorate.carryover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.quorate.model.ResourceNames;
+import dev.quorate.tables.BundledTables;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each field of pravega's resource is converted, named, or rejected with a remedy. */
+class PravegaCarryOverTest {
+  private final List<String> notes = new ArrayList<>();
+
+  private String convert(String spec) throws IOException {
+    var target = new PravegaCarryOver.Target(new ResourceNames("ns", "zk", "cluster.local"), false);
+    return new ObjectMapper()
+        .writeValueAsString(
+            PravegaCarryOver.of(
+                new YAMLMapper().readTree(spec), target, BundledTables.read().configKeys(), notes));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {replicas: 0} | "replicas":3
+          {} | "size":"20Gi"
+          {} | "whenDeleted":"Retain"
+          {} | "app":"zk"
+          {storageType: Ephemeral} | "type":"Ephemeral"
+          {config: {autoPurgeSnapRetainCount: 9}} | "autopurge.snapRetainCount":"9"
+          {config: {additionalConfig: {enforceQuota: true}}} | "enforceQuota":"true"
+          {pod: {env: [{name: TZ, value: UTC}]}} | "name":"TZ"
+          {containers: [{name: agent, image: a}]} | "name":"agent"
+          """)
+  void fieldIsConverted(String spec, String json) throws IOException {
+    assertThat(convert(spec)).contains(json);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {future: 1} | spec.future
+          {persistence: {spec: {volumeName: a}}} | spec.persistence.spec.volumeName
+          {adminServerService: {external: true}} | spec.adminServerService
+          {config: {additionalConfig: {skipACL: "yes"}}} | skipACL
+          {pod: {env: [{name: SEED_NODE, value: a}]}} | SEED_NODE
+          {ports: [{name: metrics, containerPort: 9141}]} | metrics 9141
+          """)
+  void fieldWithoutCounterpartIsNamed(String spec, String note) throws IOException {
+    convert(spec);
+
+    assertThat(String.join("\n", notes)).contains(note);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {replicas: 4} | use 5
+          {replicas: 11} | use 9
+          {replicas: many} | spec.replicas: has the wrong type
+          {ports: [{name: client, containerPort: 2182}]} | set it to 2181
+          {kubernetesClusterDomain: example.org} | operator.clusterDomain
+          """)
+  void fieldThatClientsDependOnIsRejected(String spec, String message) {
+    assertThatThrownBy(() -> convert(spec))
+        .isInstanceOf(InvalidFieldException.class)
+        .hasMessageContaining(message);
+  }
+}
