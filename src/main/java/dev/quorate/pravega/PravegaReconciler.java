@@ -22,8 +22,6 @@ import dev.quorate.zookeeper.Login;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -245,13 +243,8 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
   private Optional<ConditionValue> apply(DesiredCluster desired, PravegaStatus status) {
     try {
       var applied =
-          client
-              .genericKubernetesResources(DesiredCluster.KIND)
-              .inNamespace(desired.manifest().getMetadata().getNamespace())
-              .resource(desired.manifest())
-              .fieldManager(DesiredCluster.FIELD_MANAGER)
-              .forceConflicts()
-              .serverSideApply();
+          new ObjectWriter(client)
+              .apply(DesiredCluster.KIND, desired.manifest(), DesiredCluster.FIELD_MANAGER);
       status.copyReady(
           client.getKubernetesSerialization().convertValue(applied, ZookeeperCluster.class));
       return Optional.empty();
@@ -285,18 +278,7 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
         .findUpdate()
         .filter(_ -> !resource.isMarkedForDeletion())
         .ifPresent(update -> {
-          var patch =
-              Map.of(
-                  "metadata",
-                  Map.of("resourceVersion", resource.getMetadata().getResourceVersion()),
-                  "status",
-                  update);
-          client
-              .resource(resource)
-              .subresource("status")
-              .patch(
-                  PatchContext.of(PatchType.JSON_MERGE),
-                  client.getKubernetesSerialization().asJson(patch));
+          new ObjectWriter(client).mergeStatus(resource, update);
           status.events().forEach(event -> publish(resource, event));
         });
   }

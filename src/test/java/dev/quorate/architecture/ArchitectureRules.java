@@ -158,6 +158,7 @@ final class ArchitectureRules {
                 "ensemble.reconcile",
                 "kubeconfig",
                 "operator",
+                "pravega",
                 "root",
                 "runtime.client",
                 "runtime.lease",

@@ -1,7 +1,9 @@
 package dev.quorate.runtime.write;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.model.Labels;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -9,6 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +25,34 @@ import java.util.Map;
 public record ObjectWriter(KubernetesClient client) {
   public void apply(HasMetadata object) {
     client.resource(object).fieldManager(Labels.MANAGER).forceConflicts().serverSideApply();
+  }
+
+  /** Applies a manifest with a separate field manager, and returns the stored object. */
+  public GenericKubernetesResource apply(
+      ResourceDefinitionContext kind, GenericKubernetesResource manifest, String fieldManager) {
+    return client
+        .genericKubernetesResources(kind)
+        .inNamespace(manifest.getMetadata().getNamespace())
+        .resource(manifest)
+        .fieldManager(fieldManager)
+        .forceConflicts()
+        .serverSideApply();
+  }
+
+  /** Sends a JSON merge patch for the status. Fails if the object has changed since it was read. */
+  public void mergeStatus(HasMetadata object, JsonNode status) {
+    var patch =
+        Map.of(
+            "metadata",
+            Map.of("resourceVersion", object.getMetadata().getResourceVersion()),
+            "status",
+            status);
+    client
+        .resource(object)
+        .subresource("status")
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            client.getKubernetesSerialization().asJson(patch));
   }
 
   /** Creates an object that is never updated. An existing object stays unchanged. */
