@@ -28,9 +28,10 @@ spec:
                 description: "Takes over a running ensemble of the same name in place, with its volumes. Keep this object after the adoption, because the names of the members depend on it."
                 properties:
                   from:
-                    description: "What manages the existing ensemble. PravegaOperator: the pravega or adobe ZooKeeper operator. StatefulSet: a Helm chart or plain manifests. Changing this field does not restart members."
+                    description: "What manages the existing ensemble. PravegaOperator: the pravega or adobe ZooKeeper operator. StatefulSet: a Helm chart or plain manifests. PravegaResource: the operator sets this when it serves pravega's ZookeeperCluster; a missing ensemble is created. Changing this field does not restart members."
                     enum:
                     - PravegaOperator
+                    - PravegaResource
                     - StatefulSet
                     type: string
                   logins:
@@ -2714,7 +2715,7 @@ spec:
         type: object
         x-kubernetes-validations:
         - message: "metadata.name: must have at most 40 characters, because pod names and labels contain it; choose a shorter name"
-          rule: "self.metadata.name.size()<=40"
+          rule: "self.metadata.name.size()<=40||self.metadata.name.size()<=50&&self.?spec.?adopt.?from.orValue('')=='PravegaResource'&&self.?spec.?observers.?replicas.orValue(0)==0"
         - message: "metadata.name: must be valid as a Service name; use lowercase letters, digits and dashes, and start with a letter"
           rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')"
         - message: "tls.certificate.secretName: the operator manages this Secret; use a different name, or remove tls.certificate"
@@ -2774,6 +2775,7 @@ spec:
                   from:
                     enum:
                     - PravegaOperator
+                    - PravegaResource
                     - StatefulSet
                     type: string
                   logins:
@@ -5204,7 +5206,7 @@ spec:
         type: object
         x-kubernetes-validations:
         - message: "metadata.name: must have at most 40 characters, because pod names and labels contain it; choose a shorter name"
-          rule: "self.metadata.name.size()<=40"
+          rule: "self.metadata.name.size()<=40||self.metadata.name.size()<=50&&self.?spec.?adopt.?from.orValue('')=='PravegaResource'&&self.?spec.?observers.?replicas.orValue(0)==0"
         - message: "metadata.name: must be valid as a Service name; use lowercase letters, digits and dashes, and start with a letter"
           rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')"
         - message: "tls.certificate.secretName: the operator manages this Secret; use a different name, or remove tls.certificate"
