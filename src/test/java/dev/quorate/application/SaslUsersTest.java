@@ -99,12 +99,19 @@ class SaslUsersTest {
   }
 
   @Test
-  void deletedSecretOfTheMembersIsRebuiltWithThePublishedPassword() {
+  void emptiedSecretOfTheMembersIsRebuiltWithThePublishedPassword() {
     fixture.user("shop", "orders", "Sasl");
     awaitReadyText("shop", "orders", "True UserReady");
     fixture.cacheEnsemblesWithSasl();
 
-    fixture.client().secrets().inNamespace("zoo").withName("zk-sasl-users").delete();
+    // A real deletion would let the operator recreate the Secret with an owner that does not exist
+    // here, so it would be garbage collected.
+    fixture
+        .client()
+        .secrets()
+        .inNamespace("zoo")
+        .withName("zk-sasl-users")
+        .accept(secret -> secret.setData(null));
     fixture.cacheEnsemblesWithSasl();
 
     fixture.await(() -> assertThat(fixture.saslLogins()).containsKey("orders.shop"));
