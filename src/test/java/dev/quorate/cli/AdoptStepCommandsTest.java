@@ -5,15 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.adopt.source.PravegaResource;
+import dev.quorate.model.Labels;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.SourceKind;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -156,6 +161,72 @@ class AdoptStepCommandsTest {
   void startDoesNotContinueTheMigrationOfAnotherSource() {
     assertThat(cli.run("adopt", "start", "other", "--to", "zk").err())
         .contains("does not migrate from other");
+  }
+
+  /** Creates a cluster that has taken over a Pravega resource, and has restarted one member. */
+  private Path createServedPravegaResource(Path folder, UnaryOperator<String> editSource)
+      throws IOException {
+    var kind = SourceKind.PRAVEGA;
+    client.resource(kind.manifest("pravega-definition", "default", "solr")).create();
+    client
+        .genericKubernetesResources(PravegaResource.KIND)
+        .inNamespace("default")
+        .resource(
+            Yaml.parse(
+                GenericKubernetesResource.class,
+                kind.manifest("pravega-resource", "default", "solr")))
+        .create();
+    client
+        .resource(Manifests.ensemble("solr", 3, "adopt: {from: PravegaResource}"))
+        .inNamespace("default")
+        .create();
+    client
+        .resource(
+            Yaml.parse(
+                Pod.class,
+                "{metadata: {name: solr-0, namespace: default, annotations: {%s: a}}, spec: {containers: [{name: a, image: a}]}}",
+                Labels.REVISION))
+        .create();
+    return Files.writeString(
+        folder.resolve("old.yaml"),
+        editSource.apply(
+            kind.manifests("default", "solr").replace(", @OWNER@", "").replace("@UID@", "1")));
+  }
+
+  private Map<String, String> pravegaAnnotations() {
+    return client
+        .genericKubernetesResources(PravegaResource.KIND)
+        .inNamespace("default")
+        .withName("solr")
+        .require()
+        .getMetadata()
+        .getAnnotations();
+  }
+
+  /** Otherwise the operator would recreate the ZookeeperCluster that the rollback deletes. */
+  @Test
+  void rollbackFirstTellsTheOperatorToIgnoreThePravegaResource(@TempDir Path folder)
+      throws IOException {
+    var source = createServedPravegaResource(folder, UnaryOperator.identity());
+
+    var output =
+        cli.run("adopt", "rollback", "solr", "--from-file", source.toString(), "--timeout", "0s");
+
+    assertThat(output.out()).containsSubsequence(Labels.IGNORE, "Pause the operator");
+    assertThat(pravegaAnnotations()).containsEntry(Labels.IGNORE, "true");
+  }
+
+  @Test
+  void rollbackToPravegaIsRefusedWithoutVolumes(@TempDir Path folder) throws IOException {
+    var source =
+        createServedPravegaResource(
+            folder, yaml -> yaml.replaceFirst("(?s)volumeClaimTemplates:.*?(?=template:)", ""));
+
+    var output =
+        cli.run("adopt", "rollback", "solr", "--from-file", source.toString(), "--timeout", "0s");
+
+    assertThat(output.err()).contains("Nothing was changed", "no persistent volumes");
+    assertThat(pravegaAnnotations()).doesNotContainKey(Labels.IGNORE);
   }
 
   /** With a stale cache, Adobe's operator deletes the PVCs although they have lost its label. */

@@ -68,6 +68,7 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
     }
     var saved = found.get();
     cluster.ifPresent(resource -> requireUnchangedLayout(resource.getSpec(), saved.statefulSet()));
+    requireServersCanRejoin(saved.statefulSet());
     previousStatefulSet(saved); // fails before anything is changed if the image is unknown
     cluster.ifPresent(_ -> deleteCluster());
     var objects = new AdoptedObjects(steps, names, saved);
@@ -173,6 +174,16 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
           ("Nothing was changed. The source had %d servers and no observers. Return spec.replicas and spec.observers"
                   + " to that state, and wait until the operator has finished.")
               .formatted(replicas));
+    }
+  }
+
+  private void requireServersCanRejoin(StatefulSet previous) {
+    if (SourceInstaller.of(previous) == SourceInstaller.PRAVEGA
+        && previous.getSpec().getVolumeClaimTemplates().isEmpty()
+        && pods().stream().anyMatch(InPlaceRollback::isMember)) {
+      throw new CommandException(
+          "Nothing was changed. The source had no persistent volumes, so Pravega's servers would start empty and could not join: they"
+              + " register without a login, which the members reject. To return to that operator, copy the data to a new ensemble.");
     }
   }
 
