@@ -57,7 +57,6 @@ public record JvmCarryOver(
   public Map<String, Object> jvm() {
     Map<String, Object> jvm = new LinkedHashMap<>();
     heap().ifPresent(bytes -> jvm.put("heap", mebibytes(bytes)));
-    noteHeap();
     var kept = sourceOptions.stream().filter(PORTABLE).distinct().toList();
     if (!kept.isEmpty()) {
       jvm.put("options", kept);
@@ -78,7 +77,8 @@ public record JvmCarryOver(
     return jvm;
   }
 
-  private void noteHeap() {
+  /** Adds a note if the source's heap size is unknown, or too small for the data. */
+  public void noteHeap() {
     long heap = heap().orElse(DEFAULT_HEAP);
     if (sourceHeap().isEmpty()) {
       notes.add(

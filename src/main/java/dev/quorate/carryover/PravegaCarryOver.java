@@ -103,13 +103,13 @@ public final class PravegaCarryOver {
     addServices();
     var pod = new PravegaPodCarryOver(fields, target, notes);
     var settings = ServerSettings.of(zooCfg(), pod.jvmOptions());
-    putIfNotEmpty(spec, "config", ConfigCarryOver.of(settings, keys, notes));
+    SpecMaps.putIfNotEmpty(spec, "config", ConfigCarryOver.of(settings, keys, notes));
     var resources =
         fields
             .take("pod.resources", ResourceRequirements.class)
             .orElseGet(ResourceRequirements::new);
     var jvm = new JvmCarryOver(settings.jvmOptions(), resources, new DataSize(0, 0, 0), notes);
-    putIfNotEmpty(spec, "jvm", jvm.jvm());
+    SpecMaps.putIfNotEmpty(spec, "jvm", jvm.jvm());
     spec.put("pod", pod.pod(jvm.resources()));
     fields
         .take("image", JsonNode.class)
@@ -124,12 +124,6 @@ public final class PravegaCarryOver {
     var remaining = fields.remainingPaths();
     if (!remaining.isEmpty()) {
       notes.add(String.join(", ", remaining) + NO_EQUIVALENT);
-    }
-  }
-
-  static void putIfNotEmpty(Map<String, Object> parent, String key, Map<String, ?> value) {
-    if (!value.isEmpty()) {
-      parent.put(key, value);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.quorate.carryover;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.ensemble.planner.adoption.PravegaOperator;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.Role;
@@ -96,7 +97,7 @@ final class PravegaPodCarryOver {
             notes.add("spec.pod.terminationGracePeriodSeconds: raised to " + MIN_GRACE_SECONDS);
           }
         });
-    PravegaCarryOver.putIfNotEmpty(pod, "template", template());
+    SpecMaps.putIfNotEmpty(pod, "template", template());
     return pod;
   }
 
@@ -106,10 +107,10 @@ final class PravegaPodCarryOver {
     var sourceLabels = new TreeMap<>(Map.of("release", name));
     sourceLabels.putAll(fields.takeMap("labels"));
     sourceLabels.putAll(fields.takeMap("pod.labels"));
-    sourceLabels.putAll(Map.of("app", name, "kind", "ZookeeperMember"));
+    sourceLabels.putAll(Map.ofEntries(Map.entry("app", name), PravegaOperator.POD_LABEL));
     var labels = withoutOmittedKeys("pod labels", sourceLabels);
     pod.put("labels", labels);
-    PravegaCarryOver.putIfNotEmpty(
+    SpecMaps.putIfNotEmpty(
         pod,
         "annotations",
         withoutOmittedKeys("pod annotations", fields.takeMap("pod.annotations")));

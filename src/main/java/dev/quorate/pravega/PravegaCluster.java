@@ -1,6 +1,7 @@
 package dev.quorate.pravega;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.ensemble.planner.adoption.PravegaOperator;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -15,8 +16,8 @@ import java.util.Optional;
  * The {@code ZookeeperCluster} of pravega's and adobe's operators. Its content is a JSON tree,
  * because the two differ in their fields, and the operator must name those that it does not know.
  */
-@Group("zookeeper.pravega.io")
-@Version("v1beta1")
+@Group(PravegaOperator.GROUP)
+@Version(PravegaOperator.VERSION)
 @Kind("ZookeeperCluster")
 @Plural("zookeeperclusters")
 @Singular("pravegacluster") // only names the controller in metrics

@@ -1,5 +1,6 @@
 package dev.quorate.pravega;
 
+import dev.quorate.ensemble.planner.adoption.PravegaOperator;
 import dev.quorate.model.Labels;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -15,9 +16,6 @@ import java.util.stream.Stream;
 
 /** The objects that pravega's operator has left behind for one resource. */
 record PravegaObjects(KubernetesClient client, PravegaCluster resource) {
-  /** Pravega's operator deletes the PVCs before it removes this finalizer. */
-  private static final String FINALIZER = "cleanUpZookeeperPVC";
-
   private String name() {
     return resource.getMetadata().getName();
   }
@@ -77,9 +75,9 @@ record PravegaObjects(KubernetesClient client, PravegaCluster resource) {
 
   /** Removes the finalizer without deleting a volume, and returns whether the resource had it. */
   boolean removeFinalizer() {
-    boolean isPresent = resource.getFinalizers().contains(FINALIZER);
+    boolean isPresent = resource.getFinalizers().contains(PravegaOperator.FINALIZER);
     if (isPresent) {
-      new ObjectWriter(client).removeFinalizer(resource, FINALIZER);
+      new ObjectWriter(client).removeFinalizer(resource, PravegaOperator.FINALIZER);
     }
     return isPresent;
   }

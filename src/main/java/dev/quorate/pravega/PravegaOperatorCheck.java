@@ -21,62 +21,70 @@ final class PravegaOperatorCheck {
   /** Two controllers that answer each other's writes at once would flood the API server. */
   private static final Duration PAUSE_BEFORE_NEXT_MARKER = Duration.ofSeconds(10);
 
-  private static final ConditionValue RUNNING =
-      ConditionValue.ofFalse(
-          Reason.PRAVEGA_OPERATOR_RUNNING,
-          "pravega's or adobe's operator still reconciles this resource, so Quorate has changed nothing; scale the Deployment of that operator to 0, and keep its CRD");
-  private static final ConditionValue CHECKING =
-      ConditionValue.ofFalse(
-          Reason.CHECKING_PRAVEGA_OPERATOR,
-          "waiting up to %d s to see whether pravega's operator still reconciles this resource"
-              .formatted(QUIET_PERIOD.toSeconds()));
-  private static final ConditionValue UPGRADING =
-      ConditionValue.ofFalse(
-          Reason.ADOPTION_HELD,
-          "pravega's operator reports an unfinished or failed upgrade, during which Quorate cannot see whether it runs; let that operator finish or revert the upgrade first");
+  /** The result so far, which the condition {@code PravegaOperatorStopped} stores as its reason. */
+  private enum State {
+    CHECKING(
+        Reason.CHECKING_PRAVEGA_OPERATOR,
+        "waiting up to %d s to see whether pravega's operator still reconciles this resource"
+            .formatted(QUIET_PERIOD.toSeconds())),
+    RUNNING(
+        Reason.PRAVEGA_OPERATOR_RUNNING,
+        "pravega's or adobe's operator still reconciles this resource, so Quorate has changed nothing; scale the Deployment of that operator to 0, and keep its CRD"),
+    UPGRADING(
+        Reason.ADOPTION_HELD,
+        "pravega's operator reports an unfinished or failed upgrade, during which Quorate cannot see whether it runs; let that operator finish or revert the upgrade first"),
+    STOPPED(Reason.AS_EXPECTED, "");
+
+    private final Reason reason;
+    private final String message;
+
+    State(Reason reason, String message) {
+      this.reason = reason;
+      this.message = message;
+    }
+
+    static Optional<State> readFrom(PravegaStatus status) {
+      var reason = status.find(PravegaStatus.OPERATOR_STOPPED).map(PravegaStatus.Condition::reason);
+      return Stream.of(values())
+          .filter(state -> reason.equals(Optional.of(state.reason.text())))
+          .findFirst();
+    }
+  }
 
   private PravegaOperatorCheck() {}
 
   /** Advances the check in the status. Returns empty if pravega's operator has stopped. */
   static Optional<ConditionValue> findBlocker(PravegaStatus status, boolean hasStatefulSet) {
-    var blocker = evaluate(status, hasStatefulSet);
-    status.set(
-        PravegaStatus.OPERATOR_STOPPED,
-        blocker.isEmpty(),
-        blocker.map(ConditionValue::reason).orElse(Reason.AS_EXPECTED).text(),
-        "");
-    return blocker;
+    var state = advance(status, hasStatefulSet ? QUIET_PERIOD : QUIET_PERIOD_WITHOUT_STATEFUL_SET);
+    status.set(PravegaStatus.OPERATOR_STOPPED, state == State.STOPPED, state.reason.text(), "");
+    return state == State.STOPPED
+        ? Optional.empty()
+        : Optional.of(ConditionValue.ofFalse(state.reason, state.message));
   }
 
-  private static Optional<ConditionValue> evaluate(PravegaStatus status, boolean hasStatefulSet) {
-    if (Stream.of("Upgrading", "Error")
-        .anyMatch(type -> status.find(type).filter(PravegaStatus.Condition::isTrue).isPresent())) {
-      return Optional.of(UPGRADING);
+  private static State advance(PravegaStatus status, Duration quietPeriod) {
+    if (status.isTrue("Upgrading") || status.isTrue("Error")) {
+      return State.UPGRADING;
     }
-    var result =
-        status
-            .find(PravegaStatus.OPERATOR_STOPPED)
-            .filter(condition -> !UPGRADING.reason().text().equals(condition.reason()));
+    var previous = State.readFrom(status).filter(state -> state != State.UPGRADING);
     var podsReady = status.find(PravegaStatus.PODS_READY);
-    var marker = podsReady.filter(condition -> PravegaStatus.MARKER.equals(condition.reason()));
-    if (marker.isPresent() && result.isPresent()) {
-      boolean wasRunning = RUNNING.reason().text().equals(result.get().reason());
-      boolean isQuiet =
-          result.get().isTrue()
-              || status.isOlderThan(
-                  marker.get(), hasStatefulSet ? QUIET_PERIOD : QUIET_PERIOD_WITHOUT_STATEFUL_SET);
-      return Optional.of(wasRunning ? RUNNING : CHECKING).filter(_ -> !isQuiet);
+    if (previous.isEmpty() || podsReady.isEmpty()) {
+      placeMarker(status);
+      return previous.isEmpty() ? State.CHECKING : State.RUNNING;
     }
-    if (result.isEmpty()
-        || podsReady
-            .filter(condition -> !status.isOlderThan(condition, PAUSE_BEFORE_NEXT_MARKER))
-            .isEmpty()) {
-      status.set(
-          PravegaStatus.PODS_READY,
-          podsReady.filter(PravegaStatus.Condition::isTrue).isPresent(),
-          PravegaStatus.MARKER,
-          "");
+    if (PravegaStatus.MARKER.equals(podsReady.get().reason())) {
+      return status.isOlderThan(podsReady.get(), quietPeriod) ? State.STOPPED : previous.get();
     }
-    return Optional.of(result.isEmpty() ? CHECKING : RUNNING);
+    if (status.isOlderThan(podsReady.get(), PAUSE_BEFORE_NEXT_MARKER)) {
+      placeMarker(status);
+    }
+    return State.RUNNING;
+  }
+
+  private static void placeMarker(PravegaStatus status) {
+    boolean arePodsReady = status.isTrue(PravegaStatus.PODS_READY);
+    // Only a change updates the time of a condition, and an old marker may still be there.
+    status.set(PravegaStatus.PODS_READY, arePodsReady, "", "");
+    status.set(PravegaStatus.PODS_READY, arePodsReady, PravegaStatus.MARKER, "");
   }
 }

@@ -3,6 +3,7 @@ package dev.quorate.pravega;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.carryover.InvalidFieldException;
 import dev.quorate.carryover.PravegaCarryOver;
+import dev.quorate.ensemble.planner.adoption.PravegaOperator;
 import dev.quorate.ensemble.validation.EnsembleValidator;
 import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
@@ -19,6 +20,7 @@ import dev.quorate.runtime.write.EventPublisher;
 import dev.quorate.runtime.write.ObjectWriter;
 import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
 import dev.quorate.zookeeper.Login;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -52,13 +54,22 @@ import org.slf4j.LoggerFactory;
 public final class PravegaReconciler implements Reconciler<PravegaCluster> {
   /** Completes the log message for a missing CRD. */
   public static final String CRD_REMEDY =
-      "you install the CRD zookeeperclusters.zookeeper.pravega.io, which comes with Solr's operator and with pravega's, but not with Quorate";
+      "you install the CRD "
+          + PravegaOperator.RESOURCES
+          + ", which comes with Solr's operator and with pravega's, but not with Quorate";
 
   private static final Logger LOG = LoggerFactory.getLogger(PravegaReconciler.class);
   private static final int HTTP_UNPROCESSABLE = 422;
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration RETRY_AFTER_REJECTION = Duration.ofSeconds(30);
+
+  private static final ConditionValue NAME_CONFLICT =
+      ConditionValue.ofFalse(
+          Reason.NAME_CONFLICT,
+          "a Quorate ZookeeperCluster with this name exists, and does not belong to this resource; wait if it is being deleted, or use a different name");
 
   private final Dependencies dependencies;
+  private final TakeoverCheck takeoverCheck;
   private final KubernetesClient client;
 
   /**
@@ -77,6 +88,10 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
   public PravegaReconciler(Dependencies dependencies) {
     this.dependencies = dependencies;
     this.client = dependencies.client();
+    this.takeoverCheck =
+        new TakeoverCheck(
+            client,
+            servers -> dependencies.admin().openTreeSession(servers, new Login.Anonymous()));
   }
 
   @Override
@@ -118,59 +133,85 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
       }
       return POLL_INTERVAL;
     }
-    if (owned.isPresent()) {
-      status.copyMembers(owned.get());
-      return update(resource, owned.get(), status);
+    owned.ifPresent(status::copyMembers);
+    try {
+      if (owned.isPresent()) {
+        update(resource, owned.get(), status);
+        return ResourceRequeueDelays.STEADY_STATE;
+      }
+      var blocker = create(resource, existing, status);
+      blocker.ifPresent(status::block);
+      // The check of a takeover reads the whole tree.
+      return blocker.filter(cause -> cause.reason() == Reason.ADOPTION_HELD).isPresent()
+          ? ResourceRequeueDelays.STEADY_STATE
+          : POLL_INTERVAL;
+    } catch (InvalidFieldException e) {
+      status.block(ConditionValue.invalidSpec(e.getMessage()));
+      return ResourceRequeueDelays.STEADY_STATE;
+    } catch (KubernetesClientException e) {
+      status.block(explain(e).orElseThrow(() -> e));
+      return RETRY_AFTER_REJECTION;
     }
-    var blocker = create(resource, existing, status);
-    blocker.ifPresent(status::block);
-    // The check of a takeover reads the whole tree.
-    return blocker.filter(cause -> cause.reason() == Reason.ADOPTION_HELD).isPresent()
-        ? ResourceRequeueDelays.STEADY_STATE
-        : POLL_INTERVAL;
   }
 
+  /** Returns empty for an error that a retry may fix. */
+  private static Optional<ConditionValue> explain(KubernetesClientException e) {
+    if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+      return Optional.of(
+          ConditionValue.ofFalse(
+              Reason.API_REFUSED,
+              ApiRejection.message(e)
+                  + (ApiRejection.message(e).contains("ownerRef")
+                      ? "; grant the operator the permissions in deploy/openshift"
+                      : "; check the operator's permissions in deploy/pravega-api, and your admission policies")));
+    }
+    // The API server answers an unknown field with the code 500.
+    return e.getCode() == HTTP_UNPROCESSABLE
+            || String.valueOf(e.getMessage()).contains("failed to create typed patch object")
+        ? Optional.of(rejected(ApiRejection.message(e)))
+        : Optional.empty();
+  }
+
+  /** Creates the owned cluster, or returns why it cannot be created yet. */
   private Optional<ConditionValue> create(
       PravegaCluster resource, Optional<ZookeeperCluster> existing, PravegaStatus status) {
     var objects = new PravegaObjects(client, resource);
     var statefulSet = objects.findStatefulSet();
     var otherOperator = PravegaOperatorCheck.findBlocker(status, statefulSet.isPresent());
     if (existing.filter(cluster -> !isRestoredWithoutOwner(cluster)).isPresent()) {
-      return Optional.of(
-          ConditionValue.ofFalse(
-              Reason.NAME_CONFLICT,
-              "a Quorate ZookeeperCluster with this name exists, and does not belong to this resource; wait if it is being deleted, or use a different name"));
+      return Optional.of(NAME_CONFLICT);
     }
-    try {
-      var defaults = dependencies.defaults().get();
-      var desired =
-          convert(
-              resource,
-              existing
-                  .map(PravegaReconciler::hasRootFiles)
-                  .orElseGet(() -> !defaults.assignedUsers().orElse(false) && objects.hasVolumes()),
-              status);
-      var typed =
-          client
-              .getKubernetesSerialization()
-              .convertValue(desired.manifest(), ZookeeperCluster.class);
-      var check =
-          new TakeoverCheck(
-              client,
-              servers -> dependencies.admin().openTreeSession(servers, new Login.Anonymous()));
-      return switch (new EnsembleValidator(dependencies.tables())
-          .validate(typed, new ValidationContext(defaults, Optional.empty()))) {
-        case ValidationResult.Invalid invalid ->
-            Optional.of(rejected(invalid.violations().getFirst().message()));
-        case ValidationResult.Valid valid ->
-            otherOperator
-                .or(() ->
-                    statefulSet.flatMap(set -> check.findBlocker(resource, set, valid.ensemble())))
-                .or(() -> apply(desired, status));
-      };
-    } catch (InvalidFieldException e) {
-      return Optional.of(ConditionValue.invalidSpec(e.getMessage()));
+    boolean keepsRoot =
+        existing
+            .map(PravegaReconciler::hasRootFiles)
+            .orElseGet(() ->
+                !dependencies.defaults().get().assignedUsers().orElse(false)
+                    && objects.hasVolumes());
+    var desired = convert(resource, keepsRoot, status);
+    var blocker =
+        switch (validate(desired)) {
+          case ValidationResult.Invalid invalid ->
+              Optional.of(rejected(invalid.violations().getFirst().message()));
+          case ValidationResult.Valid valid ->
+              otherOperator.or(() ->
+                  statefulSet.flatMap(
+                      set -> takeoverCheck.findBlocker(resource, set, valid.ensemble())));
+        };
+    if (blocker.isEmpty()) {
+      apply(desired, status);
     }
+    return blocker;
+  }
+
+  private ValidationResult validate(DesiredCluster desired) {
+    return new EnsembleValidator(dependencies.tables())
+        .validate(
+            toCluster(desired.manifest()),
+            new ValidationContext(dependencies.defaults().get(), Optional.empty()));
+  }
+
+  private ZookeeperCluster toCluster(GenericKubernetesResource manifest) {
+    return client.getKubernetesSerialization().convertValue(manifest, ZookeeperCluster.class);
   }
 
   /** Backup tools such as Velero restore objects without their owner references. */
@@ -184,7 +225,7 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
     return cluster.getMetadata().getAnnotations().containsKey(DesiredCluster.ROOT_FILES);
   }
 
-  private Duration update(PravegaCluster resource, ZookeeperCluster owned, PravegaStatus status) {
+  private void update(PravegaCluster resource, ZookeeperCluster owned, PravegaStatus status) {
     var objects = new PravegaObjects(client, resource);
     boolean isReady =
         PravegaStatus.findCurrentReady(owned)
@@ -201,26 +242,19 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
               "pravega's finalizer was added again, so that operator may be running; it cannot change the members or their PVCs, but scale its Deployment to 0"));
     }
     if (resource.requestsRestart()) {
-      var writer = new ObjectWriter(client);
-      // The value identifies the request, so repeating this step causes no second restart.
-      writer.mergePatch(
-          owned,
-          Map.of(
-              "metadata",
-              Map.of(
-                  "annotations",
-                  Map.of(
-                      Labels.RESTART_AT, "generation-" + resource.getMetadata().getGeneration()))));
-      writer.mergePatch(resource, Map.of("spec", Map.of("triggerRollingRestart", false)));
+      forwardRestartRequest(resource, owned);
     }
-    try {
-      if (!owned.isMarkedForDeletion()) {
-        apply(convert(resource, hasRootFiles(owned), status), status).ifPresent(status::block);
-      }
-    } catch (InvalidFieldException e) {
-      status.block(ConditionValue.invalidSpec(e.getMessage()));
+    if (!owned.isMarkedForDeletion()) {
+      apply(convert(resource, hasRootFiles(owned), status), status);
     }
-    return ResourceRequeueDelays.STEADY_STATE;
+  }
+
+  /** The generation identifies the request, so repeating this step causes no second restart. */
+  private void forwardRestartRequest(PravegaCluster resource, ZookeeperCluster owned) {
+    var request = Map.of(Labels.RESTART_AT, "generation-" + resource.getMetadata().getGeneration());
+    var writer = new ObjectWriter(client);
+    writer.mergePatch(owned, Map.of("metadata", Map.of("annotations", request)));
+    writer.mergePatch(resource, Map.of("spec", Map.of("triggerRollingRestart", false)));
   }
 
   private DesiredCluster convert(PravegaCluster resource, boolean keepsRoot, PravegaStatus status) {
@@ -239,24 +273,11 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
     return desired;
   }
 
-  /** Returns why the API server rejected the cluster. */
-  private Optional<ConditionValue> apply(DesiredCluster desired, PravegaStatus status) {
-    try {
-      var applied =
-          new ObjectWriter(client)
-              .apply(DesiredCluster.KIND, desired.manifest(), DesiredCluster.FIELD_MANAGER);
-      status.copyReady(
-          client.getKubernetesSerialization().convertValue(applied, ZookeeperCluster.class));
-      return Optional.empty();
-    } catch (KubernetesClientException e) {
-      // The API server answers an unknown field with the code 500.
-      if (e.getCode() == HTTP_UNPROCESSABLE
-          || e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
-          || String.valueOf(e.getMessage()).contains("failed to create typed patch object")) {
-        return Optional.of(rejected(ApiRejection.message(e)));
-      }
-      throw e;
-    }
+  private void apply(DesiredCluster desired, PravegaStatus status) {
+    var applied =
+        new ObjectWriter(client)
+            .apply(DesiredCluster.KIND, desired.manifest(), DesiredCluster.FIELD_MANAGER);
+    status.copyReady(toCluster(applied));
   }
 
   private static ConditionValue rejected(String cause) {

@@ -75,6 +75,10 @@ final class PravegaStatus {
     return Optional.ofNullable(conditions.get(type));
   }
 
+  boolean isTrue(String type) {
+    return find(type).filter(Condition::isTrue).isPresent();
+  }
+
   /** Returns whether a condition has not been updated for this long. */
   boolean isOlderThan(Condition condition, Duration age) {
     return BackupStorageRules.parseTime(Objects.toString(condition.lastUpdateTime(), ""))
@@ -113,7 +117,8 @@ final class PravegaStatus {
 
   void reportIgnored(List<String> notes) {
     String message =
-        "these settings have no effect, or a different one: " + String.join(". ", notes);
+        "these settings have no effect, or a different one: %s. To set a field of Quorate's spec, use the annotation %s"
+            .formatted(String.join(". ", notes), DesiredCluster.SPEC);
     if (notes.isEmpty()) {
       conditions.remove(FIELDS_IGNORED);
     } else if (set(FIELDS_IGNORED, true, Reason.FIELDS_IGNORED.text(), message)) {

@@ -1,5 +1,7 @@
 package dev.quorate.pravega;
 
+import dev.quorate.ensemble.planner.adoption.PravegaOperator;
+import dev.quorate.model.DataSize;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.HostName;
 import dev.quorate.model.Labels;
@@ -9,7 +11,6 @@ import dev.quorate.runtime.resource.ConditionValue;
 import dev.quorate.zookeeper.RequestFailedException;
 import dev.quorate.zookeeper.TreeSession;
 import dev.quorate.zookeeper.TreeSurvey;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -41,7 +42,11 @@ record TakeoverCheck(KubernetesClient client, ZooKeeperSessions sessions) {
   Optional<ConditionValue> findBlocker(
       PravegaCluster resource, StatefulSet statefulSet, Ensemble ensemble) {
     var spec = statefulSet.getSpec();
-    if (!"ZookeeperMember".equals(spec.getTemplate().getMetadata().getLabels().get("kind"))) {
+    if (!spec.getTemplate()
+        .getMetadata()
+        .getLabels()
+        .entrySet()
+        .contains(PravegaOperator.POD_LABEL)) {
       return Optional.of(
           ConditionValue.ofFalse(
               Reason.NAME_CONFLICT,
@@ -72,33 +77,36 @@ record TakeoverCheck(KubernetesClient client, ZooKeeperSessions sessions) {
       return waiting("no pod is ready");
     }
     try (var session = sessions.open(servers)) {
-      return evaluate(TreeSurvey.of(session), resource, ensemble);
+      var survey = TreeSurvey.of(session);
+      return checkAcls(survey, resource)
+          .or(() -> checkHeap(survey.size(), ensemble.jvm().heapMebibytes()));
     } catch (RequestFailedException e) {
       return waiting(e.getMessage());
     }
   }
 
-  static Optional<ConditionValue> evaluate(
-      TreeSurvey survey, PravegaCluster resource, Ensemble ensemble) {
-    var names = ensemble.names();
-    if (survey.restricted().isPresent() && !resource.hasFlag(ENFORCE_ACLS)) {
-      return held(
-          ("pravega's servers ignore ACLs, but Quorate enforces them, and znodes such as %s have one that restricts access. Check that"
-                  + " your clients log in (for Solr: zookeeperRef.provided.acl), and then run: kubectl -n %s annotate %s %s %s=true")
-              .formatted(
-                  survey.restricted().get(),
-                  names.namespace(),
-                  HasMetadata.getFullResourceName(PravegaCluster.class),
-                  names.cluster(),
-                  ENFORCE_ACLS));
-    }
-    return survey.size().heapBytes() * MIN_HEAP_FACTOR
-            > ensemble.jvm().heapMebibytes() * (double) MEBIBYTE
+  private static Optional<ConditionValue> checkAcls(TreeSurvey survey, PravegaCluster resource) {
+    return survey
+        .restricted()
+        .filter(_ -> !resource.hasFlag(ENFORCE_ACLS))
+        .flatMap(path ->
+            held(
+                ("pravega's servers ignore ACLs, but Quorate enforces them, and znodes such as %s have one that restricts access. Check that"
+                        + " your clients log in (for Solr: zookeeperRef.provided.acl), and then run: kubectl -n %s annotate %s %s %s=true")
+                    .formatted(
+                        path,
+                        resource.getMetadata().getNamespace(),
+                        PravegaOperator.RESOURCES,
+                        resource.getMetadata().getName(),
+                        ENFORCE_ACLS)));
+  }
+
+  static Optional<ConditionValue> checkHeap(DataSize size, long heapMebibytes) {
+    return size.heapBytes() * MIN_HEAP_FACTOR > heapMebibytes * (double) MEBIBYTE
         ? held(
-            "the data does not fit into the members' heap of %d MiB; set the variable ZK_SERVER_HEAP in spec.pod.env to at least %d"
+            "the data does not fit into the members' heap of %d MiB; set the variable ZK_SERVER_HEAP in spec.pod.env (for Solr: zookeeperPodPolicy.env) to at least %d"
                 .formatted(
-                    ensemble.jvm().heapMebibytes(),
-                    Math.ceilDiv(survey.size().recommendedHeapBytes(), 256 * MEBIBYTE) * 256))
+                    heapMebibytes, Math.ceilDiv(size.recommendedHeapBytes(), 256 * MEBIBYTE) * 256))
         : Optional.empty();
   }
 

@@ -2,6 +2,7 @@ package dev.quorate.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.ensemble.planner.adoption.PravegaOperator;
 import dev.quorate.model.Labels;
 import dev.quorate.scenario.PravegaEnsemble;
 import dev.quorate.testing.Eventually;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PravegaApiServerIT {
-  private static final String KIND = "zookeeperclusters.zookeeper.pravega.io";
+  private static final String KIND = PravegaOperator.RESOURCES;
   private static final String NAME = "catalog-of-the-european-shops-solrcloud-zookeeper";
 
   @AutoClose private ControlPlaneCluster cluster;
@@ -34,16 +35,11 @@ class PravegaApiServerIT {
   @BeforeAll
   void start() {
     cluster = ControlPlaneCluster.start();
-    cluster.kubectl(
-        "apply",
-        "-f",
-        "deploy/pravega-api",
-        "-f",
-        "deploy/openshift",
-        "-f",
-        "src/test/resources/pravega/crd.yaml");
-    cluster.kubectl("wait", "--for=condition=Established", "crd/" + KIND);
+    cluster.kubectl("apply", "-f", "deploy/pravega-api");
     cluster.startOperator(Duration.ofSeconds(5), Map.of("QUORATE_PRAVEGA_API", "true"));
+    Eventually.passes(() -> assertThat(cluster.operatorLog()).contains("install the CRD " + KIND));
+    cluster.kubectl("apply", "-f", "src/test/resources/pravega/crd.yaml");
+    cluster.kubectl("wait", "--for=condition=Established", "crd/" + KIND);
   }
 
   private String get(String name, String path) {
@@ -113,8 +109,47 @@ class PravegaApiServerIT {
     deleteAndAwaitCleanup(NAME);
   }
 
+  /** The end-to-end tests of Solr's operator create this resource, and wait for readyReplicas. */
   @Test
   @Order(2)
+  void singleEphemeralMemberServesAndTakesExtraSettingsAndRestartRequests() {
+    cluster.kubectlWithInput(
+        """
+        apiVersion: zookeeper.pravega.io/v1beta1
+        kind: ZookeeperCluster
+        metadata: {name: shared}
+        spec: {replicas: 1, storageType: Ephemeral}
+        """,
+        "create",
+        "-f",
+        "-");
+    annotateSpec("jvm: {heap: [1]}");
+    awaitReady("shared", "InvalidSpec", "jvm.heap");
+    annotateSpec("{verison: 3.9.6}");
+    awaitReady("shared", "InvalidSpec", "verison");
+    annotateSpec("{jvm: {heap: 96Mi}, rollout: {canarySoakSeconds: 1}}");
+    awaitReady("shared", "EnsembleReady");
+    assertThat(get("shared", "{.status.readyReplicas}")).isEqualTo("1");
+    assertThat(cluster.kubectl("get", "zkc", "shared", "-o", "jsonpath={.spec.jvm.heap}"))
+        .isEqualTo("96Mi");
+    var pod = cluster.client().pods().inNamespace("default").withName("shared-0");
+    String uid = pod.require().getMetadata().getUid();
+
+    patch("shared", "{\"spec\": {\"triggerRollingRestart\": true}}");
+
+    await("shared", () -> assertThat(pod.require().getMetadata().getUid()).isNotEqualTo(uid));
+    awaitReady("shared", "EnsembleReady");
+    assertThat(get("shared", "{.spec.triggerRollingRestart}")).isEqualTo("false");
+    deleteAndAwaitCleanup("shared");
+  }
+
+  private void annotateSpec(String yaml) {
+    cluster.kubectl(
+        "annotate", "--overwrite", KIND, "shared", "zookeeper.quorate.dev/spec=" + yaml);
+  }
+
+  @Test
+  @Order(3)
   @SuppressWarnings("try")
   void runningEnsembleIsTakenOverOnceItsOperatorHasStoppedAndItsAclsAreConfirmed()
       throws Exception {
@@ -149,7 +184,9 @@ class PravegaApiServerIT {
     assertThat(pravega.pvcsDeletableByPravega()).hasSize(3);
 
     cluster.kubectl("annotate", KIND, "zk", "zookeeper.quorate.dev/enforce-acls=true");
-
+    // This API server enforces the permissions for owner references.
+    awaitReady("zk", "ApiRefused", "deploy/openshift");
+    cluster.kubectl("apply", "-f", "deploy/openshift");
     awaitReady("zk", "EnsembleReady");
     assertThat(pravega.pods())
         .allMatch(pod -> pod.getMetadata().getAnnotations().containsKey(Labels.REVISION));
@@ -163,6 +200,6 @@ class PravegaApiServerIT {
     deleteAndAwaitCleanup("zk");
     assertThat(cluster.operatorRequests())
         .filteredOn(request -> request.statusCode() == 403)
-        .isEmpty();
+        .allMatch(request -> request.resource().equals("poddisruptionbudgets"));
   }
 }

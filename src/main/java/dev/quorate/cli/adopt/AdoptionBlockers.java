@@ -93,7 +93,8 @@ final class AdoptionBlockers {
     for (var owner : owners) {
       blockers.add(
           owner.getKind().equals("SolrCloud")
-              ? ("The SolrCloud %1$s owns the source, and Solr's operator would recreate it. First set"
+              ? ("The SolrCloud %1$s owns the source, and Solr's operator would recreate it. To keep it that way, let the operator take the"
+                      + " ensemble over with the Helm value pravegaApi.enabled=true; see docs/how-to/solr-operator.md. To separate the two, first set"
                       + " spec.zookeeperRef.connectionInfo in the SolrCloud to the internalConnectionString and chroot in its"
                       + " status.zookeeperConnectionInfo, which restarts Solr. Then remove the owner reference: kubectl -n %2$s patch"
                       + " zookeeperclusters.zookeeper.pravega.io %3$s --type=merge -p '{\"metadata\":{\"ownerReferences\":null}}'")

@@ -5,6 +5,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.carryover.ConfigCarryOver;
 import dev.quorate.carryover.JvmCarryOver;
 import dev.quorate.carryover.PravegaCarryOver;
+import dev.quorate.carryover.SpecMaps;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
 import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.SourceInstaller;
@@ -63,7 +64,7 @@ public record AdoptionManifest(
     Map<String, Object> spec =
         mode.inPlace() ? inPlaceSpec(source, credentials, tables) : migrationSpec(source);
     spec.put("storage", storage(source, mode));
-    putIfNotEmpty(spec, "config", config);
+    SpecMaps.putIfNotEmpty(spec, "config", config);
     addJvmAndPod(spec, source, mode, json, notes);
     source
         .objects()
@@ -200,7 +201,8 @@ public record AdoptionManifest(
                 .findFirst()
                 .orElse(new DataSize(0, 0, 0)),
             notes);
-    putIfNotEmpty(spec, "jvm", jvm.jvm());
+    jvm.noteHeap();
+    SpecMaps.putIfNotEmpty(spec, "jvm", jvm.jvm());
     Map<String, Object> pod = new LinkedHashMap<>();
     Optional.of(jvm.resources())
         .filter(resources -> !resources.equals(new ResourceRequirements()))
@@ -208,7 +210,7 @@ public record AdoptionManifest(
     source
         .objects()
         .ifPresent(objects -> pod.putAll(new PodCarryOver(objects, mode, json, notes).pod()));
-    putIfNotEmpty(spec, "pod", pod);
+    SpecMaps.putIfNotEmpty(spec, "pod", pod);
   }
 
   /** Handles the fields of the Pravega resource that do not show in its StatefulSet. */
@@ -224,12 +226,6 @@ public record AdoptionManifest(
     if ("Delete".equals(resource.get("spec", "persistence", "reclaimPolicy"))) {
       notes.add(
           "reclaimPolicy Delete: the PVCs are retained; set spec.storage.retention when you no longer need a rollback");
-    }
-  }
-
-  static void putIfNotEmpty(Map<String, Object> spec, String key, Map<String, ?> value) {
-    if (!value.isEmpty()) {
-      spec.put(key, value);
     }
   }
 

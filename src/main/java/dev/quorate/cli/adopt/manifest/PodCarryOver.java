@@ -3,6 +3,7 @@ package dev.quorate.cli.adopt.manifest;
 import com.fasterxml.jackson.core.type.TypeReference;
 import dev.quorate.carryover.MetadataKeys;
 import dev.quorate.carryover.PlacementCarryOver;
+import dev.quorate.carryover.SpecMaps;
 import dev.quorate.cli.adopt.source.SourceInstaller;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.adopt.source.StatefulSetSettings;
@@ -74,8 +75,8 @@ record PodCarryOver(
     Map<String, Object> pod = new LinkedHashMap<>();
     COPIED.stream().filter(fields::containsKey).forEach(key -> pod.put(key, fields.get(key)));
     var labels = labels();
-    AdoptionManifest.putIfNotEmpty(pod, "labels", labels);
-    AdoptionManifest.putIfNotEmpty(
+    SpecMaps.putIfNotEmpty(pod, "labels", labels);
+    SpecMaps.putIfNotEmpty(
         pod,
         "annotations",
         without(

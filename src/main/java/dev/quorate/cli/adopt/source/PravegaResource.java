@@ -1,5 +1,6 @@
 package dev.quorate.cli.adopt.source;
 
+import dev.quorate.ensemble.planner.adoption.PravegaOperator;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -9,13 +10,13 @@ import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 /** Addresses the custom resource of the Pravega operator. Adobe's operator uses the same kind. */
 public final class PravegaResource {
   /** The API version of the resource. */
-  public static final String API_VERSION = "zookeeper.pravega.io/v1beta1";
+  public static final String API_VERSION = PravegaOperator.GROUP + "/" + PravegaOperator.VERSION;
 
   /** The kind, for requests without a Java class. */
   public static final ResourceDefinitionContext KIND =
       new ResourceDefinitionContext.Builder()
-          .withGroup("zookeeper.pravega.io")
-          .withVersion("v1beta1")
+          .withGroup(PravegaOperator.GROUP)
+          .withVersion(PravegaOperator.VERSION)
           .withKind("ZookeeperCluster")
           .withPlural("zookeeperclusters")
           .withNamespaced(true)

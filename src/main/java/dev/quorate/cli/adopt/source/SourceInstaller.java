@@ -1,6 +1,7 @@
 package dev.quorate.cli.adopt.source;
 
 import dev.quorate.carryover.ServerSettings;
+import dev.quorate.ensemble.planner.adoption.PravegaOperator;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -42,8 +43,13 @@ public enum SourceInstaller {
   public static SourceInstaller of(StatefulSet statefulSet) {
     var server = StatefulSetSettings.serverContainer(statefulSet);
     var mounts = server.getVolumeMounts().stream().map(VolumeMount::getMountPath).toList();
-    if ("ZookeeperMember"
-        .equals(statefulSet.getSpec().getTemplate().getMetadata().getLabels().get("kind"))) {
+    if (statefulSet
+        .getSpec()
+        .getTemplate()
+        .getMetadata()
+        .getLabels()
+        .entrySet()
+        .contains(PravegaOperator.POD_LABEL)) {
       return PRAVEGA;
     }
     if (hasVariable(server, "SERVER_ID_OFFSET")) {

@@ -4,6 +4,7 @@ import dev.quorate.cli.adopt.source.PravegaResource;
 import dev.quorate.cli.adopt.source.SourceInstaller;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.adopt.source.SourcePreparation;
+import dev.quorate.ensemble.planner.adoption.PravegaOperator;
 import dev.quorate.model.Labels;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -71,9 +72,9 @@ record PravegaOwnership(Steps steps, StatefulSet statefulSet) {
     steps.await(() -> {
       // That operator may be gone. Kubernetes' own finalizer must stay, because it keeps the pods.
       Optional.ofNullable(resource.get())
-          .filter(live -> live.getFinalizers().stream().anyMatch(PravegaOwnership::isPravegas))
+          .filter(live -> live.getFinalizers().contains(PravegaOperator.FINALIZER))
           .ifPresent(live -> {
-            live.getMetadata().getFinalizers().removeIf(PravegaOwnership::isPravegas);
+            live.getMetadata().getFinalizers().remove(PravegaOperator.FINALIZER);
             steps
                 .client()
                 .genericKubernetesResources(PravegaResource.KIND)
@@ -84,10 +85,6 @@ record PravegaOwnership(Steps steps, StatefulSet statefulSet) {
           });
       return Optional.ofNullable(resource.get()).map(_ -> "the Pravega resource is being deleted");
     });
-  }
-
-  private static boolean isPravegas(String finalizer) {
-    return finalizer.equals("cleanUpZookeeperPVC");
   }
 
   private String toJson(GenericKubernetesResource owner) {

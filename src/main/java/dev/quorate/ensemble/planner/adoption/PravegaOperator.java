@@ -2,13 +2,22 @@ package dev.quorate.ensemble.planner.adoption;
 
 import dev.quorate.model.ResourceNames;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Describes the custom resource of the Pravega ZooKeeper operator, from which an ensemble can be
  * taken over ({@code spec.adopt}). Adobe's operator uses the same kind.
  */
 public final class PravegaOperator {
-  public static final String RESOURCES = "zookeeperclusters.zookeeper.pravega.io";
+  public static final String GROUP = "zookeeper.pravega.io";
+  public static final String VERSION = "v1beta1";
+  public static final String RESOURCES = "zookeeperclusters." + GROUP;
+
+  /** That operator deletes the PVCs before it removes this finalizer from a resource. */
+  public static final String FINALIZER = "cleanUpZookeeperPVC";
+
+  /** That operator gives each of its pods this label. */
+  public static final Map.Entry<String, String> POD_LABEL = Map.entry("kind", "ZookeeperMember");
 
   private PravegaOperator() {}
 
