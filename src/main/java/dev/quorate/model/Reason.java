@@ -99,6 +99,7 @@ public enum Reason {
   VOLUMES_GROWN("VolumesGrown"),
   VOLUME_RESIZE_ERROR("VolumeResizeError", Severity.WARNING),
   VOLUME_CANNOT_GROW("VolumeCannotGrow", Severity.STALLED),
+  RESTART_WOULD_LOSE_DATA("RestartWouldLoseData", Severity.STALLED),
   VOLUME_NEEDS_RESTART("VolumeNeedsRestart", Severity.STALLED),
   VOLUME_CLASS_DIFFERS("VolumeClassDiffers", Severity.STALLED),
   VOLUME_CHANGE_REFUSED("VolumeChangeRefused", Severity.STALLED),

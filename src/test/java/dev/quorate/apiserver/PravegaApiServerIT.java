@@ -136,10 +136,13 @@ class PravegaApiServerIT {
     String uid = pod.require().getMetadata().getUid();
 
     patch("shared", "{\"spec\": {\"triggerRollingRestart\": true}}");
+    awaitReady("shared", "RestartWouldLoseData", "set spec.replicas to 3");
+    assertThat(get("shared", "{.spec.triggerRollingRestart}")).isEqualTo("false");
+    assertThat(pod.require().getMetadata().getUid()).isEqualTo(uid);
 
+    patch("shared", "{\"spec\": {\"replicas\": 3}}");
     await("shared", () -> assertThat(pod.require().getMetadata().getUid()).isNotEqualTo(uid));
     awaitReady("shared", "EnsembleReady");
-    assertThat(get("shared", "{.spec.triggerRollingRestart}")).isEqualTo("false");
     deleteAndAwaitCleanup("shared");
   }
 

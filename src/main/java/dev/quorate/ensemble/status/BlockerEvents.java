@@ -45,6 +45,7 @@ final class BlockerEvents {
           Reason.VOLUME_CANNOT_GROW,
           Reason.VOLUME_CHANGE_REFUSED,
           Reason.VOLUME_CLASS_DIFFERS,
+          Reason.RESTART_WOULD_LOSE_DATA,
           Reason.VOLUME_NEEDS_RESTART,
           Reason.VOLUME_RESIZE_ERROR,
           Reason.TIMEOUT_TOO_SHORT,

@@ -25,6 +25,7 @@ final class ReadyCondition {
           Reason.CRASH_LOOP,
           Reason.CANARY_REGRESSED,
           Reason.VOLUME_CANNOT_GROW,
+          Reason.RESTART_WOULD_LOSE_DATA,
           Reason.VOLUME_NEEDS_RESTART);
 
   private static final Set<Reason> IN_PROGRESS_REASONS =

@@ -26,6 +26,7 @@ final class UpToDateCondition {
           Reason.GROWING_VOLUMES,
           Reason.VOLUME_RESIZE_ERROR,
           Reason.VOLUME_CANNOT_GROW,
+          Reason.RESTART_WOULD_LOSE_DATA,
           Reason.VOLUME_NEEDS_RESTART,
           Reason.VOLUME_CHANGE_REFUSED,
           Reason.VOLUME_CLASS_DIFFERS,

@@ -75,6 +75,7 @@ final class EventReasons {
           Reason.VOLUMES_GROWN,
           Reason.VOLUME_RESIZE_ERROR,
           Reason.VOLUME_CANNOT_GROW,
+          Reason.RESTART_WOULD_LOSE_DATA,
           Reason.VOLUME_NEEDS_RESTART,
           Reason.VOLUME_CLASS_DIFFERS,
           Reason.VOLUME_CHANGE_REFUSED,

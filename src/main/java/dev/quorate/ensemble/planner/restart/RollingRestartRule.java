@@ -12,6 +12,7 @@ import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.model.StorageSettings;
 import dev.quorate.model.ZooKeeperVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,7 +39,7 @@ public final class RollingRestartRule implements PlanningRule {
     if (outdated.isEmpty() || !mismatches.isEmpty()) {
       return RuleResult.waitIfBlocked(mismatches);
     }
-    return isMemberJoining(input) || toleratesNoFailure(input)
+    return isMemberJoining(input) || toleratesNoFailure(input) || mustScaleUpFirst(input)
         ? RuleResult.notApplicable()
         : restartOrWait(input, outdated);
   }
@@ -75,9 +76,25 @@ public final class RollingRestartRule implements PlanningRule {
         && input.state().quorum().tolerableFailures() == 0;
   }
 
+  private static boolean mustScaleUpFirst(PlanInput input) {
+    return hasOnlyOneEphemeralCopy(input) && input.ensemble().voters() > 1;
+  }
+
+  private static boolean hasOnlyOneEphemeralCopy(PlanInput input) {
+    return input.committedConfig().voters().size() == 1
+        && input.ensemble().storage() instanceof StorageSettings.Ephemeral;
+  }
+
   private RuleResult restartOrWait(PlanInput input, List<MemberId> outdated) {
     var next = outdated.getFirst();
     var blockers = new ArrayList<Blocker>();
+    if (next.role() == Role.VOTER && hasOnlyOneEphemeralCopy(input)) {
+      blockers.add(
+          Blocker.of(
+              Reason.RESTART_WOULD_LOSE_DATA,
+              input.podName(next),
+              "it is the only voter and has ephemeral storage, so a restart would delete all data; revert the change, set spec.replicas to 3, or delete the ZookeeperCluster and create it again to start empty"));
+    }
     if (input.ensemble().rollout().paused()) {
       blockers.add(
           Blocker.of(
