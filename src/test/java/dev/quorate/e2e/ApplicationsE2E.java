@@ -39,7 +39,7 @@ class ApplicationsE2E extends NodeTestBase {
     zk.awaitReady();
     APPLICATIONS.forEach(name -> kubectl("apply", "-f", "deploy/clients/%s.yaml".formatted(name)));
     kafka = new KafkaWorkload(cluster, NAMESPACE);
-    solr = new SolrWorkload(cluster, NAMESPACE);
+    solr = new SolrWorkload(cluster, NAMESPACE, List.of("solr-0", "solr-1", "solr-2"));
     solr.start();
     kafka.start();
     awaitProgress("started");
@@ -47,8 +47,7 @@ class ApplicationsE2E extends NodeTestBase {
 
   private void awaitProgress(String topic) {
     kafka.createTopic(topic);
-    int documents = solr.acknowledgedCount();
-    await("Solr indexes", () -> solr.acknowledgedCount() > documents);
+    solr.awaitProgress();
     int messages = kafka.acknowledged().size();
     await("Kafka accepts messages", () -> kafka.acknowledged().size() > messages);
   }

@@ -8,6 +8,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,7 +17,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Indexes numbered documents in the Solr nodes of {@code deploy/clients/solr.yaml}. */
+/** Indexes numbered documents through the first of several Solr pods. */
 final class SolrWorkload implements AutoCloseable {
   private static final String SOLR_CONFIG =
       """
@@ -40,6 +41,7 @@ final class SolrWorkload implements AutoCloseable {
 
   private final RealCluster cluster;
   private final String namespace;
+  private final List<String> pods;
   private final HttpClient http =
       HttpClient.newBuilder()
           .version(HttpClient.Version.HTTP_1_1)
@@ -49,7 +51,8 @@ final class SolrWorkload implements AutoCloseable {
   private final AtomicInteger counter = new AtomicInteger();
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
 
-  SolrWorkload(RealCluster cluster, String namespace) {
+  SolrWorkload(RealCluster cluster, String namespace, List<String> pods) {
+    this.pods = pods;
     this.cluster = cluster;
     this.namespace = namespace;
   }
@@ -58,13 +61,12 @@ final class SolrWorkload implements AutoCloseable {
   void start() throws IOException, InterruptedException {
     cluster.await(
         namespace,
-        () ->
-            assertThat(post("admin/collections?action=CLUSTERSTATUS", ""))
-                .contains("solr-0", "solr-1", "solr-2"));
+        () -> assertThat(post("admin/collections?action=CLUSTERSTATUS", "")).contains(pods));
     upload("solrconfig.xml", SOLR_CONFIG);
     upload("schema.xml", SCHEMA);
     post(
-        "admin/collections?action=CREATE&name=numbers&collection.configName=numbers&numShards=1&replicationFactor=3",
+        "admin/collections?action=CREATE&name=numbers&collection.configName=numbers&numShards=1&replicationFactor="
+            + pods.size(),
         "");
     var _ = writer.scheduleWithFixedDelay(this::indexNext, 0, 200, TimeUnit.MILLISECONDS);
   }
@@ -88,8 +90,10 @@ final class SolrWorkload implements AutoCloseable {
     }
   }
 
-  int acknowledgedCount() {
-    return acknowledged.size();
+  /** Waits until Solr acknowledges more documents. */
+  void awaitProgress() {
+    int before = acknowledged.size();
+    cluster.await("Solr indexes", namespace, () -> acknowledged.size() > before + 10);
   }
 
   /** Returns the number of acknowledged documents, all of which were read back. */
@@ -118,9 +122,9 @@ final class SolrWorkload implements AutoCloseable {
 
   private String send(String path, String type, String body)
       throws IOException, InterruptedException {
-    var pod = cluster.client().pods().inNamespace(namespace).withName("solr-0").get();
+    var pod = cluster.client().pods().inNamespace(namespace).withName(pods.getFirst()).get();
     if (pod == null || pod.getStatus().getPodIP() == null) {
-      throw new IOException("solr-0 is not running");
+      throw new IOException(pods.getFirst() + " is not running");
     }
     var request =
         HttpRequest.newBuilder(
