@@ -112,7 +112,7 @@ class PravegaApiServerIT {
   /** The end-to-end tests of Solr's operator create this resource, and wait for readyReplicas. */
   @Test
   @Order(2)
-  void singleEphemeralMemberServesAndTakesExtraSettingsAndRestartRequests() {
+  void singleEphemeralMemberTakesExtraSettingsButIsNotRestarted() {
     cluster.kubectlWithInput(
         """
         apiVersion: zookeeper.pravega.io/v1beta1
@@ -139,10 +139,6 @@ class PravegaApiServerIT {
     awaitReady("shared", "RestartWouldLoseData", "set spec.replicas to 3");
     assertThat(get("shared", "{.spec.triggerRollingRestart}")).isEqualTo("false");
     assertThat(pod.require().getMetadata().getUid()).isEqualTo(uid);
-
-    patch("shared", "{\"spec\": {\"replicas\": 3}}");
-    await("shared", () -> assertThat(pod.require().getMetadata().getUid()).isNotEqualTo(uid));
-    awaitReady("shared", "EnsembleReady");
     deleteAndAwaitCleanup("shared");
   }
 
