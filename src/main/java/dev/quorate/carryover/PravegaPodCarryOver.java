@@ -1,8 +1,8 @@
 package dev.quorate.carryover;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.ensemble.planner.adoption.PravegaOperator;
 import dev.quorate.model.Labels;
+import dev.quorate.model.PravegaOperator;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.Role;
 import io.fabric8.kubernetes.api.model.Affinity;

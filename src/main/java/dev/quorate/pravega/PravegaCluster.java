@@ -1,7 +1,7 @@
 package dev.quorate.pravega;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.ensemble.planner.adoption.PravegaOperator;
+import dev.quorate.model.PravegaOperator;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;

@@ -1,7 +1,7 @@
 package dev.quorate.pravega;
 
-import dev.quorate.ensemble.planner.adoption.PravegaOperator;
 import dev.quorate.model.Labels;
+import dev.quorate.model.PravegaOperator;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;

@@ -1,10 +1,10 @@
 package dev.quorate.pravega;
 
-import dev.quorate.ensemble.planner.adoption.PravegaOperator;
 import dev.quorate.model.DataSize;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.HostName;
 import dev.quorate.model.Labels;
+import dev.quorate.model.PravegaOperator;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ServerLine;
 import dev.quorate.runtime.resource.ConditionValue;

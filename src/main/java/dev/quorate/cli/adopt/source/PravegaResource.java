@@ -1,6 +1,6 @@
 package dev.quorate.cli.adopt.source;
 
-import dev.quorate.ensemble.planner.adoption.PravegaOperator;
+import dev.quorate.model.PravegaOperator;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,7 +1,7 @@
 package dev.quorate.cli.adopt.source;
 
 import dev.quorate.carryover.ServerSettings;
-import dev.quorate.ensemble.planner.adoption.PravegaOperator;
+import dev.quorate.model.PravegaOperator;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.VolumeMount;

@@ -9,6 +9,7 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
+import dev.quorate.model.PravegaOperator;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
-package dev.quorate.ensemble.planner.adoption;
+package dev.quorate.model;
 
-import dev.quorate.model.ResourceNames;
 import java.util.List;
 import java.util.Map;
 
