@@ -82,7 +82,7 @@ public final class Labels {
 
   /**
    * PVC annotation: the IDs of the voters in the configuration of {@link #FORMED}, for example
-   * {@code 1,2,3}.
+   * {@code 1,2,3}. Without {@link #FORMED}, these are the voters that were allowed to bootstrap.
    */
   public static final String MEMBERS = GROUP + "/members";
 

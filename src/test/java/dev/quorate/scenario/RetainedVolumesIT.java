@@ -162,9 +162,31 @@ class RetainedVolumesIT extends EnsembleTestBase {
         });
   }
 
-  /** A cluster that is recreated on retained volumes becomes ready with its data. */
+  /**
+   * If the resource is deleted before the operator has seen the first quorum, the PVCs record only
+   * the voters that were allowed to bootstrap. The first member needs their votes.
+   */
   @Test
   @Order(4)
+  void clusterWithUnrecordedQuorumIsRecreatedWithFewerReplicas() {
+    cluster.await(() -> assertThat(pvcRecords().values()).containsOnly("formed"));
+    user.delete(ZK);
+    for (String pod : PODS) {
+      kubernetes
+          .persistentVolumeClaims()
+          .withName("data-" + pod)
+          .edit(pvc ->
+              pvc.edit().editMetadata().removeFromAnnotations(Labels.FORMED).endMetadata().build());
+    }
+
+    applyAndAwaitReady(Manifests.ensemble(ZK, 1));
+
+    assertThat(liveMembers.voters()).containsExactly(1);
+  }
+
+  /** A cluster that is recreated on retained volumes becomes ready with its data. */
+  @Test
+  @Order(5)
   void noAcknowledgedWriteIsLost() throws Exception {
     int acknowledgedBefore = clients.acknowledged();
     cluster.await("writes again", () -> clients.acknowledged() > acknowledgedBefore + 20);

@@ -46,6 +46,16 @@ class BootstrapSimulationTest {
     }
   }
 
+  /**
+   * In these schedules, the members form a quorum that the operator does not see. Then the
+   * StatefulSet and the membership ConfigMap are lost, and {@code spec.replicas} is lowered.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {3059, 8862, 11830})
+  void initialVotersSurviveTheLossOfAllObjectsButThePvcs(int seed) {
+    assertThat(new RandomSchedule(seed, new SimOperator(Set.of())).runNew()).isEmpty();
+  }
+
   @Test
   void votingWithoutADatabaseLosesAWrite() {
     var written = ZabModel.commitWrite(SimState.serving(3, 3), MemberBitSet.first(2));

@@ -29,6 +29,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Builds one {@link ObservedMember} for {@link ObservedStates}, which configures it and knows the
@@ -197,6 +198,12 @@ public final class ObservedMemberBuilder {
     hasPvc = true;
     formedVersion = Optional.of(config.versionHex());
     formedMembers = new TreeSet<>(config.voters());
+  }
+
+  /** Gives the member a PVC with the record that these voters were allowed to bootstrap. */
+  public void setBootstrapRecord(Integer... voters) {
+    hasPvc = true;
+    formedMembers = new TreeSet<>(Stream.of(voters).map(MemberId::new).toList());
   }
 
   /** Sets the record of {@code spec.restoreFrom} on the member's PVC. */

@@ -38,6 +38,9 @@ final class RoutineActions {
 
   static List<Action> of(PlanInput input) {
     List<Action> actions = new ArrayList<>(PvcRecords.of(input));
+    if (BootstrapDecision.isAllowed(input)) {
+      actions.addAll(PvcRecords.forBootstrap(input));
+    }
     actions.addAll(PvcRecords.forLogPvcs(input));
     if (!input.state().superuser().exists()) {
       actions.add(new Action.CreateSuperuser());

@@ -9,7 +9,8 @@ import java.util.SortedSet;
  *
  * @param formedVersion version (hex) of the dynamic configuration in the record that the ensemble
  *     has formed (had a quorum); empty if there is no such record
- * @param members the voters of that configuration
+ * @param members the voters of that configuration; without such a record, the voters that were
+ *     allowed to bootstrap
  * @param leftVersion version (hex) of the dynamic configuration that no longer contained the
  *     member; empty while the member is configured, and for a volume that never had data
  * @param beingDeleted whether a PVC of the member is being deleted, or will be deleted with its

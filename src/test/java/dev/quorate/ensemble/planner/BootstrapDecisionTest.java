@@ -7,10 +7,12 @@ import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.PodFacts.Bootstrap;
 import dev.quorate.ensemble.state.PodFacts.VolumeContent;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -51,6 +53,38 @@ class BootstrapDecisionTest {
   void bootstrapIsAllowedOnceAllMembersReportEmptyVolumes() {
     assertThat(answer(Ensembles.three(), allEmpty(3)))
         .contains(answerTo(true, "zk-0", "zk-1", "zk-2"));
+  }
+
+  @Test
+  void votersAreRecordedOnThePvcsBeforeTheyMayBootstrap() {
+    var states = allEmpty(3).change(2, m -> m.setBootstrapRecord(1, 2, 3));
+    var record = Map.of(Labels.MEMBERS, "1,2,3");
+
+    assertThat(planner.plan(Ensembles.three(), states).actions())
+        .filteredOn(a -> a instanceof Action.AnnotatePvc || a instanceof Action.AnswerBootstrap)
+        .containsExactly(
+            new Action.AnnotatePvc("data-zk-0", "uid-of-data-zk-0", record),
+            new Action.AnnotatePvc("data-zk-2", "uid-of-data-zk-2", record),
+            answerTo(true, "zk-0", "zk-1", "zk-2"));
+  }
+
+  /** Users recreate an ensemble with fewer replicas if some of its pods cannot be scheduled. */
+  @Test
+  void votersAreNotRecordedWhileAMemberHasNotStarted() {
+    assertThat(planner.plan(Ensembles.three(), allEmpty(3).podMissing(3)).actions())
+        .noneMatch(Action.AnnotatePvc.class::isInstance);
+  }
+
+  @Test
+  void recreatedEnsembleStartsWithTheVotersThatMayHaveBootstrapped() {
+    var states = ObservedStates.justCreated(3).change(1, m -> m.setBootstrapRecord(1, 2, 3));
+    var one = Ensembles.of(1).build();
+
+    planner.plan(one, states);
+    assertThat(planner.configuredServers()).hasSize(3);
+
+    planner.plan(one, states.pvcTerminating(1));
+    assertThat(planner.configuredServers()).containsExactly("1 participant");
   }
 
   @Test

@@ -325,7 +325,8 @@ class PlannerTest {
     assertThat(plan.stage().message())
         .startsWith(
             "waiting for the first quorum of 5 voters (spec.replicas has changed to 3; scaling"
-                + " starts after the first quorum); ");
+                + " starts after the first quorum, unless you delete the ZookeeperCluster and its PVCs"
+                + " and create it again); ");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.planner.membership;
 
 import dev.quorate.ensemble.planner.auth.NextAuthStage;
 import dev.quorate.ensemble.planner.tls.NextTlsStage;
+import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
@@ -20,6 +21,7 @@ import dev.quorate.model.TlsSettings;
 import dev.quorate.model.Topology;
 import dev.quorate.model.ZooKeeperVersion;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -121,22 +123,32 @@ public final class TopologyResolver {
    * A restore starts with a single voter. Other voters could win the election with empty data,
    * which the restored member would then copy.
    *
-   * <p>If the membership ConfigMap is lost before the first quorum, pods may already run with the
-   * lost list. That list had one voter for each replica of the StatefulSet, whatever the spec says
-   * now. Two different lists could each form a quorum.
+   * <p>If the membership ConfigMap is lost before the operator has seen a quorum, members may
+   * already have started with the lost list, whatever the spec says now. Two different lists could
+   * each form a quorum. The PVCs record a list that members were allowed to start with. Before
+   * that, the list had one voter for each replica of the StatefulSet.
    */
   private static SortedSet<MemberId> initialVoters(
       Ensemble ensemble, ObservedState state, FormationState formationState) {
-    if (formationState.isFormed()) {
-      return ensemble.voterIds();
-    }
-    if (ensemble.restore().isPresent()) {
+    if (!formationState.isFormed() && ensemble.restore().isPresent()) {
       return new TreeSet<>(Set.of(ensemble.voterIds().first()));
     }
+    var bootstrapVoters = findBootstrapVoters(state);
+    if (bootstrapVoters.isPresent()) {
+      return bootstrapVoters.get();
+    }
     int replicas = state.statefulSet(Role.VOTER).map(StatefulSetFacts::replicas).orElse(0);
-    return replicas == 0
+    return formationState.isFormed() || replicas == 0
         ? ensemble.voterIds()
         : new TreeSet<>(state.numbering().idsOfOrdinalRange(Role.VOTER, 0, replicas));
+  }
+
+  private static Optional<SortedSet<MemberId>> findBootstrapVoters(ObservedState state) {
+    return state.members().values().stream()
+        .flatMap(member -> member.pvc().stream())
+        .filter(pvc -> !pvc.hasFormed() && !pvc.beingDeleted() && !pvc.members().isEmpty())
+        .map(DataPvcFacts::members)
+        .max(Comparator.comparingInt(Set::size));
   }
 
   /**

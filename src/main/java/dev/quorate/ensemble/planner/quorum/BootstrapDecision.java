@@ -31,11 +31,16 @@ public final class BootstrapDecision {
         .flatMap(member -> member.pod().stream())
         .filter(pod -> pod.bootstrap().isAwaitingDecision() && !pod.terminating())
         .forEach(pod -> waitingPods.put(pod.name(), pod.uid()));
-    boolean isRestoring = input.ensemble().restore().isPresent();
-    return waitingPods.isEmpty()
-            || (!formed && (isRestoring || !membersNotKnownEmpty(input).isEmpty()))
+    return waitingPods.isEmpty() || (!formed && !isAllowed(input))
         ? Optional.empty()
         : Optional.of(new Action.AnswerBootstrap(waitingPods, !formed));
+  }
+
+  /** Returns whether the members may start with an empty database now. */
+  public static boolean isAllowed(PlanInput input) {
+    return !input.formationState().isFormed()
+        && input.ensemble().restore().isEmpty()
+        && membersNotKnownEmpty(input).isEmpty();
   }
 
   /** Returns the members that have not reported empty volumes. */

@@ -75,7 +75,7 @@ public final class BootstrapRule implements PlanningRule {
     int desired = input.ensemble().voterIds().size();
     return desired == input.topology().servers().size()
         ? ""
-        : " (spec.replicas has changed to %d; scaling starts after the first quorum)"
+        : " (spec.replicas has changed to %d; scaling starts after the first quorum, unless you delete the ZookeeperCluster and its PVCs and create it again)"
             .formatted(desired);
   }
 }

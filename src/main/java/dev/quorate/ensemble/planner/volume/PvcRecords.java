@@ -56,6 +56,20 @@ public final class PvcRecords {
     return List.copyOf(records.values());
   }
 
+  /**
+   * Records the initial voters before they start. They may form a quorum that the operator never
+   * sees, and from then on only that list of voters can elect a leader.
+   */
+  public static List<Action> forBootstrap(PlanInput input) {
+    List<MemberId> voters = input.topology().servers().stream().map(ServerLine::id).toList();
+    return voters.stream()
+        .flatMap(id -> input.state().member(id).pvc().stream())
+        .filter(pvc -> !pvc.members().equals(Set.copyOf(voters)))
+        .<Action>map(pvc ->
+            annotate(pvc, Map.of(Labels.MEMBERS, formatIds(new TreeSet<>(voters))), pvc.repair()))
+        .toList();
+  }
+
   /** Returns the PVCs whose recorded replace request or restore source is outdated. */
   private static Stream<DataPvcFacts> pvcsWithChangedRequests(PlanInput input) {
     return input.state().members().values().stream()
