@@ -281,6 +281,15 @@ class CanaryCheckTest {
   }
 
   @Test
+  void canaryWithEphemeralStorageNeedsTwoElections() {
+    var ephemeral = Ensembles.of(3).canary(SOAK).ephemeral().build();
+    var states = soaked().pvcTemplates().revision(1, PlannerFixture.revisions(ephemeral).voters());
+
+    assertThat(next(ephemeral, withTotals(states, 1, totals(2, 1, 0)))).containsExactly(CONTINUES);
+    assertThat(next(ephemeral, withTotals(states, 1, totals(3, 1, 0)))).containsExactly(REGRESSED);
+  }
+
+  @Test
   void slowFsyncBlocksTheRolloutAfterTheSoak() {
     assertThat(next(withTotals(soaked(), 1, totals(1, 20.1, 0)))).containsExactly(REGRESSED);
     assertThat(next(withTotals(soaked(), 1, totals(1, 20, 0)))).containsExactly(CONTINUES);

@@ -10,6 +10,8 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Role;
+import dev.quorate.model.StorageSettings;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -47,11 +49,22 @@ public final class BrokenPods {
     }
     var desired = input.desired().revisions().forMember(id);
     boolean outdated = desired.isPresent() && !pod.revision().equals(desired);
-    return outdated && isStuck(input, id, pod)
+    return outdated && isStuck(input, id, pod) && !wouldLoseNeededData(input, id)
         ? Optional.of(
             "the pod is stuck on the outdated revision %s; the current revision is %s"
                 .formatted(pod.revision().orElse("unknown"), desired.get()))
         : Optional.empty();
+  }
+
+  /**
+   * Ephemeral data outlives a container restart, but not the pod. A voter that starts empty cannot
+   * vote until a leader has sent it the data, so without a quorum only the old pod can help.
+   */
+  private static boolean wouldLoseNeededData(PlanInput input, MemberId id) {
+    return input.ensemble().storage() instanceof StorageSettings.Ephemeral
+        && id.role() == Role.VOTER
+        && input.formationState().isFormed()
+        && !input.state().quorum().isAvailable();
   }
 
   /**

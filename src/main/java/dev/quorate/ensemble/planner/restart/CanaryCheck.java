@@ -8,6 +8,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.model.StorageSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -26,13 +27,7 @@ import java.util.stream.Stream;
  * @param others the voters on other revisions, for comparison
  */
 public record CanaryCheck(PlanInput input, ObservedMember member, List<ObservedMember> others) {
-  /**
-   * Events count immediately. Measurements count only after the soak time, when there are enough
-   * samples.
-   */
-  private static final List<CanaryMetric> EVENTS =
-      List.of(CanaryMetric.RESTARTS, CanaryMetric.ELECTIONS);
-
+  /** These count only after the soak time, when there are enough samples. */
   private static final List<CanaryMetric> MEASUREMENTS =
       List.of(CanaryMetric.LATENCY, CanaryMetric.FSYNC, CanaryMetric.REQUESTS);
 
@@ -65,11 +60,19 @@ public record CanaryCheck(PlanInput input, ObservedMember member, List<ObservedM
     if (pod().canaryAccepted()) {
       return Optional.empty();
     }
-    return findRegression(EVENTS)
+    return findRegression(events())
         .or(this::checkDivergence)
         .map(this::regressionBlocker)
         .or(this::checkSoakComplete)
         .or(() -> findRegression(MEASUREMENTS).map(this::regressionBlocker));
+  }
+
+  /** Returns the metrics that count immediately. */
+  private List<CanaryMetric> events() {
+    boolean startsEmpty = input.ensemble().storage() instanceof StorageSettings.Ephemeral;
+    return List.of(
+        CanaryMetric.RESTARTS,
+        startsEmpty ? CanaryMetric.ELECTIONS_AFTER_EMPTY_START : CanaryMetric.ELECTIONS);
   }
 
   private Optional<String> findRegression(List<CanaryMetric> metrics) {

@@ -45,6 +45,10 @@ record CanaryMetric(
       new CanaryMetric(
           "leader elections", m -> counter(totals(m), Totals::elections), 1, NO_COMPARISON);
 
+  /** A member that starts empty finds the leader as an observer first, and again as a voter. */
+  static final CanaryMetric ELECTIONS_AFTER_EMPTY_START =
+      new CanaryMetric(ELECTIONS.name, ELECTIONS.reader, 2, NO_COMPARISON);
+
   /** Published alert thresholds start at 10 to 100 ms. */
   static final CanaryMetric LATENCY =
       new CanaryMetric(

@@ -76,6 +76,7 @@ public final class RollingRestartRule implements PlanningRule {
         && input.state().quorum().tolerableFailures() == 0;
   }
 
+  /** The new members copy the data, after which the first one can restart without losing it. */
   private static boolean mustScaleUpFirst(PlanInput input) {
     return hasOnlyOneEphemeralCopy(input) && input.ensemble().voters() > 1;
   }

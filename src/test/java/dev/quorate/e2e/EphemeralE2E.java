@@ -1,0 +1,80 @@
+package dev.quorate.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.scenario.load.ClientLoad;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+
+/** Restarts members that lose their data with their pod, on a real node under client load. */
+@Tag("node")
+class EphemeralE2E extends NodeTestBase {
+  private static final String NAMESPACE = "e2e-ephemeral";
+
+  @BeforeAll
+  void startSingleMemberUnderLoad() throws Exception {
+    setUpInNamespace(NAMESPACE);
+    zk.apply(
+        """
+        apiVersion: zookeeper.quorate.dev/v1beta1
+        kind: ZookeeperCluster
+        metadata: {name: zk}
+        spec:
+          replicas: 1
+          storage: {type: Ephemeral, acknowledgeDataLoss: true}
+          jvm: {heap: 128Mi, options: ["-XX:TieredStopAtLevel=1"]}
+          rollout: {canarySoakSeconds: 5}
+        """);
+    zk.awaitReady();
+    load = ClientLoad.start(zk::addresses);
+    await("acknowledged writes", () -> load.acknowledged() > 50);
+  }
+
+  @Test
+  @Order(1)
+  void singleMemberRestartsOnlyAfterOthersHaveCopiedItsData() {
+    var before = zk.uids();
+
+    zk.patchSpec("{\"config\":{\"maxClientCnxns\":\"70\"}}");
+    await(() -> assertThat(blockers()).contains("RestartWouldLoseData"));
+    assertThat(zk.uids()).isEqualTo(before);
+
+    kubectl("scale", "zkc/zk", "--replicas=3");
+    awaitReplacementOf(before);
+  }
+
+  @Test
+  @Order(2)
+  void threeMembersRestartOneAtATimeWithASlowPod(TestReporter reporter) throws Exception {
+    var before = zk.uids();
+    var start = Instant.now();
+
+    try (var _ = new SlowlyTerminatingPod(cluster, NAMESPACE, zk.followers().getFirst())) {
+      zk.patchSpec("{\"config\":{\"maxClientCnxns\":\"80\"}}");
+      awaitReplacementOf(before);
+    }
+
+    reporter.publishEntry("change to Ready", formatElapsed(start));
+    reporter.publishEntry("longest write gap", load.longestWriteGap(start).toMillis() + " ms");
+  }
+
+  @Test
+  @Order(3)
+  void noAcknowledgedWriteAndNoSessionWasLost(TestReporter reporter) throws Exception {
+    assertThat(load.assertGuaranteesKept(reporter).acknowledged()).isGreaterThan(100);
+  }
+
+  private String blockers() {
+    return kubectl("get", "zkc/zk", "-o", "jsonpath={.status.blocked}");
+  }
+
+  private void awaitReplacementOf(List<String> uids) {
+    await(() -> assertThat(zk.uids()).hasSize(3).doesNotContainAnyElementsOf(uids));
+    zk.awaitReady();
+  }
+}
