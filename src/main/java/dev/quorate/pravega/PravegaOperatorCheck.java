@@ -69,22 +69,15 @@ final class PravegaOperatorCheck {
     var previous = State.readFrom(status).filter(state -> state != State.UPGRADING);
     var podsReady = status.find(PravegaStatus.PODS_READY);
     if (previous.isEmpty() || podsReady.isEmpty()) {
-      placeMarker(status);
+      status.placeMarker();
       return previous.isEmpty() ? State.CHECKING : State.RUNNING;
     }
     if (PravegaStatus.MARKER.equals(podsReady.get().reason())) {
       return status.isOlderThan(podsReady.get(), quietPeriod) ? State.STOPPED : previous.get();
     }
     if (status.isOlderThan(podsReady.get(), PAUSE_BEFORE_NEXT_MARKER)) {
-      placeMarker(status);
+      status.placeMarker();
     }
     return State.RUNNING;
-  }
-
-  private static void placeMarker(PravegaStatus status) {
-    boolean arePodsReady = status.isTrue(PravegaStatus.PODS_READY);
-    // Only a change updates the time of a condition, and an old marker may still be there.
-    status.set(PravegaStatus.PODS_READY, arePodsReady, "", "");
-    status.set(PravegaStatus.PODS_READY, arePodsReady, PravegaStatus.MARKER, "");
   }
 }

@@ -88,24 +88,38 @@ final class PravegaStatus {
 
   /** Sets a condition, and returns whether that changed it. */
   boolean set(String type, boolean isTrue, String reason, String message) {
-    var old = conditions.get(type);
-    String value = isTrue ? "True" : "False";
-    boolean hasSameStatus = old != null && value.equals(old.status());
-    if (hasSameStatus
-        && reason.equals(old.reason())
-        && message.equals(Objects.toString(old.message(), ""))) {
-      return false;
+    boolean isUnchanged =
+        findWithStatus(type, isTrue)
+            .filter(old -> reason.equals(old.reason()))
+            .filter(old -> message.equals(Objects.toString(old.message(), "")))
+            .isPresent();
+    if (!isUnchanged) {
+      put(type, isTrue, reason, message);
     }
+    return !isUnchanged;
+  }
+
+  /**
+   * Puts the marker into {@link #PODS_READY}, with the current time even if it is already there.
+   */
+  void placeMarker() {
+    put(PODS_READY, isTrue(PODS_READY), MARKER, "");
+  }
+
+  private void put(String type, boolean isTrue, String reason, String message) {
+    var old = findWithStatus(type, isTrue);
+    String transitionTime = old.isPresent() ? old.get().lastTransitionTime() : now.toString();
     conditions.put(
         type,
-        new Condition(
-            type,
-            value,
-            reason,
-            message,
-            now.toString(),
-            hasSameStatus ? old.lastTransitionTime() : now.toString()));
-    return true;
+        new Condition(type, statusText(isTrue), reason, message, now.toString(), transitionTime));
+  }
+
+  private Optional<Condition> findWithStatus(String type, boolean isTrue) {
+    return find(type).filter(condition -> statusText(isTrue).equals(condition.status()));
+  }
+
+  private static String statusText(boolean isTrue) {
+    return isTrue ? "True" : "False";
   }
 
   /** Reports why the resource is not served as it is written. */
