@@ -27,8 +27,8 @@ class S3IamRoleTest {
 
   @Test
   void webIdentityRoleOfTheServiceAccountIsUsed() throws IOException {
-    try (var aws = StubS3Server.start()) {
-      aws.enqueue(
+    try (var issuer = StubS3Server.start()) {
+      issuer.respondByDefault(
           200,
           """
           <AssumeRoleWithWebIdentityResponse xmlns="https://sts.amazonaws.com/doc/2011-06-15/">
@@ -40,7 +40,6 @@ class S3IamRoleTest {
           """
               .formatted(TOKEN, LATER));
       assertUsesRoleCredentials(
-          aws,
           Map.of(
               "AWS_ROLE_ARN",
               "arn:aws:iam::123456789012:role/backups",
@@ -49,24 +48,23 @@ class S3IamRoleTest {
               "AWS_REGION",
               "eu-west-1",
               "AWS_ENDPOINT_URL_STS",
-              aws.address().toString()));
+              issuer.address().toString()));
     }
   }
 
   @Test
   void podIdentityRoleOfTheServiceAccountIsUsed() throws IOException {
-    try (var aws = StubS3Server.start()) {
-      aws.enqueue(
+    try (var issuer = StubS3Server.start()) {
+      issuer.respondByDefault(
           200,
           """
           {"AccessKeyId": "role", "SecretAccessKey": "key", "Token": "%s", "Expiration": "%s"}
           """
               .formatted(TOKEN, LATER));
       assertUsesRoleCredentials(
-          aws,
           Map.of(
               "AWS_CONTAINER_CREDENTIALS_FULL_URI",
-              aws.address() + "/v1/credentials",
+              issuer.address() + "/v1/credentials",
               "AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE",
               file("of-kubernetes")));
     }
@@ -76,10 +74,24 @@ class S3IamRoleTest {
     return Files.writeString(folder.resolve("token"), text).toString();
   }
 
-  /** Runs the backup program in a separate JVM, which searches for a backup as it does in a pod. */
-  private void assertUsesRoleCredentials(StubS3Server aws, Map<String, String> injected)
-      throws IOException {
-    aws.enqueue(404, "<Error><Code>NoSuchKey</Code></Error>");
+  /**
+   * The AWS SDK repeats a request for credentials after one second without a response. The issuer
+   * of the credentials is therefore a separate server that always gives the same response.
+   */
+  private void assertUsesRoleCredentials(Map<String, String> injected) throws IOException {
+    try (var s3 = StubS3Server.start()) {
+      s3.enqueue(404, "<Error><Code>NoSuchKey</Code></Error>");
+
+      assertThat(searchForBackup(s3, injected))
+          .content()
+          .contains(
+              "found no backup nightly under the storage path team/zk; check spec.restoreFrom");
+      assertThat(s3.requests().getLast().header("X-Amz-Security-Token")).isEqualTo(TOKEN);
+    }
+  }
+
+  /** Runs the backup program in a separate JVM, as a pod does, and returns its output file. */
+  private Path searchForBackup(StubS3Server s3, Map<String, String> injected) throws IOException {
     var output = folder.resolve("output");
     var program =
         new ProcessBuilder(
@@ -100,16 +112,12 @@ class S3IamRoleTest {
     environment.putAll(injected);
     environment.put("AWS_EC2_METADATA_DISABLED", "true");
     var location =
-        new StorageLocation("team/zk", null, "backups", "eu-west-1", aws.address().toString());
+        new StorageLocation("team/zk", null, "backups", "eu-west-1", s3.address().toString());
     environment.put(
         BackupEnvVar.TASK.variableName(),
         TaskJson.write(new RestoreParameters(location, "nightly", null, false)));
 
     ProcessWaiter.awaitExit(program.start());
-
-    assertThat(output)
-        .content()
-        .contains("found no backup nightly under the storage path team/zk; check spec.restoreFrom");
-    assertThat(aws.requests().getLast().header("X-Amz-Security-Token")).isEqualTo(TOKEN);
+    return output;
   }
 }

@@ -19,6 +19,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -27,7 +28,7 @@ import javax.net.ssl.SSLContext;
 
 /**
  * An HTTP server that stands in for an S3 service or its proxy. It returns the enqueued responses,
- * then HTTP 200, and records all requests.
+ * then a default response, and records all requests.
  */
 final class StubS3Server implements AutoCloseable {
   private static final char[] PASSWORD = "none".toCharArray();
@@ -36,6 +37,7 @@ final class StubS3Server implements AutoCloseable {
   private final String host;
   private final Queue<Response> responses = new ConcurrentLinkedQueue<>();
   private final List<Request> requests = new CopyOnWriteArrayList<>();
+  private volatile Response defaultResponse = new Response(200, "");
 
   /** A recorded request. */
   record Request(Map<String, List<String>> headers, String body) {
@@ -104,15 +106,20 @@ final class StubS3Server implements AutoCloseable {
     return this;
   }
 
+  /** Sets the response for all requests that find no enqueued one. */
+  void respondByDefault(int status, String text) {
+    defaultResponse = new Response(status, text);
+  }
+
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       requests.add(
           new Request(
               Map.copyOf(exchange.getRequestHeaders()),
               new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
-      var response = responses.poll();
-      if (response == null || response.text().isEmpty()) {
-        exchange.sendResponseHeaders(response == null ? 200 : response.status(), -1);
+      var response = Objects.requireNonNullElse(responses.poll(), defaultResponse);
+      if (response.text().isEmpty()) {
+        exchange.sendResponseHeaders(response.status(), -1);
         return;
       }
       var text = response.text().getBytes(StandardCharsets.UTF_8);
