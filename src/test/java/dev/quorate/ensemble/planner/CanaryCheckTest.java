@@ -11,6 +11,7 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts.Load;
 import dev.quorate.ensemble.state.ServerFacts.Totals;
+import dev.quorate.ensemble.state.health.MemberExitCode;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
@@ -26,6 +27,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests when the other voters may restart after one voter runs a new revision. */
@@ -282,11 +284,33 @@ class CanaryCheckTest {
 
   @Test
   void canaryWithEphemeralStorageNeedsTwoElections() {
-    var ephemeral = Ensembles.of(3).canary(SOAK).ephemeral().build();
-    var states = soaked().pvcTemplates().revision(1, PlannerFixture.revisions(ephemeral).voters());
+    assertThat(nextIfEphemeral(withTotals(soaked(), 1, totals(2, 1, 0))))
+        .containsExactly(CONTINUES);
+    assertThat(nextIfEphemeral(withTotals(soaked(), 1, totals(3, 1, 0))))
+        .containsExactly(REGRESSED);
+  }
 
-    assertThat(next(ephemeral, withTotals(states, 1, totals(2, 1, 0)))).containsExactly(CONTINUES);
-    assertThat(next(ephemeral, withTotals(states, 1, totals(3, 1, 0)))).containsExactly(REGRESSED);
+  @Test
+  void onlyACanaryWithEphemeralStorageMayReportAnEmptyVolume() {
+    int wiped = MemberExitCode.DISK_WIPED.code();
+
+    assertThat(nextIfEphemeral(soakedAfterExits(wiped))).containsExactly(CONTINUES);
+    assertThat(nextIfEphemeral(soakedAfterExits(1))).containsExactly(REGRESSED);
+    assertThat(nextIfEphemeral(soakedAfterExits(1, wiped))).containsExactly(REGRESSED);
+    assertThat(nextIfEphemeral(soakedAfterExits(wiped, 1))).containsExactly(REGRESSED);
+    assertThat(next(soakedAfterExits(wiped))).containsExactly(REGRESSED);
+  }
+
+  private static ObservedStates soakedAfterExits(int... exitCodes) {
+    var states = soaked();
+    IntStream.of(exitCodes).forEach(code -> states.exited(1, code));
+    return states.change(1, m -> m.served = true);
+  }
+
+  private List<String> nextIfEphemeral(ObservedStates states) {
+    var ephemeral = Ensembles.of(3).canary(SOAK).ephemeral().build();
+    return next(
+        ephemeral, states.pvcTemplates().revision(1, PlannerFixture.revisions(ephemeral).voters()));
   }
 
   @Test

@@ -69,10 +69,9 @@ public record CanaryCheck(PlanInput input, ObservedMember member, List<ObservedM
 
   /** Returns the metrics that count immediately. */
   private List<CanaryMetric> events() {
-    boolean startsEmpty = input.ensemble().storage() instanceof StorageSettings.Ephemeral;
-    return List.of(
-        CanaryMetric.RESTARTS,
-        startsEmpty ? CanaryMetric.ELECTIONS_AFTER_EMPTY_START : CanaryMetric.ELECTIONS);
+    return input.ensemble().storage() instanceof StorageSettings.Ephemeral
+        ? List.of(CanaryMetric.RESTARTS_AFTER_EMPTY_START, CanaryMetric.ELECTIONS_AFTER_EMPTY_START)
+        : List.of(CanaryMetric.RESTARTS, CanaryMetric.ELECTIONS);
   }
 
   private Optional<String> findRegression(List<CanaryMetric> metrics) {

@@ -2,9 +2,11 @@ package dev.quorate.ensemble.planner.restart;
 
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedMember;
+import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts.Load;
 import dev.quorate.ensemble.state.ServerFacts.Totals;
+import dev.quorate.ensemble.state.health.MemberExitCode;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
@@ -39,6 +41,10 @@ record CanaryMetric(
 
   static final CanaryMetric RESTARTS =
       new CanaryMetric("container restarts", CanaryMetric::restarts, 0, NO_COMPARISON);
+
+  /** The container of a voter that starts empty exits once, to report that to the operator. */
+  static final CanaryMetric RESTARTS_AFTER_EMPTY_START =
+      new CanaryMetric(RESTARTS.name, CanaryMetric::restartsExceptWipeReport, 0, NO_COMPARISON);
 
   /** One election is normal: a starting member needs it to find the current leader. */
   static final CanaryMetric ELECTIONS =
@@ -113,6 +119,16 @@ record CanaryMetric(
 
   private static OptionalDouble restarts(ObservedMember member) {
     return toOptionalDouble(member.pod().map(pod -> (double) pod.restarts()));
+  }
+
+  private static OptionalDouble restartsExceptWipeReport(ObservedMember member) {
+    boolean hasReported =
+        member
+            .pod()
+            .flatMap(PodFacts::latestExit)
+            .filter(exit -> exit.code() == MemberExitCode.DISK_WIPED.code())
+            .isPresent();
+    return toOptionalDouble(member.pod().map(pod -> pod.restarts() - (hasReported ? 1.0 : 0.0)));
   }
 
   private static Optional<Totals> totals(ObservedMember member) {

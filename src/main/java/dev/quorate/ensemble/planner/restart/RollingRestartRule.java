@@ -94,7 +94,7 @@ public final class RollingRestartRule implements PlanningRule {
           Blocker.of(
               Reason.RESTART_WOULD_LOSE_DATA,
               input.podName(next),
-              "it is the only voter and has ephemeral storage, so a restart would delete all data; revert the change, set spec.replicas to 3, or delete the ZookeeperCluster and create it again to start empty"));
+              "it is the only voter and has ephemeral storage, so a restart would delete all data; revert the change or remove the annotation that requests the restart, set spec.replicas to 3, or delete the ZookeeperCluster and create it again to start empty"));
     }
     if (input.ensemble().rollout().paused()) {
       blockers.add(
