@@ -28,7 +28,6 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -36,6 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("storage")
 class SubtreeUnderLoadIT {
+  /** The path in Debian's package {@code clickhouse-server}. */
+  private static final String CLICKHOUSE = "/usr/sbin/clickhouse-server";
+
   @TempDir Path folder;
 
   /** Writes one request at a time. It fails on a lost connection, session or write. */
@@ -145,9 +147,7 @@ class SubtreeUnderLoadIT {
     }
   }
 
-  /** Set {@code quorate.clickhouse} to the path of {@code clickhouse-server}. */
   @Test
-  @EnabledIfSystemProperty(named = "quorate.clickhouse", matches = ".+")
   void clickHouseAcceptsInsertsAgainAfterItsPathIsRestored(TestReporter reporter) throws Exception {
     try (var zk = new ArchivedEnsemble(folder, ArchivedEnsemble.DEFAULT_MAX_BUFFER)) {
       var other = new OtherClient(zk);
@@ -208,7 +208,7 @@ class SubtreeUnderLoadIT {
             </yandex>
             """
                 .formatted(host, folder));
-    return new ProcessBuilder(System.getProperty("quorate.clickhouse"), "--config-file=" + config)
+    return new ProcessBuilder(CLICKHOUSE, "--config-file=" + config)
         .redirectErrorStream(true)
         .redirectOutput(Path.of("target", "clickhouse.log").toFile())
         .start();
