@@ -125,8 +125,9 @@ public final class TopologyResolver {
    *
    * <p>If the membership ConfigMap is lost before the operator has seen a quorum, members may
    * already have started with the lost list, whatever the spec says now. Two different lists could
-   * each form a quorum. The PVCs record a list that members were allowed to start with. Before
-   * that, the list had one voter for each replica of the StatefulSet.
+   * each form a quorum. The lost list is therefore read from the PVCs, which record it once the
+   * bootstrap is allowed. Without that record, it had one voter for each replica of the
+   * StatefulSet.
    */
   private static SortedSet<MemberId> initialVoters(
       Ensemble ensemble, ObservedState state, FormationState formationState) {

@@ -6,7 +6,7 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts.Load;
 import dev.quorate.ensemble.state.ServerFacts.Totals;
-import dev.quorate.ensemble.state.health.MemberExitCode;
+import dev.quorate.ensemble.state.health.DataLossCheck;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
@@ -44,7 +44,7 @@ record CanaryMetric(
 
   /** The container of a voter that starts empty exits once, to report that to the operator. */
   static final CanaryMetric RESTARTS_AFTER_EMPTY_START =
-      new CanaryMetric(RESTARTS.name, CanaryMetric::restartsExceptWipeReport, 0, NO_COMPARISON);
+      new CanaryMetric(RESTARTS.name, CanaryMetric::restartsExceptEmptyDiskExit, 0, NO_COMPARISON);
 
   /** One election is normal: a starting member needs it to find the current leader. */
   static final CanaryMetric ELECTIONS =
@@ -121,14 +121,15 @@ record CanaryMetric(
     return toOptionalDouble(member.pod().map(pod -> (double) pod.restarts()));
   }
 
-  private static OptionalDouble restartsExceptWipeReport(ObservedMember member) {
-    boolean hasReported =
+  private static OptionalDouble restartsExceptEmptyDiskExit(ObservedMember member) {
+    boolean exitedForEmptyDisk =
         member
             .pod()
             .flatMap(PodFacts::latestExit)
-            .filter(exit -> exit.code() == MemberExitCode.DISK_WIPED.code())
+            .filter(DataLossCheck::isEmptyDiskExit)
             .isPresent();
-    return toOptionalDouble(member.pod().map(pod -> pod.restarts() - (hasReported ? 1.0 : 0.0)));
+    return toOptionalDouble(
+        member.pod().map(pod -> pod.restarts() - (exitedForEmptyDisk ? 1.0 : 0.0)));
   }
 
   private static Optional<Totals> totals(ObservedMember member) {

@@ -12,7 +12,7 @@ import java.util.Optional;
  * has since been ready or restarted may have data again, so it is assumed to vote: an unknown fact
  * is never treated as false (invariant I2).
  */
-final class DataLossCheck {
+public final class DataLossCheck {
   private DataLossCheck() {}
 
   static boolean hasLostData(ObservedMember member) {
@@ -26,7 +26,7 @@ final class DataLossCheck {
   }
 
   /** After this exit, the member restarts and joins without data. */
-  static boolean isEmptyDiskExit(Exit exit) {
+  public static boolean isEmptyDiskExit(Exit exit) {
     return exit.code() == MemberExitCode.DISK_WIPED.code();
   }
 
