@@ -70,6 +70,16 @@ class ClientTrackerTest {
     IntStream.range(0, 9).forEach(_ -> assertThat(sample(Map.of(A, 2, B, 1), 3)).isEmpty());
   }
 
+  /** After an election, one member still lists a session that has moved to another member. */
+  @Test
+  void sessionThatTwoMembersListIsNotExpectedTwice() {
+    interrupt();
+    sample(Map.of(A, 3, B, 1), 3);
+    sample(Map.of(A, 3, B, 1), 3);
+    sample(Map.of(A, 2, B, 1), 3);
+    assertThat(sample(Map.of(A, 2), 2)).containsExactly(B);
+  }
+
   @Test
   void missingClientIsForgottenAfterSixHours() {
     interrupt();

@@ -43,7 +43,16 @@ public record ClientTracker(Map<String, Client> clients, Instant lastInterruptio
       Map<String, Integer> connected,
       long sessions,
       boolean allConnected,
-      Duration maxSessionTimeout) {}
+      Duration maxSessionTimeout) {
+
+    /**
+     * Whether a member still lists a session that has ended or has moved to another member. The
+     * counts by address are then too high.
+     */
+    boolean hasStaleEntries() {
+      return connected.values().stream().mapToLong(Integer::longValue).sum() > sessions;
+    }
+  }
 
   /**
    * The state of one client address.
@@ -90,7 +99,8 @@ public record ClientTracker(Map<String, Client> clients, Instant lastInterruptio
       return new Client(0, sessions, sample.at(), sample.sessions(), false);
     }
     if (sessions >= before.usualSessions()) {
-      int usual = Math.max(before.usualSessions(), Math.min(before.currentSessions(), sessions));
+      int confirmed = sample.hasStaleEntries() ? 0 : Math.min(before.currentSessions(), sessions);
+      int usual = Math.max(before.usualSessions(), confirmed);
       return new Client(usual, sessions, sample.at(), sample.sessions(), false);
     }
     boolean missing = before.missing() || (wasInterrupted(before) && isOverdue(before, sample));
