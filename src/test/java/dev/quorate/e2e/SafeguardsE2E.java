@@ -301,14 +301,16 @@ class SafeguardsE2E {
     reporter.publishEntry(
         "woken", "Ready after %d s".formatted(Duration.between(start, Instant.now()).toSeconds()));
     assertThat(get("pvc", ".items[*].metadata.uid")).isEqualTo(pvcUids);
-    assertThat(
-            cluster.kubectl(
-                "-n",
-                NAMESPACE,
-                "get",
-                "events",
-                "--field-selector=type=Warning,reason!=SpecWarning,involvedObject.kind=ZookeeperCluster"))
-        .doesNotContain("Warning");
+    var warnings =
+        cluster.kubectl(
+            "-n",
+            NAMESPACE,
+            "get",
+            "events",
+            "--field-selector=type=Warning,reason!=SpecWarning,involvedObject.kind=ZookeeperCluster");
+    // The load's clients closed their sessions just after a restart, so they can count as missing.
+    assertThat(warnings.lines().filter(line -> !line.contains("ClientsMissing")))
+        .noneMatch(line -> line.contains("Warning"));
     try (var client = env.newClient("zk-client")) {
       assertThat(client.checkExists().forPath("/evening")).isNotNull();
     }
