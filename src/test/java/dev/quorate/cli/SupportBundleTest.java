@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that the support archive is complete and readable, and contains none of the secrets that
  * the test plants.
  */
+@Tag("slow")
 @RequiresPosix
 class SupportBundleTest {
   private static final String PLANTED_SECRET = "hunter2";

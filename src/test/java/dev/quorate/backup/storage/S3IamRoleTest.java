@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that a pod without a storage Secret uses the IAM role of its service account, with IRSA and
  * with EKS Pod Identity.
  */
+@Tag("slow")
 class S3IamRoleTest {
   private static final String TOKEN = "of-the-role";
   private static final String LATER = "2099-01-01T00:00:00Z";

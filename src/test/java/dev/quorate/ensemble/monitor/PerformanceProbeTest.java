@@ -22,9 +22,11 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The test controls the probe's clock and executor. */
+@Tag("slow")
 class PerformanceProbeTest {
   private static final PerformanceProbeResult PASSED =
       new PerformanceProbeResult.Passed(

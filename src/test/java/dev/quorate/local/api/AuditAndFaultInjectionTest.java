@@ -13,9 +13,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the audit log and the fault injection of the local API server. */
+@Tag("slow")
 class AuditAndFaultInjectionTest extends ApiServerTestBase {
 
   @Test

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that the CRD lets users change, revert and remove every mutable spec field, and rejects
  * any change to an immutable one.
  */
+@Tag("slow")
 @Tag("apiserver")
 class FieldChangeConformanceTest {
   @RegisterExtension static final ApiUnderTest api = new ApiUnderTest();

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *       server with {@code -Dquorate.refresh=true}.
  * </ul>
  */
+@Tag("slow")
 @Tag("apiserver")
 @RequiresPosix
 class RecordedResponseConformanceTest {
