@@ -27,7 +27,7 @@ jobs:
             17
           cache: maven
       - run: ./mvnw verify
-      - run: ./mvnw -Pslow verify
+      - run: PATH=$PATH:$CONDA/bin ./mvnw -Pslow verify
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: failure()
         with:
