@@ -83,23 +83,23 @@ public record ClientTracker(Map<String, Client> clients, Instant lastInterruptio
   }
 
   public ClientTracker next(SessionSample sample) {
+    boolean countsAreExact = !sample.hasStaleEntries();
     Map<String, Client> next = new HashMap<>();
     Stream.concat(clients.keySet().stream(), sample.connected().keySet().stream())
         .distinct()
-        .forEach(address ->
-            next.put(
-                address,
-                next(clients.get(address), sample.connected().getOrDefault(address, 0), sample)));
+        .forEach(address -> next.put(address, next(address, sample, countsAreExact)));
     next.values().removeIf(client -> client.usualSessions() == 0 && client.currentSessions() == 0);
     return new ClientTracker(next, lastInterruption);
   }
 
-  private Client next(Client before, int sessions, SessionSample sample) {
+  private Client next(String address, SessionSample sample, boolean countsAreExact) {
+    var before = clients.get(address);
+    int sessions = sample.connected().getOrDefault(address, 0);
     if (before == null) {
       return new Client(0, sessions, sample.at(), sample.sessions(), false);
     }
     if (sessions >= before.usualSessions()) {
-      int confirmed = sample.hasStaleEntries() ? 0 : Math.min(before.currentSessions(), sessions);
+      int confirmed = countsAreExact ? Math.min(before.currentSessions(), sessions) : 0;
       int usual = Math.max(before.usualSessions(), confirmed);
       return new Client(usual, sessions, sample.at(), sample.sessions(), false);
     }
