@@ -308,9 +308,10 @@ class SafeguardsE2E {
             "get",
             "events",
             "--field-selector=type=Warning,reason!=SpecWarning,involvedObject.kind=ZookeeperCluster");
-    // The load's clients closed their sessions just after a restart, so they can count as missing.
-    assertThat(warnings.lines().filter(line -> !line.contains("ClientsMissing")))
-        .noneMatch(line -> line.contains("Warning"));
+    // This test's clients closed their sessions just after a restart, so they can count as missing.
+    // They are the only clients that do not run in a pod.
+    assertThat(warnings.lines().filter(line -> line.contains("Warning")))
+        .allSatisfy(line -> assertThat(line).contains("ClientsMissing").doesNotContain("(pod "));
     try (var client = env.newClient("zk-client")) {
       assertThat(client.checkExists().forPath("/evening")).isNotNull();
     }
