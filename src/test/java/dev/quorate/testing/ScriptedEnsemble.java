@@ -2,6 +2,7 @@ package dev.quorate.testing;
 
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.local.process.ZooKeeperDistribution;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -180,6 +181,15 @@ public final class ScriptedEnsemble implements AutoCloseable {
     for (var process : processes) {
       process.kill();
     }
+    killBackgroundJobs();
+  }
+
+  /** A script's background jobs end with its container. Here they would outlive the script. */
+  private void killBackgroundJobs() {
+    var scripts = configDir() + File.separator;
+    ProcessHandle.allProcesses()
+        .filter(process -> process.info().commandLine().orElse("").contains(scripts))
+        .forEach(ProcessHandle::destroyForcibly);
   }
 
   private ScriptedMember member(String podName, int idOffset) throws IOException {

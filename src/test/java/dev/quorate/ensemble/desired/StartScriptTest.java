@@ -39,6 +39,8 @@ class StartScriptTest extends MemberScriptTestBase {
     ensemble.network().addHost(member.fullName(), address);
     member.withEnv("POD_IP", address).withEnv("SERVER_JVMFLAGS", "-Xmx1g");
     member.withStubProgram("zkServer.sh", "echo \"flags: $SERVER_JVMFLAGS\"");
+    // The real relay would forward this machine's ports to the made-up address.
+    member.withStubProgram("perl", "exit 0");
 
     assertThat(member.bootstrapping().startAndAwaitExit().output())
         .contains("flags: -XX:OnOutOfMemoryError:= ", "BinaryOutputArchive::write* " + flags);
