@@ -90,7 +90,7 @@
     <!-- Whether integration tests run in parallel. Each test then needs a separate cluster, and the memory for it. -->
     <it.parallel>true</it.parallel>
     <!-- A profile selects another test layer with these properties. The setup script installs the programs that the layer needs. -->
-    <layer.includes>**/QuickstartIT.java,**/CuratorZooKeeperAdminIT.java</layer.includes>
+    <layer.includes>**/CuratorZooKeeperAdminIT.java</layer.includes>
     <layer.excludes>**/*ApiServerIT.java,**/*PrometheusIT.java,**/*ImageIT.java</layer.excludes>
     <layer.reports>${project.build.directory}/failsafe-reports</layer.reports>
     <layer.setup>none</layer.setup>

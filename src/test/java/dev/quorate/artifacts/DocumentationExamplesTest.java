@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * against the CRDs, the operator's validation or the Helm charts. CONTRIBUTING.md describes the
  * four kinds of YAML blocks.
  */
+@Tag("slow")
 class DocumentationExamplesTest {
   private static final YAMLMapper YAML = new YAMLMapper();
   private static final ObjectMapper STRICT =

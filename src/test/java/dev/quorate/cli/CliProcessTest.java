@@ -7,9 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the CLI as a separate process whose output goes to a pipe. */
+@Tag("slow")
 class CliProcessTest {
   private record ProcessResult(int exitCode, String output) {}
 

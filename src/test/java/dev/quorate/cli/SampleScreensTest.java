@@ -21,11 +21,13 @@ import java.util.Map.Entry;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the CLI's screens with golden files, and tests line width, colors and escaping. */
+@Tag("slow")
 class SampleScreensTest {
   private static final Path FOLDER = Path.of("src/test/resources/cli");
   private static final String ESCAPE = "\u001b[";

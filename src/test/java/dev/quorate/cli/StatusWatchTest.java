@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that {@code status --watch} redraws as soon as something changes, without waiting for the
  * next poll.
  */
+@Tag("slow")
 class StatusWatchTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

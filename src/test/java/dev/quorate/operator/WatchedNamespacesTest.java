@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests an operator that watches only some namespaces, against an API server. */
+@Tag("slow")
 class WatchedNamespacesTest extends OperatorTestBase {
   private final Map<String, Integer> reconcileCounts = new ConcurrentHashMap<>();
 

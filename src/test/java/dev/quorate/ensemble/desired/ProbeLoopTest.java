@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests when and with which result {@code probe-loop.sh}, the kubelet's probe, exits. Its sleeps
  * are shortened.
  */
+@Tag("slow")
 class ProbeLoopTest extends MemberScriptTestBase {
   private final List<String> receivedCommands = new CopyOnWriteArrayList<>();
 
