@@ -84,9 +84,10 @@ class EnsembleCasTest {
                 "-CAfile",
                 ca.toString(),
                 member.toString())
-            .inheritIO()
+            .redirectErrorStream(true)
             .start();
-    assertThat(openssl.waitFor()).isZero();
+    var output = openssl.inputReader().readAllAsString();
+    assertThat(openssl.waitFor()).as(output).isZero();
   }
 
   @Test
