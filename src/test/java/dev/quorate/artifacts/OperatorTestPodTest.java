@@ -108,11 +108,13 @@ class OperatorTestPodTest {
         });
     replica.start();
     try {
-      var builder = new ProcessBuilder("bash", SCRIPT.toString()).inheritIO();
+      var builder = new ProcessBuilder("bash", SCRIPT.toString()).redirectErrorStream(true);
       builder.environment().put("SERVICE", loopback.getHostAddress());
       builder.environment().put("PORT", Integer.toString(replica.getAddress().getPort()));
       builder.environment().put("TIMEOUT_SECONDS", "2");
-      return builder.start().waitFor();
+      var script = builder.start();
+      script.getInputStream().transferTo(System.out);
+      return script.waitFor();
     } finally {
       replica.stop(0);
     }
