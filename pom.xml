@@ -587,7 +587,7 @@
           <groups>${unit.tags}</groups>
           <reportsDirectory>${unit.reports}</reportsDirectory>
           <!-- Most tests finish before the optimizing JIT compiler would pay off. -->
-          <!-- With the default sizes, the JVM stops all tests for a full collection whenever one of its memory areas grows. -->
+          <!-- Heap, metaspace and code cache start large, because full garbage collections pause all tests while they grow. -->
           <!-- jna.encoding: Helm's native library returns UTF-8, whatever the locale is. -->
           <argLine>-XX:+UseParallelGC -XX:TieredStopAtLevel=1 -Xms2g -Xmx2g -XX:MetaspaceSize=400m -XX:ReservedCodeCacheSize=400m -Djna.encoding=UTF-8 --enable-native-access=ALL-UNNAMED ${javac.exports}</argLine>
           <systemPropertyVariables>
