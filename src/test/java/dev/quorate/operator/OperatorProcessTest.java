@@ -125,7 +125,7 @@ class OperatorProcessTest {
 
   @Test
   void replicaThatLosesTheLeaseStopsImmediately() throws Exception {
-    start("one");
+    var one = start("one");
     await().until(() -> operatorReplicasFixture.writesBy("one").size() > 3);
     operatorReplicasFixture
         .client
@@ -134,38 +134,42 @@ class OperatorProcessTest {
         .withName("quorate")
         .patch(
             PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"holderIdentity\":\"usurper\"}}");
-    await().until(() -> !operatorReplicasFixture.exits.isEmpty());
-    int writes = operatorReplicasFixture.writes().size();
-    assertThat(operatorReplicasFixture.exits)
-        .containsExactly(
-            new OperatorExit(OperatorExit.Code.LEASE_LOST, "the Lease is held by usurper"));
-    await()
-        .during(Duration.ofMillis(300))
-        .until(() -> operatorReplicasFixture.writes().size() == writes);
+    assertThatReplicaStops(one, "the Lease is held by usurper");
   }
 
   @Test
   void holderThatCannotRenewStopsBeforeItsLeaseExpires() throws Exception {
-    start(
-        "one",
-        Map.of(
-            "QUORATE_LEASE_DURATION", "3s",
-            "QUORATE_LEASE_RENEW_DEADLINE", "1s",
-            "QUORATE_LEASE_RETRY_PERIOD", "200ms"));
+    var one =
+        start(
+            "one",
+            Map.of(
+                "QUORATE_LEASE_DURATION", "1m",
+                "QUORATE_LEASE_RENEW_DEADLINE", "3s",
+                "QUORATE_LEASE_RETRY_PERIOD", "200ms"));
     await().until(() -> !operatorReplicasFixture.writesBy("one").isEmpty());
     operatorReplicasFixture
         .server
         .faultInjector()
         .inject(r -> r.resource().equals("leases"), new Fault.Reject(500, "InternalError", "no"));
-    await().atMost(Duration.ofSeconds(3)).until(() -> !operatorReplicasFixture.exits.isEmpty());
+    assertThatReplicaStops(one, "the Lease could not be renewed for 3 s");
+    assertThat(operatorReplicasFixture.leaseExpiryOf("one")).isInTheFuture();
+  }
+
+  /**
+   * Asserts that the replica asks to exit and starts no further write. It keeps running in this
+   * JVM, so its next reconcile fails. A write that had already passed the Lease check may still
+   * arrive before that.
+   */
+  private void assertThatReplicaStops(OperatorProcess replica, String reason) {
+    await().until(() -> !operatorReplicasFixture.exits.isEmpty());
+    int writesAtExit = operatorReplicasFixture.writes().size();
     assertThat(operatorReplicasFixture.exits)
-        .containsExactly(
-            new OperatorExit(
-                OperatorExit.Code.LEASE_LOST, "the Lease could not be renewed for 1 s"));
-    int writes = operatorReplicasFixture.writes().size();
+        .containsExactly(new OperatorExit(OperatorExit.Code.LEASE_LOST, reason));
     await()
-        .during(Duration.ofMillis(300))
-        .until(() -> operatorReplicasFixture.writes().size() == writes);
+        .untilAsserted(() ->
+            assertThat(operatorReplicasFixture.get(replica, "/metrics").body())
+                .containsPattern("quorate_reconciles_total\\{result=\"failure\"} [1-9]"));
+    assertThat(operatorReplicasFixture.writes()).hasSizeLessThanOrEqualTo(writesAtExit + 1);
   }
 
   @Test
