@@ -121,6 +121,10 @@ class ControlLoopTest {
     registry.close();
   }
 
+  private Controller<ConfigMap> sdkController() {
+    return (Controller<ConfigMap>) loop.controller();
+  }
+
   private void create(String name) {
     client
         .resource(new ConfigMapBuilder().withNewMetadata().withName(name).endMetadata().build())
@@ -221,7 +225,8 @@ class ControlLoopTest {
     loop.start();
     await().until(() -> reconciler.names.size() == 2);
     var closing = Thread.ofVirtual().start(loop::close);
-    await().until(() -> loop.notReadyReason().isPresent());
+    await().until(() -> !sdkController().getEventProcessor().isRunning());
+    assertThat(loop.notReadyReason()).isPresent();
     assertThat(closing.isAlive()).isTrue();
     reconciler.hold.countDown();
     await().until(() -> !closing.isAlive());
@@ -284,7 +289,7 @@ class ControlLoopTest {
     await().until(() -> reconciler.names.equals(List.of("a")));
     create("b");
     await().until(() -> registry.get("quorate_reconcile_queue").gauge().value() == 1);
-    var eventSources = ((Controller<ConfigMap>) loop.controller()).getEventSourceManager();
+    var eventSources = sdkController().getEventSourceManager();
     eventSources.changeNamespaces(Set.of("kube-system"));
     reconciler.hold.countDown();
     await().until(() -> registry.get("quorate_reconcile_queue").gauge().value() == 0);

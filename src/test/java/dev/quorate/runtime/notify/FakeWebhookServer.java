@@ -27,7 +27,7 @@ public final class FakeWebhookServer implements AutoCloseable {
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
   private final Queue<Response> responses = new ConcurrentLinkedQueue<>();
   private final List<Request> requests = new CopyOnWriteArrayList<>();
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final CountDownLatch released = new CountDownLatch(1);
 
   /** A received request. */
   public record Request(
@@ -90,10 +90,14 @@ public final class FakeWebhookServer implements AutoCloseable {
     return this;
   }
 
-  /** Queues a response that sends its headers but never completes its body. */
+  /** Queues a response whose body stays incomplete until {@link #completeHangingResponses}. */
   FakeWebhookServer enqueueHangingResponse() {
     responses.add(new Response(200, null, null, true));
     return this;
+  }
+
+  void completeHangingResponses() {
+    released.countDown();
   }
 
   private void handle(HttpExchange exchange) throws IOException {
@@ -120,11 +124,12 @@ public final class FakeWebhookServer implements AutoCloseable {
     if (response.header() != null) {
       exchange.getResponseHeaders().set(response.header(), response.value());
     }
-    exchange.sendResponseHeaders(response.status(), response.hangs() ? 10 : -1);
+    exchange.sendResponseHeaders(response.status(), response.hangs() ? "{}".length() : -1);
     if (response.hangs()) {
       exchange.getResponseBody().write('{');
       exchange.getResponseBody().flush();
-      closed.await();
+      released.await();
+      exchange.getResponseBody().write('}');
     }
   }
 
@@ -142,7 +147,6 @@ public final class FakeWebhookServer implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
     server.stop(0);
     executor.shutdownNow();
   }

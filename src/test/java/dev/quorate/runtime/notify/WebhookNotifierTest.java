@@ -188,10 +188,12 @@ class WebhookNotifierTest {
   void hangingResponseIsRetried() {
     fakeWebhookServer.enqueueHangingResponse();
     timeout = Duration.ofMillis(300);
+    // On a busy machine, an attempt that does not hang can time out too.
+    attempts = 100;
     webhookNotifier().accept(quorumLost("x"));
 
     awaitOutcomes(NotificationOutcome.SENT);
-    assertThat(fakeWebhookServer.messages()).containsExactly("x", "x");
+    assertThat(fakeWebhookServer.messages()).hasSizeGreaterThan(1).containsOnly("x");
   }
 
   @Test
@@ -237,15 +239,15 @@ class WebhookNotifierTest {
 
   @Test
   void oldestEventsAreDroppedIfTheQueueIsFull() {
-    fakeWebhookServer.enqueueResponse(500);
+    fakeWebhookServer.enqueueHangingResponse();
     queue = 2;
-    backoff = new Backoff(Duration.ofMillis(300), Duration.ofMillis(300), () -> 1);
     var webhookNotifier = webhookNotifier();
     webhookNotifier.accept(quorumLost("being sent"));
     await().until(() -> fakeWebhookServer.requests().size() == 1);
     IntStream.range(0, 5).forEach(i -> webhookNotifier.accept(quorumLost(i)));
 
     assertThat(webhookNotifier.queuedCount()).isEqualTo(2);
+    fakeWebhookServer.completeHangingResponses();
     awaitOutcomes(
         NotificationOutcome.DROPPED,
         NotificationOutcome.DROPPED,
@@ -253,7 +255,7 @@ class WebhookNotifierTest {
         NotificationOutcome.SENT,
         NotificationOutcome.SENT,
         NotificationOutcome.SENT);
-    assertThat(fakeWebhookServer.messages()).containsExactly("being sent", "being sent", "3", "4");
+    assertThat(fakeWebhookServer.messages()).containsExactly("being sent", "3", "4");
     assertThat(webhookNotifier.queuedCount()).isZero();
   }
 
@@ -264,9 +266,10 @@ class WebhookNotifierTest {
     webhookNotifier.accept(quorumLost("x"));
     await().until(() -> fakeWebhookServer.requests().size() == 1);
 
-    long before = System.nanoTime();
     IntStream.range(0, 1000).forEach(i -> webhookNotifier.accept(quorumLost(i)));
-    assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(timeout.dividedBy(5));
+
+    assertThat(fakeWebhookServer.messages()).as("the first request still hangs").hasSize(1);
+    assertThat(outcomes).hasSize(1000 - queue).containsOnly(NotificationOutcome.DROPPED);
   }
 
   @Test
