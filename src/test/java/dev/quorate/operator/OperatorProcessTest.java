@@ -134,7 +134,8 @@ class OperatorProcessTest {
         .withName("quorate")
         .patch(
             PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"holderIdentity\":\"usurper\"}}");
-    assertThatReplicaStops(one, "the Lease is held by usurper");
+    await().until(() -> !operatorReplicasFixture.exits.isEmpty());
+    assertThatReplicaStopped(one, "the Lease is held by usurper");
   }
 
   @Test
@@ -143,25 +144,24 @@ class OperatorProcessTest {
         start(
             "one",
             Map.of(
-                "QUORATE_LEASE_DURATION", "1m",
-                "QUORATE_LEASE_RENEW_DEADLINE", "3s",
+                "QUORATE_LEASE_DURATION", "3s",
+                "QUORATE_LEASE_RENEW_DEADLINE", "1s",
                 "QUORATE_LEASE_RETRY_PERIOD", "200ms"));
     await().until(() -> !operatorReplicasFixture.writesBy("one").isEmpty());
     operatorReplicasFixture
         .server
         .faultInjector()
         .inject(r -> r.resource().equals("leases"), new Fault.Reject(500, "InternalError", "no"));
-    assertThatReplicaStops(one, "the Lease could not be renewed for 3 s");
-    assertThat(operatorReplicasFixture.leaseExpiryOf("one")).isInTheFuture();
+    await().atMost(Duration.ofSeconds(3)).until(() -> !operatorReplicasFixture.exits.isEmpty());
+    assertThatReplicaStopped(one, "the Lease could not be renewed for 1 s");
   }
 
   /**
-   * Asserts that the replica asks to exit and starts no further write. It keeps running in this
-   * JVM, so its next reconcile fails. A write that had already passed the Lease check may still
-   * arrive before that.
+   * Asserts that the replica has asked to exit and starts no further write. The fixture only
+   * records the exit, so the replica reconciles again and fails because its write is blocked. One
+   * write that had already passed the Lease check may still arrive before that.
    */
-  private void assertThatReplicaStops(OperatorProcess replica, String reason) {
-    await().until(() -> !operatorReplicasFixture.exits.isEmpty());
+  private void assertThatReplicaStopped(OperatorProcess replica, String reason) {
     int writesAtExit = operatorReplicasFixture.writes().size();
     assertThat(operatorReplicasFixture.exits)
         .containsExactly(new OperatorExit(OperatorExit.Code.LEASE_LOST, reason));

@@ -188,12 +188,10 @@ class WebhookNotifierTest {
   void hangingResponseIsRetried() {
     fakeWebhookServer.enqueueHangingResponse();
     timeout = Duration.ofMillis(300);
-    // On a busy machine, an attempt that does not hang can time out too.
-    attempts = 100;
     webhookNotifier().accept(quorumLost("x"));
 
     awaitOutcomes(NotificationOutcome.SENT);
-    assertThat(fakeWebhookServer.messages()).hasSizeGreaterThan(1).containsOnly("x");
+    assertThat(fakeWebhookServer.messages()).containsExactly("x", "x");
   }
 
   @Test
