@@ -139,6 +139,12 @@ public final class Labels {
   /** Annotation on a ZookeeperUser: a new value rotates the password or certificate. */
   public static final String ROTATE_AT = GROUP + "/rotate-at";
 
+  /**
+   * Annotation on a ZookeeperUser or on the cluster resource: a new value ends the user's
+   * credentials or the replaced Kerberos service keys, without a grace period.
+   */
+  public static final String REVOKE_AT = GROUP + "/revoke-at";
+
   /** Secret label: the ZookeeperUser that the Secret belongs to. */
   public static final String USER = GROUP + "/user";
 

@@ -146,6 +146,8 @@ public enum Reason {
   BACKUPS_SUSPENDED("BackupsSuspended"),
   LOG_STORED("LogStored"),
   LOG_NOT_STORED("LogNotStored", Severity.WARNING),
+  LOG_CONTINUOUS("LogContinuous"),
+  LOG_GAP("LogGap", Severity.WARNING),
   CLUSTER_MISSING("ClusterMissing", Severity.WARNING),
   WAITING_FOR_CLUSTER("WaitingForCluster"),
   NAMESPACE_NOT_ADMITTED("NamespaceNotAdmitted", Severity.WARNING),
