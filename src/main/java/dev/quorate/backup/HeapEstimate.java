@@ -29,11 +29,10 @@ public final class HeapEstimate {
 
   public HeapEstimate(MemberLimits limits) {
     this.limits = limits;
-    this.region =
-        Math.clamp(
-            Long.highestOneBit(limits.heapMebibytes() * MEBIBYTE / G1_REGIONS),
-            MEBIBYTE,
-            LARGEST_G1_REGION);
+    // G1 rounds the size of a region up to a power of two.
+    long target =
+        Math.clamp(limits.heapMebibytes() * MEBIBYTE / G1_REGIONS, MEBIBYTE, LARGEST_G1_REGION);
+    this.region = Long.highestOneBit(2 * target - 1);
   }
 
   /** Counts one znode. Its name is stored twice: in its path, and in its parent. */
