@@ -1,5 +1,6 @@
 package dev.quorate.backup;
 
+import dev.quorate.backup.SourceLoader.Origin;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -19,6 +20,10 @@ import java.util.TreeMap;
  */
 public final class DataImport {
   private static final Set<String> SUPPORTED_SCHEMES = Set.of("world", "digest", "ip", "x509");
+  private static final String SASL_ADVICE =
+      "Enable spec.sasl and create the same logins, or change";
+  private static final String OTHER_ADVICE =
+      "Quorate cannot authenticate clients with this scheme. After the restore, change";
 
   private DataImport() {}
 
@@ -91,13 +96,17 @@ public final class DataImport {
 
   private static Result write(SourceFiles files, Path target, boolean allowsSnapshotOnly)
       throws IOException {
-    var loaded = new SourceLoader(files, allowsSnapshotOnly).load();
+    var loaded = SourceLoader.load(files, allowsSnapshotOnly ? Origin.SNAPSHOT_ONLY : Origin.COPY);
     var tree = loaded.snapshot().tree();
-    var sessions = loaded.snapshot().sessions();
     // Replaces the source's server list and its ACL with the empty znode of a new server.
     tree.addConfigNode();
-    var database = new OfflineDatabase(tree, sessions, 0);
+    var database = new OfflineDatabase(tree, 0);
     var warnings = new ArrayList<>(loaded.warnings());
+    if (!files.ignored().isEmpty()) {
+      warnings.add(
+          "Ignored files that ZooKeeper does not name this way: %s."
+              .formatted(SourceFiles.join(files.ignored())));
+    }
     warnings.addAll(MemberCapacityCheck.describeRequiredConfig(tree));
     warnings.addAll(describeUnsupportedSchemes(tree));
     if (!database.hasApplicationData()) {
@@ -108,22 +117,24 @@ public final class DataImport {
         database.writeBackup(target),
         loaded.snapshot().file(),
         loaded.lastTime(),
-        sessions.size(),
+        tree.sessionTimeouts().size(),
         tree.getEphemeralsCount(),
         List.copyOf(warnings));
   }
 
-  private static List<String> describeUnsupportedSchemes(ImportedDataTree tree) {
+  private static List<String> describeUnsupportedSchemes(ReplayedDataTree tree) {
     Map<String, String> examples = new TreeMap<>();
     tree.forEachApplicationZnode((path, node) ->
         tree.getACL(node).forEach(acl -> examples.putIfAbsent(acl.getId().getScheme(), path)));
     examples.keySet().removeAll(SUPPORTED_SCHEMES);
     return examples.entrySet().stream()
         .map(example ->
-            ("Some ACLs use the scheme %s, for example that of %s. Quorate cannot authenticate"
-                    + " clients with this scheme, so they lose these permissions. After the restore,"
-                    + " change the ACLs with kubectl zk shell NAME --superuser.")
-                .formatted(example.getKey(), example.getValue()))
+            ("Some ACLs use the scheme %s, for example that of %s. %s the ACLs with kubectl zk"
+                    + " shell NAME --superuser. Otherwise the clients lose these permissions.")
+                .formatted(
+                    example.getKey(),
+                    example.getValue(),
+                    example.getKey().equals("sasl") ? SASL_ADVICE : OTHER_ADVICE))
         .toList();
   }
 }

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,27 +14,21 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.Adler32;
-import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.server.DataTree;
-import org.apache.zookeeper.server.TxnLogEntry;
 import org.apache.zookeeper.server.persistence.FileHeader;
 import org.apache.zookeeper.server.persistence.FileSnap;
 import org.apache.zookeeper.server.persistence.SnapStream;
 import org.apache.zookeeper.server.util.SerializeUtils;
-import org.apache.zookeeper.txn.CreateSessionTxn;
 import org.apache.zookeeper.txn.TxnHeader;
 
 /**
@@ -48,13 +43,11 @@ public final class OfflineDatabase {
   private static final int SNAPSHOT_VERSION = 2;
   private static final long DEFAULT_DB_ID = -1;
 
-  private final DataTree tree;
-  private final ConcurrentHashMap<Long, Integer> sessions;
+  private final ReplayedDataTree tree;
   private final long currentEpoch;
 
-  OfflineDatabase(DataTree tree, ConcurrentHashMap<Long, Integer> sessions, long currentEpoch) {
+  OfflineDatabase(ReplayedDataTree tree, long currentEpoch) {
     this.tree = tree;
-    this.sessions = sessions;
     this.currentEpoch = currentEpoch;
   }
 
@@ -64,33 +57,17 @@ public final class OfflineDatabase {
    * @throws IOException if the files cannot be read or do not form a consistent state
    */
   public static OfflineDatabase loadFromMember(Path directory) throws IOException {
-    var tree = new PortableDataTree();
-    var hasDigestMismatch = new AtomicBoolean();
-    tree.addDigestWatcher(_ -> hasDigestMismatch.set(true));
-    var sessions = new ConcurrentHashMap<Long, Integer>();
     var files = directory.resolve("version-2");
-    if (new FileSnap(files.toFile()).deserialize(tree, sessions) == -1) {
-      throw new IOException("the member has no complete snapshot");
-    }
-    try (var log = new TxnLogReader(files, tree.lastProcessedZxid)) {
-      for (var entry = log.next(); entry != null; entry = log.next()) {
-        trackSession(entry, sessions);
-        tree.processTxn(entry.getHeader(), entry.getTxn());
-        tree.compareDigest(entry.getHeader(), entry.getTxn(), entry.getDigest());
-      }
-    }
-    var digest = tree.getDigestFromLoadedSnapshot();
-    long end = digest == null ? tree.lastZxidWithoutDigest() : digest.getZxid();
-    if (hasDigestMismatch.get() || end > tree.lastProcessedZxid) {
-      throw new IOException(
-          "the data is inconsistent: the transaction log does not reach the end of the"
-              + " snapshot, or does not match it");
-    }
     var epochFile = files.resolve("currentEpoch");
-    return new OfflineDatabase(
-        tree,
-        sessions,
-        Files.exists(epochFile) ? Long.parseLong(Files.readString(epochFile).strip()) : 0);
+    var snapshots = TxnLogFiles.listByZxid(files, "snapshot.");
+    var source = new SourceFiles(snapshots, TxnLogFiles.listLogs(files), List.of());
+    try {
+      return new OfflineDatabase(
+          SourceLoader.load(source, SourceLoader.Origin.MEMBER).snapshot().tree(),
+          Files.exists(epochFile) ? Long.parseLong(Files.readString(epochFile).strip()) : 0);
+    } catch (RejectedImportException e) {
+      throw new IOException(e.problem().replace(files + File.separator, ""), e);
+    }
   }
 
   /**
@@ -99,38 +76,16 @@ public final class OfflineDatabase {
    * @throws IOException if the file is damaged or is not a backup
    */
   public static OfflineDatabase loadFromBackup(Path file) throws IOException {
-    var tree = new PortableDataTree();
-    var sessions = new ConcurrentHashMap<Long, Integer>();
-    readSnapshot(openSnapshot(file), 0, tree, sessions);
+    var tree = new ReplayedDataTree();
+    tree.read(openSnapshot(file));
     // Reject a fuzzy snapshot, which a member wrote while it was serving.
-    var digest = tree.getDigestFromLoadedSnapshot();
-    if (digest == null || digest.getDigest() != tree.getTreeDigest()) {
+    var digest = tree.recordedDigest();
+    if (digest == null || digest.getTreeDigest() != tree.getTreeDigest()) {
       throw new IOException(
           "the file is not a consistent snapshot of one point in time; use a file that a"
               + " Quorate backup created");
     }
-    return new OfflineDatabase(tree, sessions, 0);
-  }
-
-  /**
-   * Reads an uncompressed snapshot into the tree and the sessions, and closes the stream.
-   *
-   * @param startZxid the zxid in the name of a server's snapshot; 0 for a backup
-   */
-  static void readSnapshot(
-      InputStream in, long startZxid, DataTree tree, Map<Long, Integer> sessions)
-      throws IOException {
-    try (var stream = new CheckedInputStream(in, new Adler32())) {
-      var archive = BinaryInputArchive.getArchive(stream);
-      FileSnap.deserialize(tree, sessions, archive);
-      SnapStream.checkSealIntegrity(stream, archive);
-      if (tree.deserializeZxidDigest(archive, startZxid)) {
-        SnapStream.checkSealIntegrity(stream, archive);
-      }
-      if (tree.deserializeLastProcessedZxid(archive)) {
-        SnapStream.checkSealIntegrity(stream, archive);
-      }
-    }
+    return new OfflineDatabase(tree, 0);
   }
 
   /** Opens the snapshot in a backup file, which may be gzipped or already unpacked. */
@@ -167,43 +122,17 @@ public final class OfflineDatabase {
   /** Like {@link #replay(Path, long)}, and shows each transaction to the listener. */
   public void replay(Path directory, long upTo, ReplayListener listener) throws IOException {
     try (var log = new TxnLogReader(directory, zxid())) {
-      for (var entry = log.next(); entry != null; entry = log.next()) {
-        var header = entry.getHeader();
-        if (Long.compareUnsigned(header.getZxid(), zxid()) <= 0) {
-          continue;
+      for (var entry = log.next();
+          entry != null && Long.compareUnsigned(entry.getHeader().getZxid(), upTo) <= 0;
+          entry = log.next()) {
+        if (entry.getHeader().getZxid() > zxid()) {
+          tree.apply(entry, listener);
         }
-        if (Long.compareUnsigned(header.getZxid(), upTo) > 0) {
-          return;
-        }
-        if (!TxnLogFiles.isSuccessor(header.getZxid(), zxid())) {
-          throw new MissingTransactionsException(zxid(), header.getZxid());
-        }
-        listener.beforeTransaction(header, entry.getTxn(), tree);
-        apply(entry);
       }
     }
-  }
-
-  private void apply(TxnLogEntry entry) throws IOException {
-    var header = entry.getHeader();
-    var digest = entry.getDigest();
-    tree.processTxn(header, entry.getTxn(), digest);
-    if (digest != null
-        && digest.getVersion() == PortableDataTree.DIGEST_VERSION
-        && digest.getTreeDigest() != tree.getTreeDigest()) {
-      throw new IOException(
-          "transaction 0x%x does not match the data before it (digest mismatch)"
-              .formatted(header.getZxid()));
-    }
-    trackSession(entry, sessions);
-  }
-
-  static void trackSession(TxnLogEntry entry, Map<Long, Integer> sessions) {
-    var header = entry.getHeader();
-    if (entry.getTxn() instanceof CreateSessionTxn session) {
-      sessions.put(header.getClientId(), session.getTimeOut());
-    } else if (header.getType() == ZooDefs.OpCode.closeSession) {
-      sessions.remove(header.getClientId());
+    var mismatch = tree.findMismatch();
+    if (mismatch.isPresent()) {
+      throw new IOException(mismatch.get());
     }
   }
 
@@ -252,7 +181,7 @@ public final class OfflineDatabase {
     var archive = BinaryOutputArchive.getArchive(stream);
     new FileHeader(FileSnap.SNAP_MAGIC, SNAPSHOT_VERSION, DEFAULT_DB_ID)
         .serialize(archive, "fileheader");
-    SerializeUtils.serializeSnapshot(tree, archive, sessions);
+    SerializeUtils.serializeSnapshot(tree, archive, tree.sessionTimeouts());
     SnapStream.sealStream(stream, archive);
     if (isBackup && tree.serializeZxidDigest(archive)) {
       SnapStream.sealStream(stream, archive);
@@ -312,11 +241,11 @@ public final class OfflineDatabase {
    */
   public OfflineDatabase startNewHistory(long zxid) {
     var owners = new TreeSet<>(tree.getSessions());
-    owners.addAll(sessions.keySet());
+    owners.addAll(tree.sessionTimeouts().keySet());
     for (long session : owners) {
       tree.processTxn(new TxnHeader(session, 0, zxid, 0, ZooDefs.OpCode.closeSession), null);
     }
-    sessions.clear();
+    tree.sessionTimeouts().clear();
     tree.lastProcessedZxid = zxid;
     return this;
   }

@@ -1,13 +1,19 @@
 package dev.quorate.backup;
 
-import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.Adler32;
+import java.util.zip.CheckedInputStream;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.InputArchive;
 import org.apache.jute.OutputArchive;
 import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.persistence.FileSnap;
+import org.apache.zookeeper.server.persistence.SnapStream;
+import org.apache.zookeeper.txn.TxnDigest;
 
 /**
  * A data tree that loads the snapshot of any member. After the znodes, a snapshot has a digest
@@ -18,38 +24,60 @@ import org.apache.zookeeper.server.DataTree;
 class PortableDataTree extends DataTree {
   static final int DIGEST_VERSION = 2;
 
-  private static final int DIGEST_SECTION = Long.BYTES + Integer.BYTES + Long.BYTES;
-
   static {
     // Without this property, the ephemeral owner field of a TTL znode is read as a session ID.
     System.setProperty("zookeeper.extendedTypesEnabled", "true");
   }
 
-  private long lastZxidWithoutDigest;
+  private final Map<Long, Integer> sessionTimeouts = new ConcurrentHashMap<>();
+  private long recordedZxid;
+  private TxnDigest recordedDigest;
 
-  /** The last zxid of a loaded snapshot that has no digest; otherwise 0. */
-  long lastZxidWithoutDigest() {
-    return lastZxidWithoutDigest;
+  /** Reads an uncompressed snapshot, and closes the stream. */
+  void read(InputStream in) throws IOException {
+    try (var stream = new CheckedInputStream(in, new Adler32())) {
+      var archive = BinaryInputArchive.getArchive(stream);
+      FileSnap.deserialize(this, sessionTimeouts, archive);
+      SnapStream.checkSealIntegrity(stream, archive);
+      if (readDigest(archive)) {
+        SnapStream.checkSealIntegrity(stream, archive);
+      }
+      if (deserializeLastProcessedZxid(archive)) {
+        SnapStream.checkSealIntegrity(stream, archive);
+      }
+    } catch (RuntimeException e) {
+      // ZooKeeper parses the content before it compares the checksum.
+      throw new IOException(RejectedImportException.describe(e), e);
+    }
   }
 
-  @Override
-  public boolean deserializeZxidDigest(InputArchive archive, long start) throws IOException {
-    var section = ByteBuffer.allocate(DIGEST_SECTION);
+  private boolean readDigest(InputArchive archive) throws IOException {
     try {
-      section.putLong(archive.readLong("zxid"));
-      section.putInt(archive.readInt("digestVersion"));
-      section.putLong(archive.readLong("digest"));
+      long zxid = archive.readLong("zxid");
+      var digest = new TxnDigest(archive.readInt("digestVersion"), archive.readLong("digest"));
+      recordedZxid = zxid;
+      // In the last-zxid section, the zxid is followed by a 32-bit checksum that is written as a
+      // long, so the version is read as 0.
+      recordedDigest = digest.getVersion() == 0 ? null : digest;
+      return recordedDigest != null;
     } catch (EOFException _) {
       return false;
     }
-    // This is the last-zxid section, in which the zxid is followed by a 32-bit checksum that is
-    // written as a long.
-    if (section.getInt(Long.BYTES) == 0) {
-      lastZxidWithoutDigest = section.getLong(0);
-      return false;
-    }
-    return super.deserializeZxidDigest(
-        BinaryInputArchive.getArchive(new ByteArrayInputStream(section.array())), start);
+  }
+
+  /** Returns the timeouts of the open sessions, by session ID. */
+  Map<Long, Integer> sessionTimeouts() {
+    return sessionTimeouts;
+  }
+
+  /** Returns the last transaction that was complete at the end of the snapshot; 0 if unknown. */
+  long recordedZxid() {
+    return recordedZxid;
+  }
+
+  /** Returns the digest of the data after that transaction; null if unknown. */
+  TxnDigest recordedDigest() {
+    return recordedDigest;
   }
 
   /**

@@ -13,8 +13,16 @@ public final class RejectedImportException extends IOException {
       "Stop the server and copy all of its snapshot and log files again. If that does not help,"
           + " import the files of a different server of the ensemble.";
 
+  private final String problem;
+
   RejectedImportException(String cause, String remedy) {
     super(cause + ". " + remedy);
+    this.problem = cause;
+  }
+
+  /** Returns the message without the remedy, which applies only to an import. */
+  String problem() {
+    return problem;
   }
 
   /** Rejects files that are damaged or incomplete. */

@@ -1,17 +1,25 @@
 package dev.quorate.backup;
 
 import static dev.quorate.backup.RejectedImportException.damaged;
+import static dev.quorate.backup.RejectedImportException.describe;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.server.TxnLogEntry;
 
-/** Loads the latest state of a server from its files, and checks that they are complete. */
+/**
+ * Loads the latest state of a server from its files, and checks that they are complete. The files
+ * come from a member, for a backup, or from a copy that a user has made, for an import.
+ */
 final class SourceLoader {
   /**
    * The latest state of a server.
@@ -21,103 +29,235 @@ final class SourceLoader {
    */
   record Loaded(SourceSnapshot snapshot, Optional<Instant> lastTime, List<String> warnings) {}
 
-  private final SourceFiles files;
-  private final boolean allowsSnapshotOnly;
-  private final Map<Path, String> unusableSnapshots = new LinkedHashMap<>();
-  private final List<String> warnings = new ArrayList<>();
+  /** Where the files come from. */
+  enum Origin {
+    /** A member, which may be writing its newest log, and may have a snapshot but no log yet. */
+    MEMBER,
 
-  SourceLoader(SourceFiles files, boolean allowsSnapshotOnly) {
-    this.files = files;
-    this.allowsSnapshotOnly = allowsSnapshotOnly;
+    /** A user's copy of a stopped server's files, in which the newest logs may be missing. */
+    COPY,
+
+    /** A copy whose user accepts a snapshot without its log. */
+    SNAPSHOT_ONLY
   }
 
-  Loaded load() throws IOException {
-    var snapshot = loadNewestUsableSnapshot();
-    var awaited = new ArrayList<>(List.of(snapshot.endZxid()));
-    unusableSnapshots.keySet().forEach(file -> awaited.add(TxnLogFiles.zxidOf(file)));
-    var replay = new SourceLogReplay(snapshot, awaited);
+  /** The first zxid of an ensemble. A standalone server starts with 1. */
+  private static final long FIRST_ENSEMBLE_ZXID = 0x1_0000_0001L;
+
+  private static final String MISMATCH = "does not match the transaction logs";
+
+  private final SourceFiles files;
+  private final Origin origin;
+  private final Map<Path, String> unusableSnapshots;
+  private final SourceSnapshot snapshot;
+  private final ReplayedDataTree tree;
+  private final List<String> warnings = new ArrayList<>();
+
+  /** The transactions that snapshots depend on, and that the logs have not contained yet. */
+  private final Set<Long> awaitedZxids = new HashSet<>();
+
+  private String previousFile;
+  private boolean isPreviousFileCutOff;
+  private long lastLoggedZxid;
+  private Instant lastTime;
+
+  private SourceLoader(SourceFiles files, Origin origin, Map<Path, String> unusableSnapshots) {
+    this.files = files;
+    this.origin = origin;
+    this.unusableSnapshots = unusableSnapshots;
+    this.snapshot = loadNewestUsableSnapshot();
+    this.tree = snapshot.tree();
+    this.previousFile = snapshot.name();
+  }
+
+  /**
+   * After a digest mismatch, tries the previous snapshot too. A log cannot complete every valid
+   * snapshot: without {@code closeSessionTxn}, it does not name the znodes that a session deleted.
+   */
+  static Loaded load(SourceFiles files, Origin origin) throws IOException {
+    var unusableSnapshots = new LinkedHashMap<Path, String>();
     try {
-      replay.run(files.logs());
+      return new SourceLoader(files, origin, unusableSnapshots).load();
     } catch (RejectedImportException e) {
-      throw unusableSnapshots.isEmpty() ? e : notCovered(e);
+      if (!unusableSnapshots.containsValue(MISMATCH)) {
+        throw e;
+      }
+      try {
+        return new SourceLoader(files, origin, unusableSnapshots).load();
+      } catch (RejectedImportException _) {
+        throw e;
+      }
     }
-    requireUnusableSnapshotsCovered(snapshot, replay);
-    boolean hasLog = checkLogCoversSnapshot(snapshot, replay);
-    var missing = snapshot.tree().findMissingData();
+  }
+
+  private Loaded load() throws IOException {
+    awaitedZxids.add(snapshot.endZxid());
+    unusableSnapshots.keySet().forEach(file -> awaitedZxids.add(TxnLogFiles.zxidOf(file)));
+    replayLogs();
+    requireUnusableSnapshotsCovered();
+    boolean hasLog = checkLogCoversSnapshot();
+    var mismatch = tree.findMismatch();
+    if (mismatch.isPresent() && (hasLog || origin == Origin.MEMBER)) {
+      snapshot.file().ifPresent(file -> unusableSnapshots.put(file, MISMATCH));
+      throw damaged("starting from %s, %s".formatted(snapshot.name(), mismatch.get()));
+    }
+    var missing = tree.findMissingData();
     if (missing.isPresent()) {
       throw damaged(
           "neither %s nor a transaction log contains %s".formatted(snapshot.name(), missing.get()));
     }
-    warnings.addAll(replay.warnings());
-    if (!files.ignored().isEmpty()) {
-      warnings.add(
-          "Ignored files that ZooKeeper does not name this way: %s."
-              .formatted(SourceFiles.join(files.ignored())));
-    }
-    return new Loaded(snapshot, replay.lastTime().filter(_ -> hasLog), warnings);
+    return new Loaded(snapshot, Optional.ofNullable(hasLog ? lastTime : null), warnings);
   }
 
   private SourceSnapshot loadNewestUsableSnapshot() {
     for (var file : files.snapshots().reversed()) {
       try {
-        return SourceSnapshot.load(file);
+        if (!unusableSnapshots.containsKey(file)) {
+          return SourceSnapshot.load(file);
+        }
       } catch (IOException e) {
-        unusableSnapshots.put(
-            file,
-            "%s is incomplete or damaged (%s)"
-                .formatted(file, RejectedImportException.describe(e)));
+        unusableSnapshots.put(file, "is incomplete or damaged (%s)".formatted(describe(e)));
       }
     }
     return SourceSnapshot.empty();
   }
 
-  private IOException notCovered(IOException cause) {
-    return new IOException(
-        "%s, and the older files cannot replace it: %s"
-            .formatted(unusableSnapshots.values().iterator().next(), cause.getMessage()),
-        cause);
+  private void replayLogs() throws IOException {
+    var logs = TxnLogFiles.logsFrom(files.logs(), snapshot.startZxid());
+    var log = new TxnLogReader(logs, 0, origin == Origin.MEMBER ? (_, _) -> {} : this::checkTail);
+    try (log) {
+      for (var entry = log.next(); entry != null; entry = log.next()) {
+        accept(entry, log.currentFile());
+      }
+    } catch (RejectedImportException e) {
+      throw e;
+    } catch (MissingTransactionsException e) {
+      throw damaged(
+          "%sa transaction log is missing or truncated between %s and %s: %s"
+              .formatted(describeSkipped(), previousFile, log.currentFile(), e.getMessage()));
+    } catch (IOException | RuntimeException e) {
+      throw damaged("%s cannot be replayed: %s".formatted(log.currentFile(), describe(e)));
+    }
+  }
+
+  /** Explains why the replay needs older logs than the newest snapshot does. */
+  private String describeSkipped() {
+    return unusableSnapshots.entrySet().stream()
+        .map(unusable -> "%s %s, and ".formatted(unusable.getKey(), unusable.getValue()))
+        .collect(Collectors.joining());
+  }
+
+  private void accept(TxnLogEntry entry, Path file) throws IOException {
+    var header = entry.getHeader();
+    long zxid = header.getZxid();
+    if (snapshot.contradicts(header)) {
+      throw new IOException(
+          ReplayedDataTree.describeMismatch(zxid, "the snapshot has a different write"));
+    }
+    if (zxid > tree.lastProcessedZxid) {
+      checkContinuation(entry, file);
+      tree.apply(entry, (_, _, _) -> {});
+      previousFile = file.toString();
+    }
+    isPreviousFileCutOff = false;
+    awaitedZxids.remove(zxid);
+    if (zxid > lastLoggedZxid) {
+      lastLoggedZxid = zxid;
+      lastTime = Instant.ofEpochMilli(header.getTime());
+    }
+  }
+
+  /** The zxids do not show how many transactions the previous epoch had. */
+  private void checkContinuation(TxnLogEntry entry, Path file) throws IOException {
+    long last = tree.lastProcessedZxid;
+    long zxid = entry.getHeader().getZxid();
+    if (zxid == last + 1) {
+      return;
+    }
+    if (snapshot.file().isEmpty() && last == 0 && zxid != FIRST_ENSEMBLE_ZXID) {
+      throw new RejectedImportException(
+          "%sthere is no usable snapshot, and %s starts at transaction 0x%x instead of the first one"
+              .formatted(describeSkipped(), file, zxid),
+          "Also specify the dataDir of the server, which contains the snapshot.* files.");
+    }
+    if (isPreviousFileCutOff) {
+      throw new MissingTransactionsException(last, zxid);
+    }
+    if (last != 0 && zxid == TxnLogFiles.zxidOf(file) && entry.getDigest() == null) {
+      warnings.add(
+          ("%s starts after a leader election, and has no digests that would reveal a missing log"
+                  + " before it. Check that you copied every log.* file.")
+              .formatted(file));
+    }
+  }
+
+  private void checkTail(Path file, long offset) throws IOException {
+    switch (TxnLogTail.of(file, offset)) {
+      case CLEAN -> {}
+      case DAMAGED ->
+          throw damaged(
+              "%s is damaged at byte %d: more data follows a record that is zeroed or unreadable"
+                  .formatted(file, offset));
+      case PARTIAL_RECORD ->
+          warnings.add(
+              ("%s ends with a partly written record, which was skipped. This is normal after a"
+                      + " crash; the server had not acknowledged that write.")
+                  .formatted(file));
+      case CUT_OFF -> warnAboutSize(file, "ends with a partly written record, which was skipped");
+      case EMPTY -> warnAboutSize(file, "is empty");
+    }
+  }
+
+  private void warnAboutSize(Path file, String finding) {
+    isPreviousFileCutOff = true;
+    warnings.add(
+        ("%s %s. A crash can cause this, but so can an interrupted copy, which loses writes."
+                + " Compare the size of the file with the original.")
+            .formatted(file, finding));
   }
 
   /** A follower's snapshot can contain transactions that were never in its own log. */
-  private void requireUnusableSnapshotsCovered(SourceSnapshot snapshot, SourceLogReplay replay)
-      throws IOException {
+  private void requireUnusableSnapshotsCovered() throws IOException {
     for (var unusable : unusableSnapshots.entrySet()) {
       long zxid = TxnLogFiles.zxidOf(unusable.getKey());
-      if (zxid != snapshot.startZxid() && !replay.hasRead(zxid)) {
+      var problem = unusable.getKey() + " " + unusable.getValue();
+      // No log contains the start of an epoch, and the member itself would use the older files.
+      boolean isExempt =
+          origin == Origin.MEMBER && (int) zxid == 0 && !unusable.getValue().equals(MISMATCH);
+      if (zxid != snapshot.startZxid() && awaitedZxids.contains(zxid) && !isExempt) {
         throw damaged(
-            "%s, and no transaction log contains its transaction 0x%x"
-                .formatted(unusable.getValue(), zxid));
+            "%s, and no transaction log contains its transaction 0x%x".formatted(problem, zxid));
       }
       warnings.add(
           "%s. The import started from %s instead; the transaction logs cover the difference."
-              .formatted(unusable.getValue(), snapshot.name()));
+              .formatted(problem, snapshot.name()));
     }
   }
 
-  /** Returns false if the snapshot is imported without a log. */
-  private boolean checkLogCoversSnapshot(SourceSnapshot snapshot, SourceLogReplay replay)
-      throws IOException {
+  /** Returns false if the snapshot is used without a log. */
+  private boolean checkLogCoversSnapshot() throws IOException {
     boolean isFuzzy = snapshot.endZxid() > snapshot.startZxid();
     if (isFuzzy
-        ? replay.hasRead(snapshot.endZxid())
-        : snapshot.isReachedBy(replay.lastLoggedZxid())) {
+        ? !awaitedZxids.contains(snapshot.endZxid())
+        : snapshot.isReachedBy(lastLoggedZxid)) {
       return true;
     }
     if (snapshot.file().isEmpty()) {
-      throw damaged(
-          "there is no snapshot, and no transaction in " + SourceFiles.join(files.logs()));
+      throw damaged("there is no complete snapshot, and no transaction in a log");
     }
-    if (replay.lastLoggedZxid() > snapshot.startZxid()) {
+    if (origin == Origin.MEMBER ? isFuzzy : lastLoggedZxid > snapshot.startZxid()) {
       throw damaged(
           "%s was written during transaction 0x%x, which no transaction log contains"
               .formatted(snapshot.name(), snapshot.endZxid()));
     }
-    acceptWithoutLog(snapshot, isFuzzy);
+    if (origin != Origin.MEMBER) {
+      acceptWithoutLog(isFuzzy);
+    }
     return false;
   }
 
-  private void acceptWithoutLog(SourceSnapshot snapshot, boolean isFuzzy) throws IOException {
-    if (!allowsSnapshotOnly) {
+  private void acceptWithoutLog(boolean isFuzzy) throws IOException {
+    if (origin == Origin.COPY) {
       throw new RejectedImportException(
           "no transaction log continues %s, so all later writes would be lost"
               .formatted(snapshot.name()),
@@ -127,7 +267,7 @@ final class SourceLoader {
     if (snapshot.endZxid() == 0) {
       throw damaged(snapshot.name() + " was written before the first transaction and has no data");
     }
-    snapshot.tree().lastProcessedZxid = snapshot.endZxid();
+    tree.lastProcessedZxid = snapshot.endZxid();
     warnings.add(
         "%s was imported without a transaction log. All later writes are lost. %s"
             .formatted(

@@ -5,18 +5,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.server.persistence.SnapStream;
 import org.apache.zookeeper.txn.TxnHeader;
 
 /**
- * The state from which an import starts: a server's snapshot, or an empty tree. A snapshot contains
+ * The state from which a replay starts: a server's snapshot, or an empty tree. A snapshot contains
  * all transactions up to its start zxid, and some of those up to its end zxid.
  */
 final class SourceSnapshot {
-  private final ImportedDataTree tree = new ImportedDataTree();
-  private final ConcurrentHashMap<Long, Integer> sessions = new ConcurrentHashMap<>();
+  private final ReplayedDataTree tree = new ReplayedDataTree();
   private final Optional<Path> file;
   private long newestChangeZxid;
   private long newestWriteZxid;
@@ -39,16 +36,10 @@ final class SourceSnapshot {
    */
   static SourceSnapshot load(Path file) throws IOException {
     var snapshot = new SourceSnapshot(Optional.of(file));
-    try {
-      OfflineDatabase.readSnapshot(
-          open(file), snapshot.startZxid(), snapshot.tree, snapshot.sessions);
-      snapshot.findEnd();
-      snapshot.tree.prepareReplay(snapshot.endZxid);
-    } catch (NoNodeException | RuntimeException e) {
-      // ZooKeeper parses the content before it compares the checksum.
-      throw new IOException(RejectedImportException.describe(e), e);
-    }
+    snapshot.tree.read(open(file));
     snapshot.tree.lastProcessedZxid = snapshot.startZxid();
+    snapshot.findEnd();
+    snapshot.tree.prepareReplay(snapshot.endZxid);
     return snapshot;
   }
 
@@ -68,9 +59,7 @@ final class SourceSnapshot {
         newestWriteTime = stat.getMtime();
       }
     });
-    var digest = tree.getDigestFromLoadedSnapshot();
-    long recordedEnd = digest == null ? tree.lastZxidWithoutDigest() : digest.getZxid();
-    endZxid = Math.max(startZxid(), Math.max(newestChangeZxid, recordedEnd));
+    endZxid = Math.max(startZxid(), Math.max(newestChangeZxid, tree.recordedZxid()));
   }
 
   /** Returns whether the snapshot has the result of a different transaction with the same zxid. */
@@ -104,11 +93,7 @@ final class SourceSnapshot {
     return endZxid;
   }
 
-  ImportedDataTree tree() {
+  ReplayedDataTree tree() {
     return tree;
-  }
-
-  ConcurrentHashMap<Long, Integer> sessions() {
-    return sessions;
   }
 }

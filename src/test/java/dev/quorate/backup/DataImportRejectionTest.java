@@ -80,7 +80,7 @@ class DataImportRejectionTest {
   @Test
   void missingLog() throws Exception {
     SourceDirectory.zookeeper34In(input).delete("log.13");
-    assertRejected("log.c ends at 0x12", "log.16 continues at 0x16");
+    assertRejected("log.c and ", "log.16: transactions between 0x12 and 0x16");
   }
 
   @Test
@@ -128,7 +128,7 @@ class DataImportRejectionTest {
     var entry = createTxn(1, "/a", 1);
     SourceDirectory.emptyIn(input)
         .writeLog(new TxnLogEntry(entry.getTxn(), entry.getHeader(), new TxnDigest(2, 42)));
-    assertRejected("log.1", "digest mismatch");
+    assertRejected("transaction 0x1 does not match", "digest mismatch");
   }
 
   @Test

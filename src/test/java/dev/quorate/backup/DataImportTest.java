@@ -20,7 +20,6 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
-import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.txn.CreateContainerTxn;
@@ -55,7 +54,11 @@ class DataImportTest {
     var result = importFrom(input);
     assertThat(result.sessionCount()).isOne();
     assertThat(result.ephemeralCount()).isOne();
-    assertThat(result.warnings()).singleElement().asString().contains("sasl", "/kerberos");
+    assertThat(result.warnings())
+        .singleElement()
+        .asString()
+        .contains("/kerberos", "spec.sasl")
+        .doesNotContain("cannot authenticate");
 
     backup().startNewHistory(1L << 32).writeMemberFiles(SourceDirectory.emptyIn(output).path(), 1);
     var server = new ZooKeeperServer(output.toFile(), output.toFile(), 2000);
@@ -205,7 +208,7 @@ class DataImportTest {
   void logSuppliesAnAclThatAFuzzySnapshotLacks() throws Exception {
     var source = SourceDirectory.emptyIn(input);
     var created = txn(2, OpCode.create, new CreateTxn("/b", null, Ids.CREATOR_ALL_ACL, false, 2));
-    var tree = new DataTree();
+    var tree = new ReplayedDataTree();
     tree.processTxn(createTxn(1, "/a", 1).getHeader(), createTxn(1, "/a", 1).getTxn());
     tree.processTxn(created.getHeader(), created.getTxn());
     var acls = tree.getReferenceCountedAclCache();

@@ -6,11 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.zip.Adler32;
 import org.apache.zookeeper.ZooDefs;
-import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.TxnLogEntry;
 import org.apache.zookeeper.server.persistence.FileTxnLog;
 import org.apache.zookeeper.server.persistence.Util;
@@ -67,16 +65,16 @@ record SourceDirectory(Path path) {
 
   /** Writes a snapshot without a digest. It is fuzzy if a transaction is later than its name. */
   void writeSnapshot(long zxid, TxnLogEntry... content) throws IOException {
-    var tree = new PortableDataTree();
+    var tree = new ReplayedDataTree();
     for (var entry : content) {
       tree.processTxn(entry.getHeader(), entry.getTxn());
     }
     writeSnapshot(zxid, tree);
   }
 
-  void writeSnapshot(long zxid, DataTree tree) throws IOException {
+  void writeSnapshot(long zxid, ReplayedDataTree tree) throws IOException {
     tree.lastProcessedZxid = zxid;
-    new OfflineDatabase(tree, new ConcurrentHashMap<>(), 0).writeMemberFiles(path, 0);
+    new OfflineDatabase(tree, 0).writeMemberFiles(path, 0);
   }
 
   void writeLog(TxnLogEntry... entries) throws IOException {

@@ -1,9 +1,11 @@
 package dev.quorate.backup;
 
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -14,13 +16,20 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.DataNode;
+import org.apache.zookeeper.server.TxnLogEntry;
+import org.apache.zookeeper.txn.CreateSessionTxn;
+import org.apache.zookeeper.txn.TxnDigest;
 
 /**
- * A data tree that notices transactions that do not fit its znodes. A server ignores them, because
- * a fuzzy snapshot already contains some later changes. Before ZooKeeper 3.6, a log has no digests,
- * and such a conflict is the only sign that the end of an epoch is missing.
+ * A data tree that applies the transactions of a log and checks the result. Backups, imports and
+ * point-in-time recovery all use it.
+ *
+ * <p>A digest covers the whole tree, so the last one decides. Earlier ones can differ for valid
+ * data: a fuzzy snapshot contains some later changes, even from the transaction after its own
+ * digest. A log without digests, as before ZooKeeper 3.6, is checked for transactions that do not
+ * fit the znodes, which are then the only sign that the end of an epoch is missing.
  */
-final class ImportedDataTree extends PortableDataTree {
+final class ReplayedDataTree extends PortableDataTree {
   private static final List<ACL> UNKNOWN_ACL = List.of(new ACL(0, new Id("unknown", "")));
 
   private final List<String> pathsWithUnknownAcl = new ArrayList<>();
@@ -30,6 +39,12 @@ final class ImportedDataTree extends PortableDataTree {
 
   private long snapshotEndZxid;
   private String conflict;
+
+  /** The first of the transactions since the last matching digest; 0 if there is none. */
+  private long mismatchZxid;
+
+  /** By how much the last matching digest was off; empty if the last digest did not match. */
+  private OptionalLong digestError = OptionalLong.empty();
 
   /** Visits all znodes outside {@code /zookeeper}, parents first. */
   void forEachApplicationZnode(BiConsumer<String, DataNode> visitor) {
@@ -61,8 +76,9 @@ final class ImportedDataTree extends PortableDataTree {
    *
    * @param endZxid the last transaction that the snapshot is known to contain
    */
-  void prepareReplay(long endZxid) throws NoNodeException {
+  void prepareReplay(long endZxid) throws IOException {
     snapshotEndZxid = endZxid;
+    compare(recordedZxid() == lastProcessedZxid ? recordedDigest() : null, false);
     forEachZnode((path, node) -> {
       if (!hasKnownAcl(node)) {
         pathsWithUnknownAcl.add(path);
@@ -81,15 +97,77 @@ final class ImportedDataTree extends PortableDataTree {
     }
   }
 
-  private void replaceUnknownAcls(List<ACL> acl) throws NoNodeException {
-    for (var path : pathsWithUnknownAcl) {
-      setACL(path, acl, getNode(path).stat.getAversion());
+  private void replaceUnknownAcls(List<ACL> acl) throws IOException {
+    try {
+      for (var path : pathsWithUnknownAcl) {
+        setACL(path, acl, getNode(path).stat.getAversion());
+      }
+    } catch (NoNodeException e) {
+      throw new IOException(e);
     }
   }
 
-  /** Describes a transaction that did not fit the data. */
-  Optional<String> conflict() {
-    return Optional.ofNullable(conflict);
+  /**
+   * Applies the next transaction. Call {@link #findMismatch} after the last one.
+   *
+   * @throws IOException if transactions are missing before it
+   */
+  void apply(TxnLogEntry entry, OfflineDatabase.ReplayListener listener) throws IOException {
+    var header = entry.getHeader();
+    if (!TxnLogFiles.isSuccessor(header.getZxid(), lastProcessedZxid)) {
+      throw new MissingTransactionsException(lastProcessedZxid, header.getZxid());
+    }
+    listener.beforeTransaction(header, entry.getTxn(), this);
+    if (entry.getTxn() instanceof CreateSessionTxn session) {
+      sessionTimeouts().put(header.getClientId(), session.getTimeOut());
+    } else if (header.getType() == ZooDefs.OpCode.closeSession) {
+      sessionTimeouts().remove(header.getClientId());
+    }
+    if (lastProcessedZxid <= snapshotEndZxid) {
+      mismatchZxid = 0;
+    }
+    var root = getNode("/");
+    long rootDigest = root.getDigest();
+    boolean hasSameLeader = header.getZxid() == lastProcessedZxid + 1;
+    conflict = null;
+    processTxn(header, entry.getTxn());
+    if (conflict != null && entry.getDigest() == null) {
+      throw new IOException(describeMismatch(lastProcessedZxid, conflict));
+    }
+    boolean isRootWritten = root.stat.getVersion() != 0 || root.stat.getAversion() != 0;
+    compare(entry.getDigest(), hasSameLeader && isRootWritten && root.getDigest() != rootDigest);
+  }
+
+  /**
+   * A leader miscalculates a digest if a write to {@code /} and a change of its children are in
+   * flight together. It logs all digests with the same error until no request is in flight.
+   */
+  private void compare(TxnDigest digest, boolean mayBeMiscalculated) {
+    if (digest == null || digest.getVersion() != DIGEST_VERSION) {
+      return;
+    }
+    long error = digest.getTreeDigest() - getTreeDigest();
+    if (error == 0
+        || (digestError.isPresent() && (mayBeMiscalculated || error == digestError.getAsLong()))) {
+      digestError = OptionalLong.of(error);
+      mismatchZxid = 0;
+    } else if (mismatchZxid == 0) {
+      digestError = OptionalLong.empty();
+      mismatchZxid = lastProcessedZxid;
+    }
+  }
+
+  /** Describes since when the data differs from the digests; empty if the last one matched. */
+  Optional<String> findMismatch() {
+    return mismatchZxid == 0
+        ? Optional.empty()
+        : Optional.of(describeMismatch(mismatchZxid, "digest mismatch"));
+  }
+
+  static String describeMismatch(long zxid, String detail) {
+    return ("transaction 0x%x does not match the data before it (%s). A log is missing, or the"
+            + " files belong to different ensembles")
+        .formatted(zxid, detail);
   }
 
   /** Describes something that the snapshot lacks and that no transaction has supplied. */
