@@ -1240,6 +1240,7 @@
               <container>
                 <user>65532:65532</user>
                 <workingDirectory>/tmp</workingDirectory>
+                <environment><LANG>C.UTF-8</LANG></environment>
                 <mainClass>dev.quorate.Main</mainClass>
                 <entrypoint>
                   <arg>/opt/quorate/bin/java</arg>

@@ -57,6 +57,10 @@ final class ChrootContainer implements AutoCloseable {
     var builder =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
     builder.environment().keySet().removeIf(name -> !name.equals("PATH"));
+    for (JsonNode variable : config.path("Env")) {
+      var nameAndValue = variable.asText().split("=", 2);
+      builder.environment().putIfAbsent(nameAndValue[0], nameAndValue[1]);
+    }
     builder.environment().putAll(environment);
     return new ChrootContainer(builder.start(), log);
   }

@@ -127,6 +127,12 @@ class OperatorImageIT {
     assertThat(config.at("/ExposedPorts").has("8080/tcp")).isTrue();
   }
 
+  /** Without a UTF-8 locale, the JVM garbles non-ASCII file names, variables and output. */
+  @Test
+  void imageHasAUtf8Locale() throws IOException {
+    assertThat(image.config().path("Env")).extracting(JsonNode::asText).contains("LANG=C.UTF-8");
+  }
+
   @Test
   void operatorFilesAreNotWritableByTheImageUser() throws IOException {
     for (String directory : new String[] {"app", "opt/quorate"}) {

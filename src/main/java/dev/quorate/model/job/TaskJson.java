@@ -2,6 +2,7 @@ package dev.quorate.model.job;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
@@ -22,11 +23,15 @@ public final class TaskJson {
 
   /**
    * Serializes a task. Dollar signs are escaped, because Kubernetes would treat them as the start
-   * of a variable reference.
+   * of a variable reference. So are non-ASCII characters, which a JVM decodes according to its
+   * locale, except in a result: a termination message is always UTF-8, and holds only 4096 bytes.
    */
   public static String write(Record task) {
+    boolean isResult = task instanceof SubtreeResult || task instanceof RestoreCheckResult;
+    var writer =
+        isResult ? MAPPER.writer() : MAPPER.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
     try {
-      return MAPPER.writeValueAsString(task).replace("$", "\\u0024");
+      return writer.writeValueAsString(task).replace("$", "\\u0024");
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(e);
     }

@@ -1,0 +1,37 @@
+package dev.quorate.model.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** Tests the text in which a pod receives its task. */
+class TaskJsonTest {
+  private static StorageLocation location(String path) {
+    return new StorageLocation(path, "/backups", null, null, null);
+  }
+
+  /** A JVM decodes its environment, and encodes its output, according to the locale. */
+  @Test
+  void textIsAsciiWhateverTheTaskContains() {
+    var task = location("größe/日本語/😀");
+    var text = TaskJson.write(task);
+
+    assertThat(text).isASCII();
+    assertThat(TaskJson.read(text, StorageLocation.class)).isEqualTo(task);
+  }
+
+  /** A termination message holds only 4096 bytes, and is always read as UTF-8. */
+  @Test
+  void resultsAreNotEnlargedByEscapes() {
+    assertThat(TaskJson.write(SubtreeResult.of(false, "/größe"))).contains("/größe");
+    assertThat(TaskJson.write(new RestoreCheckResult(null, "/größe"))).contains("/größe");
+  }
+
+  /** The revision of a log archive pod depends on this text. */
+  @Test
+  void textOfAnAsciiTaskIsStable() {
+    assertThat(TaskJson.write(location("a/<b>~\u007f\t\"$")))
+        .isEqualTo(
+            "{\"path\":\"a/<b>~\u007f\\t\\\"\\u0024\",\"folder\":\"/backups\",\"pathStyle\":false}");
+  }
+}
