@@ -193,7 +193,11 @@ record BackupPodLauncher(
     return JobPodStatus.waitingReason(pod)
         .map(reason ->
             "pod %s is waiting: %s".formatted(name, findRecentWarning(pod, now).orElse(reason)))
-        .orElseGet(() -> "pod %s is copying the data".formatted(name));
+        .orElseGet(() ->
+            JobPodStatus.isRunning(pod)
+                ? "pod %s is copying the data".formatted(name)
+                : "pod %1$s is pending; for details, run kubectl describe pod %1$s"
+                    .formatted(name));
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.quorate.model.job.RestoreCheckResult;
 import dev.quorate.model.job.TaskJson;
 import dev.quorate.runtime.metrics.BackupMeters;
 import dev.quorate.runtime.resource.ConditionValue;
+import dev.quorate.runtime.resource.StatusConditions;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Runs the recurring pod of a ZookeeperRestore with {@code mode: Check}, and evaluates the age of
@@ -28,6 +30,14 @@ record RestoreCheck(BackupPodLauncher pods, BooleanSupplier assignsUids, BackupM
   private static final int DEFAULT_INTERVAL_MINUTES = 60;
   private static final int DEFAULT_MEMORY_MEBIBYTES = 1024;
   private static final int AGE_TOLERANCE_MINUTES = 5;
+
+  /** Allows for a new node and an image pull. */
+  private static final int START_TIMEOUT_MINUTES = 5;
+
+  /** A new pod gets the current image of the operator, and may get a different node. */
+  private static final int REPLACE_WAITING_POD_MINUTES = 15;
+
+  private static final int MIN_RUN_TIMEOUT_MINUTES = 30;
 
   /**
    * The state of a check.
@@ -48,10 +58,9 @@ record RestoreCheck(BackupPodLauncher pods, BooleanSupplier assignsUids, BackupM
     int interval = Objects.requireNonNullElse(check.intervalMinutes(), DEFAULT_INTERVAL_MINUTES);
     int maxAge =
         Objects.requireNonNullElse(check.maxAgeMinutes(), 2 * interval + AGE_TOLERANCE_MINUTES);
+    var present = owned.all().stream().filter(pod -> !OwnedPods.isTerminating(pod)).toList();
     var finished =
-        owned.all().stream()
-            .filter(pod -> pod.getStatus() != null && JobPodStatus.termination(pod).isPresent())
-            .toList();
+        present.stream().filter(pod -> JobPodStatus.termination(pod).isPresent()).toList();
     var result = finished.reversed().stream().findFirst().map(RestoreCheck::readResult);
     var dataTime =
         result
@@ -60,26 +69,29 @@ record RestoreCheck(BackupPodLauncher pods, BooleanSupplier assignsUids, BackupM
                 Optional.ofNullable(restore.getStatus())
                     .map(ZookeeperRestoreStatus::dataTime)
                     .flatMap(BackupStorageRules::parseTime));
-    // The newest finished pod stays, because it has the result and the time of the last check.
-    finished.reversed().stream()
-        .skip(1)
-        .filter(pod -> !OwnedPods.isTerminating(pod))
-        .forEach(pods::delete);
     finished.stream().filter(JobPodStatus::isRunningAfterJobExit).forEach(pods::terminate);
     owned.unfinished().stream().filter(owned::isOnUnreachableNode).forEach(pods::delete);
     boolean isDue =
         owned.unfinished().isEmpty()
-            && owned.all().stream()
-                .allMatch(pod ->
-                    OwnedPods.creationTime(pod)
-                        .plus(Duration.ofMinutes(interval))
-                        .isBefore(owned.now()));
+            && present.stream().allMatch(pod -> isOlderThan(interval, pod, owned.now()));
+    var stuck =
+        owned.unfinished().stream()
+            .filter(present::contains)
+            .findFirst()
+            .flatMap(pod -> checkProgress(pod, interval, maxAge, owned.now()));
+    var failure =
+        violation
+            .or(() -> isDue ? createPod(restore, check, owned) : Optional.empty())
+            .or(() -> stuck);
+    // The newest finished pod stays, because it has the result and the time of the last check.
+    // After a later failure, that result must not make the check pass again.
+    finished.reversed().stream().skip(failure.isPresent() ? 0 : 1).forEach(pods::delete);
     var since = dataTime.orElseGet(() -> OwnedPods.creationTime(restore));
     boolean isTooOld = since.plus(Duration.ofMinutes(maxAge)).isBefore(owned.now());
     var condition =
-        violation
-            .or(() -> isDue ? createPod(restore, check, owned) : Optional.empty())
+        failure
             .or(() -> result.map(last -> evaluate(last, isTooOld, maxAge)))
+            .or(() -> findPreviousFailure(restore))
             .orElseGet(() ->
                 ConditionValue.ofFalse(
                     Reason.RESTORE_RUNNING,
@@ -96,6 +108,48 @@ record RestoreCheck(BackupPodLauncher pods, BooleanSupplier assignsUids, BackupM
     return new State(condition, dataTime);
   }
 
+  private static boolean isOlderThan(int minutes, Pod pod, Instant now) {
+    return OwnedPods.creationTime(pod).plus(Duration.ofMinutes(minutes)).isBefore(now);
+  }
+
+  /**
+   * Returns a failure if the pod does not start or does not finish in time, and deletes it later. A
+   * slow pod keeps running as long as its result could still be recent enough.
+   */
+  private Optional<ConditionValue> checkProgress(Pod pod, int interval, int maxAge, Instant now) {
+    boolean isRunning = JobPodStatus.isRunning(pod);
+    int timeout = isRunning ? Math.max(interval, MIN_RUN_TIMEOUT_MINUTES) : START_TIMEOUT_MINUTES;
+    if (!isOlderThan(timeout, pod, now)) {
+      return Optional.empty();
+    }
+    var message =
+        isRunning
+            ? "pod %1$s has not finished within %2$d minutes; for the cause, run kubectl logs %1$s"
+                .formatted(OwnedPods.name(pod), timeout)
+            : "the check has not started within %d minutes: %s"
+                .formatted(timeout, pods.describeProgress(pod, now));
+    if (isOlderThan(isRunning ? maxAge : REPLACE_WAITING_POD_MINUTES, pod, now)) {
+      pods.delete(pod);
+    }
+    return Optional.of(ConditionValue.ofFalse(Reason.DATA_NOT_RESTORABLE, message));
+  }
+
+  /** Only the result of a pod ends a failure, not the start of a new pod. */
+  private static Optional<ConditionValue> findPreviousFailure(ZookeeperRestore restore) {
+    return Stream.ofNullable(restore.getStatus())
+        .flatMap(status -> BackupConditions.find(status.conditions(), StatusConditions.READY))
+        .filter(ready -> "False".equals(ready.status()))
+        .filter(ready -> !Reason.RESTORE_RUNNING.text().equals(ready.reason()))
+        .map(ready ->
+            ConditionValue.ofFalse(
+                Reason.DATA_NOT_RESTORABLE,
+                Reason.DATA_NOT_RESTORABLE.text().equals(ready.reason())
+                    ? ready.message()
+                    : "a new check is running; the previous one could not start: "
+                        + ready.message()))
+        .findFirst();
+  }
+
   private static ConditionValue evaluate(RestoreCheckResult result, boolean isTooOld, int maxAge) {
     if (result.dataTime() == null) {
       return ConditionValue.ofFalse(Reason.DATA_NOT_RESTORABLE, result.message());
@@ -110,6 +164,7 @@ record RestoreCheck(BackupPodLauncher pods, BooleanSupplier assignsUids, BackupM
 
   private static RestoreCheckResult readResult(Pod pod) {
     var termination = JobPodStatus.termination(pod).orElseThrow();
+    var status = pod.getStatus();
     try {
       var result =
           TaskJson.read(
@@ -118,8 +173,12 @@ record RestoreCheck(BackupPodLauncher pods, BooleanSupplier assignsUids, BackupM
     } catch (IllegalStateException _) {
       return new RestoreCheckResult(
           null,
-          "pod %s exited with code %d (%s); read its log, and raise spec.check.memoryMebibytes if it ran out of memory"
-              .formatted(OwnedPods.name(pod), termination.getExitCode(), termination.getReason()));
+          status.getReason() != null && status.getReason().equals(termination.getReason())
+              ? "pod %s failed: %s, %s"
+                  .formatted(OwnedPods.name(pod), status.getReason(), status.getMessage())
+              : "pod %s exited with code %d (%s); read its log, and raise spec.check.memoryMebibytes if it ran out of memory"
+                  .formatted(
+                      OwnedPods.name(pod), termination.getExitCode(), termination.getReason()));
     }
   }
 

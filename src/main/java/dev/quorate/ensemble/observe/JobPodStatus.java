@@ -42,7 +42,7 @@ public final class JobPodStatus {
         .flatMap(c -> Stream.ofNullable(c.getState().getTerminated()))
         .findFirst()
         .or(() ->
-            "Failed".equals(pod.getStatus().getPhase())
+            pod.getStatus() != null && "Failed".equals(pod.getStatus().getPhase())
                 ? Optional.of(
                     new ContainerStateTerminatedBuilder()
                         .withExitCode(1)
@@ -66,6 +66,11 @@ public final class JobPodStatus {
   public static boolean isRunningAfterJobExit(Pod pod) {
     return jobContainers(pod).anyMatch(c -> c.getState().getTerminated() != null)
         && "Running".equals(pod.getStatus().getPhase());
+  }
+
+  /** Whether the job container has started and has not terminated. */
+  public static boolean isRunning(Pod pod) {
+    return jobContainers(pod).anyMatch(c -> c.getState().getRunning() != null);
   }
 
   /** Whether the job container is ready, regardless of the other containers. */
