@@ -28,11 +28,53 @@ public record ZookeeperRestoreStatus(
         Integer conflicts,
     @JsonPropertyDescription("Paths of the first conflicting znodes.") List<String> conflictPaths,
     @JsonPropertyDescription(
-            "With mode: Check, the time of the newest data that a check has restored.")
+            "Time of the last restored transaction, or of the backup if no transaction followed it. With mode: Check, the time of the newest data that a check has restored.")
         String dataTime,
     @JsonPropertyDescription(
             "The conditions Ready (the restore is complete) and Stalled (the restore has failed permanently).")
-        List<Condition> conditions) {
+        List<Condition> conditions,
+    @JsonPropertyDescription(
+            "ID (zxid) of the last restored transaction, in hexadecimal. Absent with mode: Check.")
+        String lastZxid) {
+  /** Creates a status without a zxid. */
+  @SuppressWarnings("checkstyle:ParameterNumber")
+  public ZookeeperRestoreStatus(
+      Long observedGeneration,
+      String pod,
+      String backup,
+      Integer created,
+      Integer deleted,
+      Integer conflicts,
+      List<String> conflictPaths,
+      String dataTime,
+      List<Condition> conditions) {
+    this(
+        observedGeneration,
+        pod,
+        backup,
+        created,
+        deleted,
+        conflicts,
+        conflictPaths,
+        dataTime,
+        conditions,
+        null);
+  }
+
+  /** Returns a copy with the zxid of the last restored transaction. */
+  public ZookeeperRestoreStatus withLastZxid(String zxid) {
+    return new ZookeeperRestoreStatus(
+        observedGeneration,
+        pod,
+        backup,
+        created,
+        deleted,
+        conflicts,
+        conflictPaths,
+        dataTime,
+        conditions,
+        zxid);
+  }
 
   /** Treats a status that cannot be read as absent. */
   static final class Reader extends StatusReader<ZookeeperRestoreStatus> {

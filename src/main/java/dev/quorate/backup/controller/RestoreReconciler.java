@@ -255,7 +255,7 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
             new SubtreeRestorePod.Parameters(
                 request,
                 BackupStorageRules.toBackupStorage(spec.storage(), names.qualifiedName()),
-                cached.connectAddresses()),
+                cached.acceptsTlsClients()),
             pods.image().get());
     try {
       pods.writer()
@@ -285,10 +285,17 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
             result.map(SubtreeResult::deleted).orElse(null),
             result.map(SubtreeResult::conflicts).orElse(null),
             result.map(SubtreeResult::conflictPaths).orElse(null),
-            dataTime.map(Instant::toString).orElse(null),
+            dataTime
+                .or(() -> result.map(SubtreeResult::dataTime))
+                .map(Instant::toString)
+                .orElse(null),
             BackupConditions.ofBackup(
                 new StatusConditions(previous, generation, clock.instant()), condition));
-    statusReporter.updateStatus(restore, new ZookeeperRestore(), status, context);
+    OlderCrd.writeStatus(
+        value -> statusReporter.updateStatus(restore, new ZookeeperRestore(), value, context),
+        status.withLastZxid(result.map(SubtreeResult::lastZxid).orElse(null)),
+        "lastZxid",
+        status);
     statusReporter.publishEventIfChanged(restore, previous, condition);
   }
 

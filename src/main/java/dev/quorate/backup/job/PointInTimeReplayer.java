@@ -11,8 +11,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Replays archived transactions on top of a backup, either up to a target time (point-in-time
@@ -66,6 +69,18 @@ public record PointInTimeReplayer(TransactionLogArchive log, List<Segment> segme
         .filter(segment -> !segment.isEmpty() || (int) segment.afterZxid() != 0)
         .noneMatch(
             segment -> Long.compareUnsigned(segment.afterZxid(), offlineDatabase.zxid()) > 0);
+  }
+
+  /**
+   * Returns the time up to which data with this zxid certainly has every transaction; the epoch if
+   * no segment proves such a time.
+   */
+  public static Instant completeUntil(List<Segment> segments, long zxid) {
+    return segments.stream()
+        .filter(segment -> Long.compareUnsigned(segment.lastZxid(), zxid) <= 0)
+        .flatMap(segment -> Stream.ofNullable(segment.completeUntil()))
+        .map(time -> time.minus(MAX_CLOCK_SKEW))
+        .reduce(Instant.EPOCH, BinaryOperator.maxBy(Comparator.naturalOrder()));
   }
 
   private static boolean continuesFrom(Segment segment, long zxid) {

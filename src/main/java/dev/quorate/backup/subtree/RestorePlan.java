@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -51,8 +52,14 @@ final class RestorePlan {
 
   final Set<String> conflicts = new TreeSet<>();
 
+  /** The znodes that have the placeholder of an earlier restore even after this one. */
+  final NavigableSet<String> placeholders = new TreeSet<>();
+
   private final NavigableMap<String, ZnodeState> source;
   private final NavigableMap<String, ZnodeState> kept;
+
+  /** The znodes with the placeholder whose version cannot be raised to the wanted one. */
+  private final NavigableSet<String> unfinished = new TreeSet<>();
 
   RestorePlan(
       NavigableMap<String, ZnodeState> source,
@@ -61,6 +68,10 @@ final class RestorePlan {
     this.source = source;
     this.kept = new TreeMap<>(live);
     live.forEach((path, znode) -> compare(path, znode, replace));
+    // Children come first, so that a parent whose children are all unfinished becomes a leaf.
+    for (var path : List.copyOf(unfinished.descendingSet())) {
+      finish(path, live.get(path));
+    }
     deleted
         .descendingMap()
         .forEach((path, znode) -> steps.add(Step.of(Op.delete(path, znode.version()))));
@@ -80,6 +91,9 @@ final class RestorePlan {
     source.keySet().stream()
         .filter(this::canHaveChildren)
         .forEach(path -> raiseCounter(path, newChildren.getOrDefault(path, 0)));
+    source.keySet().stream()
+        .filter(path -> isUnfinished(source.get(path)) && (replace || !conflicts.contains(path)))
+        .forEach(placeholders::add);
   }
 
   private boolean canHaveChildren(String path) {
@@ -89,13 +103,44 @@ final class RestorePlan {
 
   private void compare(String path, ZnodeState live, boolean replace) {
     var wanted = source.get(path);
+    if (isUnfinished(live) && wanted != null && live.version() < wanted.version()) {
+      update(path, live, wanted);
+    } else if (isUnfinished(live) && !replace && (wanted == null || !isUnfinished(wanted))) {
+      unfinished.add(path);
+    } else {
+      compareFinished(path, live, wanted, replace);
+    }
+  }
+
+  private static boolean isUnfinished(ZnodeState znode) {
+    return !znode.mode().isEphemeral() && Arrays.equals(znode.data(), UNFINISHED);
+  }
+
+  /**
+   * Removes the placeholder of a restore to a different time. A znode with children cannot be
+   * created again without them, so it gets the wanted data with a higher version.
+   */
+  private void finish(String path, ZnodeState live) {
+    var wanted = source.get(path);
+    if (ZnodePaths.below(kept, path).isEmpty()) {
+      delete(path);
+      return;
+    }
+    conflicts.add(path);
+    if (wanted == null) {
+      placeholders.add(path);
+    } else {
+      update(path, live, wanted);
+      steps.add(Step.of(Op.setData(path, wanted.data(), live.version())));
+    }
+  }
+
+  private void compareFinished(String path, ZnodeState live, ZnodeState wanted, boolean replace) {
     if (wanted == null) {
       if (replace) {
         conflicts.add(path);
         delete(path);
       }
-    } else if (Arrays.equals(live.data(), UNFINISHED) && live.version() < wanted.version()) {
-      update(path, live, wanted);
     } else if (live.mode().isEphemeral()
         || !live.hasSameDataAs(wanted)
         || !live.acl().equals(wanted.acl())) {

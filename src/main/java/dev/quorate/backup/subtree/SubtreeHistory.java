@@ -6,6 +6,7 @@ import dev.quorate.model.job.SubtreeTask;
 import dev.quorate.zookeeper.ZnodeState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -36,21 +37,31 @@ import org.apache.zookeeper.txn.TxnHeader;
  */
 final class SubtreeHistory implements OfflineDatabase.ReplayListener {
   private final SubtreeTask.Request request;
-  private final long markerSession;
+  private long markerSession;
   private final Map<String, Integer> highestCounters = new HashMap<>();
   private final ChangeRecorder changes = new ChangeRecorder();
   private NavigableMap<String, ZnodeState> copy;
+  private long copiedZxid;
+  private Instant copiedTime;
   private boolean hasReachedMarker;
+  private boolean hasLaterGap;
 
   /**
    * Creates the observer.
    *
    * @param markerSession a session that was opened for this restore, so its first transaction marks
    *     the present
+   * @param backupTime when the backup was taken from which the replay starts
    */
-  SubtreeHistory(SubtreeTask.Request request, long markerSession) {
+  SubtreeHistory(SubtreeTask.Request request, long markerSession, Instant backupTime) {
+    this.copiedTime = backupTime;
     this.request = request;
     this.markerSession = markerSession;
+  }
+
+  /** Replaces the marker, because the session may have expired since the start. */
+  void awaitMarker(long session) {
+    markerSession = session;
   }
 
   boolean hasReachedMarker() {
@@ -69,7 +80,7 @@ final class SubtreeHistory implements OfflineDatabase.ReplayListener {
    * Returns the subtree at the target time, with each counter at the highest value that it has
    * reached.
    */
-  NavigableMap<String, ZnodeState> source() {
+  SubtreeSource source() {
     copy.replaceAll((path, znode) ->
         new ZnodeState(
             znode.data(),
@@ -79,7 +90,24 @@ final class SubtreeHistory implements OfflineDatabase.ReplayListener {
             znode.mode(),
             znode.ttl(),
             znode.czxid()));
-    return copy;
+    return new SubtreeSource(copy, copiedZxid, copiedTime, hasLaterGap);
+  }
+
+  /** Copies the subtree from data that is known to be that of the target time. */
+  void copyFrom(DataTree tree) {
+    copy = request.reportOnly() ? new TreeMap<>() : copyOf(tree);
+    copiedZxid = tree.lastProcessedZxid;
+  }
+
+  /** Takes the counters from the backup with which the replay continues after a gap. */
+  void continueAfterGap(DataTree tree) {
+    hasLaterGap = true;
+    for (var path : copy.keySet()) {
+      var znode = tree.getNode(path);
+      if (znode != null) {
+        raiseCounter(path, znode.stat.getCversion());
+      }
+    }
   }
 
   @Override
@@ -87,7 +115,9 @@ final class SubtreeHistory implements OfflineDatabase.ReplayListener {
       throws IOException {
     hasReachedMarker |= header.getClientId() == markerSession;
     if (copy == null && header.getTime() > request.until().toEpochMilli()) {
-      copy = request.reportOnly() ? new TreeMap<>() : copyOf(tree);
+      copyFrom(tree);
+    } else if (copy == null) {
+      copiedTime = Instant.ofEpochMilli(header.getTime());
     }
     if (!(transaction instanceof MultiTxn multi)) {
       observe(header, transaction, tree);

@@ -1,6 +1,7 @@
 package dev.quorate.backup.subtree;
 
 import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.OfflineTrees;
 import dev.quorate.backup.job.BackupSelector;
 import dev.quorate.backup.job.BackupStorageFactory;
 import dev.quorate.backup.job.PointInTimeReplayer;
@@ -8,6 +9,7 @@ import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.StoredBackup;
 import dev.quorate.backup.storage.TransactionLogArchive;
+import dev.quorate.backup.storage.TransactionLogArchive.Segment;
 import dev.quorate.model.job.ChangeReport;
 import dev.quorate.model.job.SubtreeResult;
 import dev.quorate.model.job.SubtreeTask;
@@ -26,6 +28,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -57,7 +60,7 @@ public record SubtreeJob(SubtreeTask task, Optional<BackupKey> key, Path work, P
    */
   public SubtreeResult run() throws InterruptedException, RequestFailedException {
     try (var session = openSession()) {
-      var history = replay(LogUploadRequest.send(session.session()));
+      var history = replay(session);
       if (!task.request().reportOnly()) {
         return new SubtreeRestorer(session, task).restore(history.source());
       }
@@ -96,19 +99,19 @@ public record SubtreeJob(SubtreeTask task, Optional<BackupKey> key, Path work, P
     return data;
   }
 
-  private SubtreeHistory replay(long markerSession) throws IOException, InterruptedException {
+  private SubtreeHistory replay(SubtreeSession session)
+      throws IOException, InterruptedException, RequestFailedException {
+    long markerSession = LogUploadRequest.send(session.session());
     try (var storage = BackupStorageFactory.open(task.place())) {
       var repository = new BackupRepository(storage, key, work);
       var backup = selectBackup(repository);
-      var file = work.resolve("backup");
-      repository.read(backup, file);
-      var database = OfflineDatabase.loadFromBackup(file);
-      Files.delete(file);
-      var history = new SubtreeHistory(task.request(), markerSession);
-      replayToPresent(
-          new TransactionLogArchive(storage, backup.logArchiveName(), key, work),
-          database,
-          history);
+      var history = new SubtreeHistory(task.request(), markerSession, backup.takenAt());
+      var next = replayFrom(backup, repository, history);
+      while (next.isPresent()) {
+        // The first request may be within the gap.
+        history.awaitMarker(LogUploadRequest.send(session.session()));
+        next = replayFrom(next.get(), repository, history);
+      }
       if (!history.hasPassedTargetTime()) {
         throw new IOException(
             "spec.until: %s is in the future by the clock of the leader; use an earlier time"
@@ -118,11 +121,15 @@ public record SubtreeJob(SubtreeTask task, Optional<BackupKey> key, Path work, P
     }
   }
 
+  private List<StoredBackup> listBackups(BackupRepository repository) throws IOException {
+    return repository.list().stream()
+        .filter(backup -> task.uid().equals(backup.backupManifest().uid()))
+        .sorted(Comparator.comparing(StoredBackup::zxid, Long::compareUnsigned))
+        .toList();
+  }
+
   private StoredBackup selectBackup(BackupRepository repository) throws IOException {
-    var backups =
-        repository.list().stream()
-            .filter(backup -> task.uid().equals(backup.backupManifest().uid()))
-            .toList();
+    var backups = listBackups(repository);
     var earliest =
         backups.stream()
             .map(BackupSelector::earliestRestoreTime)
@@ -141,26 +148,98 @@ public record SubtreeJob(SubtreeTask task, Optional<BackupKey> key, Path work, P
                     .formatted(until, earliest)));
   }
 
-  /** Without every later transaction, the highest sequence numbers would be unknown. */
-  private void replayToPresent(
-      TransactionLogArchive log, OfflineDatabase database, SubtreeHistory history)
+  /**
+   * Replays from a backup up to the present, because later transactions show the highest sequence
+   * numbers.
+   *
+   * @return the backup to continue with after a gap; empty at the present
+   */
+  private Optional<StoredBackup> replayFrom(
+      StoredBackup backup, BackupRepository repository, SubtreeHistory history)
       throws IOException, InterruptedException {
+    var file = work.resolve("backup");
+    repository.read(backup, file);
+    var database = OfflineDatabase.loadFromBackup(file);
+    Files.delete(file);
+    if (history.hasPassedTargetTime()) {
+      history.continueAfterGap(OfflineTrees.of(database));
+    }
+    var log = logOf(backup, repository);
     int idlePolls = 0;
     while (true) {
       long before = database.zxid();
-      var replayer = new PointInTimeReplayer(log, log.listSegments(), work);
-      boolean hasGap = !replayer.replayAvailable(database, history);
+      var segments = log.listSegments();
+      boolean hasGap =
+          !new PointInTimeReplayer(log, segments, work).replayAvailable(database, history);
       if (history.hasReachedMarker()) {
-        return;
+        return Optional.empty();
       }
       idlePolls = database.zxid() == before ? idlePolls + 1 : 0;
+      if (idlePolls % MAX_POLLS_WITH_GAP == MAX_POLLS_WITH_GAP - 1) {
+        var next = findBackupAfterGap(repository, backup, database.zxid(), hasGap);
+        if (next.isPresent()) {
+          copyBeforeGap(history, database, segments);
+          return next;
+        }
+      }
       if (idlePolls > (hasGap ? MAX_POLLS_WITH_GAP : MAX_IDLE_POLLS)) {
         throw new IOException(
-            "the transaction log archive does not cover the period from %s to the present: it %s after zxid 0x%x; check the LogStored condition of the schedule, use a later time, or restore into a new ensemble"
+            "the transaction log archive does not cover the period from %s to the present: it %s after zxid 0x%x; check the conditions and status.restorable of the schedule, use a later time, or restore into a new ensemble"
                 .formatted(task.request().until(), hasGap ? "has a gap" : "ends", database.zxid()));
       }
       pause();
     }
+  }
+
+  private TransactionLogArchive logOf(StoredBackup backup, BackupRepository repository) {
+    return new TransactionLogArchive(repository.storage(), backup.logArchiveName(), key, work);
+  }
+
+  /**
+   * Returns the first later backup from which the archive continues. Without a gap in the segments,
+   * only the base backup of a new archive counts, because the log pod may just be slow. A change
+   * report never crosses a gap, because it would omit changes.
+   */
+  private Optional<StoredBackup> findBackupAfterGap(
+      BackupRepository repository, StoredBackup current, long zxid, boolean hasGap)
+      throws IOException {
+    if (task.request().reportOnly()) {
+      return Optional.empty();
+    }
+    var later =
+        listBackups(repository).stream()
+            .filter(backup -> Long.compareUnsigned(backup.zxid(), zxid) > 0)
+            .toList();
+    var segments = new HashMap<String, List<Segment>>();
+    for (var backup : later) {
+      var archive = backup.logArchiveName();
+      if (!segments.containsKey(archive)) {
+        segments.put(archive, logOf(backup, repository).listSegments());
+      }
+      boolean isContinued =
+          TransactionLogArchive.lastReachableZxid(segments.get(archive), backup.zxid())
+              != backup.zxid();
+      boolean isAfterGap = hasGap || !archive.equals(current.logArchiveName());
+      if (backup.isLogBase() || (isAfterGap && isContinued)) {
+        return Optional.of(backup);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** An idle ensemble has no transaction between the target time and the gap. */
+  private void copyBeforeGap(
+      SubtreeHistory history, OfflineDatabase database, List<Segment> segments) throws IOException {
+    if (history.hasPassedTargetTime()) {
+      return;
+    }
+    var until = task.request().until();
+    if (PointInTimeReplayer.completeUntil(segments, database.zxid()).isBefore(until)) {
+      throw new IOException(
+          "spec.until: %s is within a gap of the transaction log archive; use a time in the ranges that kubectl zk backups shows"
+              .formatted(until));
+    }
+    history.copyFrom(OfflineTrees.of(database));
   }
 
   static void pause() throws InterruptedException {

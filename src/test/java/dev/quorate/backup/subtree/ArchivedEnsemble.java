@@ -46,7 +46,7 @@ final class ArchivedEnsemble implements AutoCloseable {
   private final Path folder;
   private final int maxBuffer;
   private final AtomicBoolean isStopped = new AtomicBoolean();
-  private final CompletableFuture<Void> archiver;
+  private CompletableFuture<Void> archiver;
 
   ArchivedEnsemble(Path folder, int maxBuffer) throws Exception {
     this.folder = folder;
@@ -62,10 +62,13 @@ final class ArchivedEnsemble implements AutoCloseable {
                 "-Djute.maxbuffer=" + maxBuffer,
                 "-Xmx384m");
     client = connect();
-    archiver = CompletableFuture.runAsync(this::archive, task -> Thread.ofPlatform().start(task));
+    startArchiver();
     Eventually.holds("a base backup", () -> !files(".json").isEmpty());
-    // The first minute after a backup is not a valid target time.
-    var manifest = files(".json").getFirst();
+    backdate(files(".json").getFirst());
+  }
+
+  /** The first minute after a backup is not a valid target time. */
+  void backdate(Path manifest) throws IOException {
     Files.writeString(
         manifest,
         Files.readString(manifest)
@@ -177,6 +180,11 @@ final class ArchivedEnsemble implements AutoCloseable {
       znodes.put(path, "%s v%d %s".formatted(data, stat.getVersion(), client.getACL(path, null)));
     }
     return znodes;
+  }
+
+  void startArchiver() {
+    isStopped.set(false);
+    archiver = CompletableFuture.runAsync(this::archive, task -> Thread.ofPlatform().start(task));
   }
 
   void stopArchiver() {

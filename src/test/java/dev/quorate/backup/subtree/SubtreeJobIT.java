@@ -47,6 +47,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -202,10 +203,13 @@ class SubtreeJobIT {
     assertThat(zk.describe("/app")).isEqualTo(expected);
     var after = ArchivedEnsemble.now();
     assertThat(zk.restore("/app", after, false).created()).isZero();
-    var types = new SubtreeHistory(new SubtreeTask.Request("/app", after, false, false, false), -1);
+    var types =
+        new SubtreeHistory(
+            new SubtreeTask.Request("/app", after, false, false, false), -1, Instant.EPOCH);
     replayInto(types);
-    assertThat(types.source().get("/app/container").mode()).isEqualTo(CreateMode.CONTAINER);
-    assertThat(types.source().get("/app/ttl").ttl()).isEqualTo(3_600_000);
+    assertThat(types.source().znodes().get("/app/container").mode())
+        .isEqualTo(CreateMode.CONTAINER);
+    assertThat(types.source().znodes().get("/app/ttl").ttl()).isEqualTo(3_600_000);
   }
 
   private OfflineDatabase read(Instant until) throws IOException {
@@ -285,6 +289,122 @@ class SubtreeJobIT {
   }
 
   @Test
+  void lastRoundOfWritesIsVerified() throws Exception {
+    var znode = new ZnodeState(null, Ids.OPEN_ACL_UNSAFE, 0, 0, CreateMode.PERSISTENT, -1, 1);
+    var source = new SubtreeSource(new TreeMap<>(Map.of("/once", znode)), 1, Instant.EPOCH, false);
+    var task = zk.task(new SubtreeTask.Request("/once", Instant.EPOCH, false, false, false));
+    try (var session = openSession()) {
+      assertThat(new SubtreeRestorer(session, task, 1).restore(source).created()).isOne();
+    }
+  }
+
+  private SubtreeSession openSession() {
+    var timeout = Duration.ofSeconds(30);
+    return new SubtreeSession(
+        new CuratorZooKeeperAdmin(new Timeouts(timeout, timeout, timeout))
+            .openTreeSession(zk.servers(), new Login.Anonymous()));
+  }
+
+  @Test
+  void placeholderOfACanceledRestoreIsNeverKept() throws Exception {
+    var paths = List.of("/canceled/leaf", "/canceled/parent", "/canceled/newer");
+    zk.create("/canceled", 0);
+    zk.create(paths.get(0), 3);
+    zk.create(paths.get(1), 4);
+    var expected = zk.describe("/canceled");
+    var until = ArchivedEnsemble.now();
+    zk.create(paths.get(2), 5);
+    zk.create("/canceled/parent/child", 0);
+    for (var path : paths) {
+      client.setData(path, "quorate:restoring".getBytes(StandardCharsets.UTF_8), -1);
+    }
+    var duringTheRestore = ArchivedEnsemble.now();
+
+    var result = zk.restore("/canceled", until, false);
+
+    assertThat(zk.describe("/canceled"))
+        .containsEntry("/canceled/leaf", expected.get("/canceled/leaf"))
+        .containsKey("/canceled/parent/child")
+        .doesNotContainKey("/canceled/newer");
+    assertThat(client.getData("/canceled/parent", false, null)).isEqualTo(new byte[4]);
+    assertThat(result.conflictPaths()).as("its version is higher").containsExactly(paths.get(1));
+    assertThat(zk.restore("/canceled", duringTheRestore, true).message())
+        .contains("3 znodes have the placeholder", "/canceled/leaf");
+  }
+
+  @Test
+  void resultNamesTheLastTransactionAndTheIdentitiesThatRegainAccess() throws Exception {
+    var owner = new ACL(ZooDefs.Perms.ALL, new Id("ip", "127.0.0.0/8"));
+    var reader = new ACL(ZooDefs.Perms.READ, new Id("digest", "reader:c2VjcmV0"));
+    var writer = new ACL(ZooDefs.Perms.ALL, reader.getId());
+    var revoked = new ACL(ZooDefs.Perms.ALL, new Id("digest", "reports:c2VjcmV0"));
+    var kept = new ACL(ZooDefs.Perms.ALL, new Id("digest", "shop:c2VjcmV0"));
+    var acl = Arrays.asList(owner, writer, revoked, kept);
+    client.create("/acl", null, acl, CreateMode.PERSISTENT);
+    var last = new Stat();
+    client.create("/acl/child", null, acl, CreateMode.PERSISTENT, last);
+    var until = ArchivedEnsemble.now();
+    client.setACL("/acl", Arrays.asList(owner, reader, kept), -1);
+    client.delete("/acl/child", -1);
+
+    for (var request :
+        List.of(
+            new SubtreeTask.Request("/acl/child", until, false, true, false),
+            new SubtreeTask.Request("/acl", until, true, true, false),
+            new SubtreeTask.Request("/acl", until, false, false, false))) {
+      assertThat(zk.run(zk.task(request), OutputStream.nullOutputStream()).message())
+          .contains("digest:reader, digest:reports")
+          .doesNotContain("c2VjcmV0", "digest:shop", "ip:")
+          .contains(
+              "0x" + Long.toHexString(last.getCzxid()),
+              Instant.ofEpochMilli(last.getCtime()).toString());
+    }
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE - 1)
+  void subtreeIsRestoredAcrossAGapWithTheCountersOfTheLaterBackup() throws Exception {
+    long firstWrite = client.exists(zk.create("/gap", 0), false).getCzxid();
+    zk.create("/gap/lost", 7);
+    var expected = zk.describe("/gap/lost");
+    var until = ArchivedEnsemble.now();
+    client.delete("/gap/lost", -1);
+    assertThat(zk.restore("/gap/lost", Instant.now(), false).message()).contains("did not exist");
+    zk.stopArchiver();
+    var withinTheGap = ArchivedEnsemble.now();
+    zk.create("/gap/lost", 0);
+    for (int i = 0; i < 5; i++) {
+      nextNumber("/gap/lost");
+    }
+    // The leader keeps 500 transactions for a server that returns.
+    for (int i = 0; i < 600; i++) {
+      client.setData("/gap", null, -1, (_, _, _, _) -> {}, null);
+    }
+    zk.create("/gap/last", 0);
+    zk.startArchiver();
+    Eventually.holds("a new base backup", () -> zk.files(".json").size() == 2);
+    zk.deleteAll("/gap/lost");
+
+    var result = zk.restore("/gap/lost", until, false);
+
+    assertThat(result.succeeded()).as(result.message()).isTrue();
+    assertThat(result.message()).contains("the archive has a gap");
+    assertThat(zk.describe("/gap/lost")).isEqualTo(expected);
+    assertThat(nextNumber("/gap/lost")).isEqualTo(5);
+    assertThat(zk.restore("/gap", withinTheGap, false).message()).contains("is within a gap");
+    var report = zk.task(new SubtreeTask.Request("/gap", until, false, false, true));
+    assertThat(zk.run(report, OutputStream.nullOutputStream()).message()).contains("has a gap");
+
+    // An idle ensemble has only an empty segment between the target time and the gap.
+    var storage = new DirectoryStorage(zk.store);
+    var log = new TransactionLogArchive(storage, "uid", Optional.empty(), zk.work());
+    long end = TransactionLogArchive.lastReachableZxid(log.listSegments(), firstWrite);
+    log.upload(end, end, withinTheGap.plusSeconds(120), zk.work());
+    assertThat(zk.restore("/gap", withinTheGap, false).lastZxid()).isEqualTo(Long.toHexString(end));
+    zk.backdate(zk.files(".json").getLast());
+  }
+
+  @Test
   @Order(Integer.MAX_VALUE)
   void endOfTheLogIsRestoredUnlessTheArchiveHasAGap() throws Exception {
     var until = ArchivedEnsemble.now();
@@ -301,11 +421,11 @@ class SubtreeJobIT {
             InstantSource.system());
     assertThat(check.run(zk.work()).dataTime()).isNotNull();
 
-    var segments = zk.files(".log.gz");
-    // The second part of a name is the zxid before the segment.
-    var start = segments.getFirst().getFileName().toString().split("\\.", -1)[1];
-    for (var segment : segments) {
-      if (segment.getFileName().toString().startsWith("uid." + start)) {
+    // The second part of a name is the zxid before the segment, and the third is its last zxid.
+    long first = client.exists("/last0", false).getCzxid();
+    for (var segment : zk.files(".log.gz")) {
+      var parts = segment.getFileName().toString().split("\\.", -1);
+      if (Long.parseLong(parts[1], 16) < first && first <= Long.parseLong(parts[2], 16)) {
         Files.delete(segment);
       }
     }
@@ -331,18 +451,16 @@ class SubtreeJobIT {
     var withoutTtl = new SubtreeTask.Target(zk.servers(), secret, null, 20_000, false);
     assertThat(zk.run(new SubtreeTask("uid", zk.location, request, withoutTtl), out).message())
         .contains("/limits/ttl", "extendedTypesEnabled");
-    var timeout = Duration.ofSeconds(30);
-    try (var session =
-        new SubtreeSession(
-            new CuratorZooKeeperAdmin(new Timeouts(timeout, timeout, timeout))
-                .openTreeSession(zk.servers(), new Login.Anonymous()))) {
+    try (var session = openSession()) {
       var certificateAcl = List.of(new ACL(ZooDefs.Perms.ALL, new Id("x509", "CN=shop")));
       var source =
           new TreeMap<>(
               Map.of(
                   "/limits",
                   new ZnodeState(null, certificateAcl, 0, 0, CreateMode.PERSISTENT, -1, 1)));
-      assertThatThrownBy(() -> new SubtreeRestorer(session, zk.task(request)).restore(source))
+      assertThatThrownBy(() ->
+              new SubtreeRestorer(session, zk.task(request))
+                  .restore(new SubtreeSource(source, 1, Instant.EPOCH, false)))
           .hasMessageContaining("scheme x509");
     }
     assertThat(client.exists("/limits", false)).isNull();

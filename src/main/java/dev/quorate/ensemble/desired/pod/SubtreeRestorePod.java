@@ -6,6 +6,8 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.ResourceNames;
+import dev.quorate.model.Role;
 import dev.quorate.model.Topology;
 import dev.quorate.model.job.MemberLimits;
 import dev.quorate.model.job.SubtreeTask;
@@ -35,10 +37,9 @@ public final class SubtreeRestorePod {
   /**
    * What the pod restores.
    *
-   * @param servers the client addresses of the members
+   * @param usesTls whether the pod connects with TLS
    */
-  public record Parameters(
-      SubtreeTask.Request request, BackupStorage storage, List<String> servers) {}
+  public record Parameters(SubtreeTask.Request request, BackupStorage storage, boolean usesTls) {}
 
   /** Builds a pod that runs once. */
   public static Pod of(
@@ -67,7 +68,7 @@ public final class SubtreeRestorePod {
     }
     var target =
         new SubtreeTask.Target(
-            parameters.servers(),
+            servers(ensemble.names(), topology, parameters.usesTls()),
             mountPath(SUPERUSER),
             hasTls ? mountPath(TLS) : null,
             MemberLimits.of(ZooCfg.userSettingsWithDefaults(ensemble), ensemble.jvm()).maxBuffer(),
@@ -95,6 +96,20 @@ public final class SubtreeRestorePod {
         .withActiveDeadlineSeconds(DEADLINE_SECONDS)
         .endSpec()
         .build();
+  }
+
+  /**
+   * Returns the Services of the voters. The address of a member's pod changes with a restart, and a
+   * different pod that inherits it would receive the superuser's password.
+   */
+  private static List<String> servers(ResourceNames names, Topology topology, boolean usesTls) {
+    var voters =
+        topology.servers().stream()
+            .filter(server -> server.id().role() == Role.VOTER && names.isManaged(server))
+            .map(server -> names.endpoint(server.id()))
+            .toList();
+    return (voters.isEmpty() ? List.of(names.endpoint()) : voters)
+        .stream().map(server -> usesTls ? ResourceNames.toTlsEndpoint(server) : server).toList();
   }
 
   private static String mountPath(String name) {

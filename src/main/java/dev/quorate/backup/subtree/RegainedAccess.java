@@ -1,0 +1,83 @@
+package dev.quorate.backup.subtree;
+
+import dev.quorate.zookeeper.AclEntry;
+import dev.quorate.zookeeper.Permission;
+import dev.quorate.zookeeper.ZnodeState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.data.ACL;
+
+/**
+ * Finds the ACL identities to which a restore gives permissions that the live znodes do not grant,
+ * for example those of a user whose access was revoked after the target time.
+ */
+final class RegainedAccess {
+  private static final Map<Permission, Integer> PERMISSIONS =
+      Map.of(
+          Permission.READ, Perms.READ,
+          Permission.WRITE, Perms.WRITE,
+          Permission.CREATE, Perms.CREATE,
+          Permission.DELETE, Perms.DELETE,
+          Permission.ADMIN, Perms.ADMIN);
+
+  private RegainedAccess() {}
+
+  /**
+   * Compares the ACL of each written znode with that of the same live znode, or else of its nearest
+   * live ancestor.
+   *
+   * @param parentAcl the live ACL of the parent of the subtree
+   * @return the identities as {@code scheme:id}, without password digests
+   */
+  static SortedSet<String> find(
+      RestorePlan plan, Map<String, ZnodeState> live, List<AclEntry> parentAcl) {
+    var written = new HashMap<>(plan.aclChanges);
+    plan.created.forEach((path, znode) -> written.put(path, znode.acl()));
+    var identities = new TreeSet<String>();
+    written.forEach((path, acl) -> {
+      var nearest = path;
+      while (!live.containsKey(nearest) && !nearest.equals("/")) {
+        nearest = ZnodePaths.parent(nearest);
+      }
+      var granted = live.containsKey(nearest) ? toEntries(live.get(nearest).acl()) : parentAcl;
+      toEntries(acl).stream()
+          .filter(entry -> !isGranted(entry, granted))
+          .forEach(entry -> identities.add(displayName(entry)));
+    });
+    return identities;
+  }
+
+  private static List<AclEntry> toEntries(List<ACL> acl) {
+    return acl.stream()
+        .map(entry ->
+            new AclEntry(entry.getId().getScheme(), entry.getId().getId(), permissions(entry)))
+        .toList();
+  }
+
+  private static Set<Permission> permissions(ACL entry) {
+    return PERMISSIONS.keySet().stream()
+        .filter(permission -> (entry.getPerms() & PERMISSIONS.get(permission)) != 0)
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean isGranted(AclEntry entry, List<AclEntry> acl) {
+    return acl.stream()
+        .filter(other -> other.isForAnyone() || other.identity().equals(entry.identity()))
+        .flatMap(other -> other.permissions().stream())
+        .toList()
+        .containsAll(entry.permissions());
+  }
+
+  /** Only the schemes whose IDs are known to have no secret are shown in full. */
+  private static String displayName(AclEntry entry) {
+    return List.of("world", "ip", "x509", "sasl").contains(entry.scheme())
+        ? entry.identity()
+        : entry.scheme() + ":" + entry.id().split(":", -1)[0];
+  }
+}
