@@ -20,9 +20,23 @@ public record ZookeeperBackupScheduleStatus(
     @JsonPropertyDescription("Time of the most recent successful backup.") String lastTaken,
     @JsonPropertyDescription("Time when the next backup is due.") String next,
     @JsonPropertyDescription(
-            "The conditions Ready, LogStored (only with continuous: true) and Stalled (no"
-                + " backups are taken until you edit the schedule).")
-        List<Condition> conditions) {
+            "The conditions Ready, LogStored and LogContinuous (only with continuous: true), and"
+                + " Stalled (no backups are taken until you edit the schedule).")
+        List<Condition> conditions,
+    @JsonPropertyDescription(
+            "With continuous: true, the ten newest time ranges that point-in-time recovery can"
+                + " restore, oldest first.")
+        List<TimeRangeStatus> restorable) {
+  /** Creates a status without restorable ranges. */
+  public ZookeeperBackupScheduleStatus(
+      Long observedGeneration,
+      String lastBackup,
+      String lastTaken,
+      String next,
+      List<Condition> conditions) {
+    this(observedGeneration, lastBackup, lastTaken, next, conditions, null);
+  }
+
   /** Treats a status that cannot be read as absent. */
   static final class Reader extends StatusReader<ZookeeperBackupScheduleStatus> {
     Reader() {

@@ -8,6 +8,7 @@ import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.screen.BackupList;
+import dev.quorate.cli.screen.RestorableTimesList;
 import dev.quorate.cli.text.Lines;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -65,6 +66,9 @@ final class BackupsCommand implements Callable<Integer> {
                   "No backups found for %s in namespace %s. To schedule backups, see docs/how-to/backup.md."
                       .formatted(name == null ? "any ensemble" : name, apiConnection.namespace()))
               : list.lines(context.clock().instant(), options.colorMode(context)));
+      Lines.print(
+          context.out(),
+          new RestorableTimesList(list.schedules()).lines(options.colorMode(context)));
       return ExitCode.OK;
     }
   }

@@ -5,7 +5,6 @@ import dev.quorate.ensemble.monitor.ClusterMeters;
 import dev.quorate.ensemble.observe.ClusterObjectReader;
 import dev.quorate.ensemble.observe.InformerCacheTrimmer;
 import dev.quorate.kubeconfig.ApiAccess;
-import dev.quorate.model.EventOccurrence;
 import dev.quorate.operator.config.OperatorConfig;
 import dev.quorate.runtime.client.ApiRequestInterceptor;
 import dev.quorate.runtime.client.KubernetesConnection;
@@ -24,6 +23,7 @@ import dev.quorate.runtime.metrics.JvmMeters;
 import dev.quorate.runtime.metrics.Metric;
 import dev.quorate.runtime.metrics.OperatorMeters;
 import dev.quorate.runtime.metrics.SelfCheck;
+import dev.quorate.runtime.notify.Notification;
 import dev.quorate.runtime.notify.WebhookNotifier;
 import dev.quorate.runtime.notify.WebhookSettings;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -83,7 +83,7 @@ public final class OperatorProcess implements AutoCloseable {
       KubernetesClient client,
       ClusterMeters meters,
       OperatorMeters operatorMeters,
-      Consumer<EventOccurrence> eventSink,
+      Consumer<Notification> eventSink,
       Leadership leadership,
       Runnable onStaleCache,
       Consumer<String> onInformerStopped) {}

@@ -1,6 +1,7 @@
 package dev.quorate.operator;
 
 import dev.quorate.application.UserAndZnodeControllers;
+import dev.quorate.backup.controller.ArchiveLogReader;
 import dev.quorate.backup.controller.BackupControllers;
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
@@ -46,6 +47,7 @@ import dev.quorate.operator.config.ClusterDomainDetector;
 import dev.quorate.operator.config.OperatorConfig;
 import dev.quorate.pravega.PravegaCluster;
 import dev.quorate.pravega.PravegaReconciler;
+import dev.quorate.runtime.notify.Notification;
 import dev.quorate.runtime.resource.ControllerGroup;
 import dev.quorate.runtime.write.EventPublisher;
 import dev.quorate.tables.BundledTables;
@@ -137,7 +139,10 @@ public final class OperatorWiring {
             writerFactory(applier, config),
             new PlanExecutor(),
             new StatusComputer(config.diagnosis().runbooksUrl()),
-            new EventPublisher(client, Clock.systemUTC(), dependencies.eventSink()),
+            new EventPublisher(
+                client,
+                Clock.systemUTC(),
+                event -> dependencies.eventSink().accept(Notification.ofCluster(event))),
             listener(meters, performance, ensembles),
             sampler(
                 samplerSources(dependencies, probes, performance),
@@ -277,7 +282,11 @@ public final class OperatorWiring {
         image,
         () -> openShiftDetector.get().orElse(false),
         ensemble -> requestLogUpload(dependencies.client(), ensemble),
+        dependencies.config().diagnosis().readMemberLogs()
+            ? new ArchiveLogReader(dependencies.client())
+            : _ -> Optional.empty(),
         dependencies.meters().backups(),
+        dependencies.eventSink(),
         Clock.systemUTC());
   }
 

@@ -61,7 +61,16 @@ class BackupCommandsTest {
         kind: ZookeeperBackupSchedule
         metadata: {name: nightly, namespace: default}
         spec: {clusterRef: {name: zk}, schedule: "0 1 * * *", storage: {claimName: backups}}
-        status: {lastBackup: new, lastTaken: "2026-01-02T01:00:00Z", next: "2026-01-03T01:00:00Z"}
+        status:
+          lastBackup: new
+          lastTaken: "2026-01-02T01:00:00Z"
+          next: "2026-01-03T01:00:00Z"
+          restorable:
+            - {from: "2026-01-01T01:01:00Z", to: "2026-01-01T09:00:00Z"}
+            - {from: "2026-01-01T09:05:00Z"}
+          conditions:
+            - {type: LogContinuous, status: "False", reason: LogGap, message: the archive has a gap,
+               lastTransitionTime: "2026-01-01T09:05:00Z"}
         """);
     cliRunner =
         CliRunner.using(
@@ -122,6 +131,16 @@ class BackupCommandsTest {
         .contains("BackupCompleted", "1841", "1.2Mi", "2026-01-03T01:00:00Z")
         .doesNotContain("foreign");
     assertThat(cliRunner.run("backups").out()).contains("foreign", "nightly");
+  }
+
+  @Test
+  void backupsShowsTheRestorableRangesAndTheGap() {
+    assertThat(cliRunner.run("backups", "zk").out())
+        .containsSubsequence(
+            "RESTORABLE FROM",
+            "nightly    2026-01-01T01:01:00Z   2026-01-01T09:00:00Z",
+            "nightly    2026-01-01T09:05:00Z   now",
+            "Warning: nightly: the archive has a gap.");
   }
 
   @Test

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.quorate.runtime.notify.FakeWebhookServer;
+import dev.quorate.testing.Eventually;
 import io.fabric8.kubernetes.api.model.Event;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
@@ -67,6 +71,60 @@ class NotificationsTest {
     assertThat(fakeWebhookServer.requests()).hasSize(1);
     assertThat(metrics(one)).contains("quorate_notifications_waiting 0");
     assertThat(metrics(two)).contains("quorate_notifications_total{result=\"sent\"} 0");
+  }
+
+  @Test
+  void warningsOfBackupsSchedulesAndRestoresReachTheWebhook() throws Exception {
+    var client = operatorReplicasFixture.client;
+    var specs =
+        Map.of(
+            "ZookeeperBackup", "",
+            "ZookeeperBackupSchedule", ", schedule: '@daily'",
+            "ZookeeperRestore", ", path: /, until: '2026-01-01T00:00:00Z'");
+    for (var kind : specs.keySet()) {
+      client
+          .resource(Files.readString(Path.of("crds", plural(kind) + ".zookeeper.quorate.dev.yaml")))
+          .create();
+      client
+          .resource(
+              """
+              apiVersion: zookeeper.quorate.dev/v1alpha1
+              kind: %s
+              metadata: {name: wrong, namespace: default}
+              spec: {clusterRef: {name: absent}, storage: {claimName: backups}%s}
+              """
+                  .formatted(kind, specs.get(kind)))
+          .create();
+    }
+    start(
+        "one",
+        Map.of(
+            "QUORATE_BACKUP_IMAGE",
+            "quorate:1",
+            "QUORATE_NOTIFY_URL",
+            webhookEnvironment().get("QUORATE_NOTIFY_URL")));
+
+    for (var kind : specs.keySet()) {
+      var source =
+          "/apis/zookeeper.quorate.dev/v1alpha1/namespaces/default/%s/wrong"
+              .formatted(plural(kind));
+      var sent =
+          Eventually.awaitPresent(
+              "an event of " + source,
+              () ->
+                  fakeWebhookServer.requests().stream()
+                      .map(request -> request.json())
+                      .filter(json -> json.path("source").asText().equals(source))
+                      .findFirst());
+      assertThat(sent.path("subject").asText()).isEqualTo("wrong");
+      assertThat(sent.at("/data/severity").asText()).isEqualTo("Warning");
+      assertThat(sent.at("/data/kind").asText()).isEqualTo(kind);
+      assertThat(sent.at("/data/cluster").asText()).isEqualTo("absent");
+    }
+  }
+
+  private static String plural(String kind) {
+    return kind.toLowerCase(Locale.ROOT) + "s";
   }
 
   @Test

@@ -9,6 +9,8 @@ import dev.quorate.model.job.ChangeReport;
 import dev.quorate.model.job.TaskJson;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Manifests;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -111,7 +114,7 @@ class SubtreeRestoreIT extends EnsembleTestBase {
               "-n",
               "default");
 
-      assertThat(restore.out()).as(restore.err()).contains("has the previous data");
+      assertThat(restore.out()).as(restore.err()).contains("has the previous data", "zxid 0x");
       for (var path : List.of("/shop/a", "/shop/b")) {
         assertThat(client.getData(path, false, null))
             .asString(StandardCharsets.UTF_8)
@@ -153,21 +156,7 @@ class SubtreeRestoreIT extends EnsembleTestBase {
   void restoreContinuesAfterItsPodIsKilled() throws Exception {
     int steps = 100_000;
     try (var client = liveMembers.connect()) {
-      client.create("/busy", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-      for (int i = 0; i < steps / 1000; i++) {
-        client.multi(Collections.nCopies(1000, Op.setData("/busy", new byte[] {7}, -1)));
-      }
-      var until = Instant.now().plusMillis(2);
-      cluster.await("the clock has moved", () -> Instant.now().isAfter(until.plusMillis(2)));
-      client.delete("/busy", -1);
-      var started = new CompletableFuture<Boolean>();
-      client.exists("/busy", _ -> started.complete(true));
-      apply(
-          "busy",
-          "clusterRef: {name: zk}, path: /busy, until: '%s', storage: {claimName: backups}"
-              .formatted(until));
-      Eventually.awaitResult("the first write", started);
-
+      deleteAndStartRestore(client, "busy", steps);
       var pod = kubernetes.pods().inNamespace("default").withName("busy-subtree");
       var killed = pod.get().getMetadata().getUid();
       pod.withGracePeriod(0).delete();
@@ -180,6 +169,75 @@ class SubtreeRestoreIT extends EnsembleTestBase {
       assertThat(client.getData("/busy", false, stat)).containsExactly(7);
       assertThat(stat.getVersion()).isEqualTo(steps);
     }
+  }
+
+  @Test
+  @Order(5)
+  @SuppressWarnings("try")
+  void restoreContinuesAfterTheMemberRestarts() throws Exception {
+    int steps = 100_000;
+    var member = kubernetes.pods().inNamespace("default").withName("zk-0");
+    var address = member.get().getStatus().getPodIP();
+    try (var client = liveMembers.connect()) {
+      deleteAndStartRestore(client, "moved", steps);
+      member.withGracePeriod(0).delete();
+    }
+
+    awaitReady("moved", "RestoreCompleted", "moved-subtree");
+    assertThat(member.get().getStatus().getPodIP()).isNotEqualTo(address);
+    try (var client = liveMembers.connect()) {
+      assertThat(client.exists("/moved", false).getVersion()).isEqualTo(steps);
+    }
+  }
+
+  @Test
+  @Order(6)
+  @SuppressWarnings("try")
+  void transactionsThatTheLogPodMissedAreReportedAsAGap() throws Exception {
+    var schedule =
+        kubernetes
+            .resources(ZookeeperBackupSchedule.class)
+            .inNamespace("default")
+            .withName("nightly");
+    var logPod = kubernetes.pods().inNamespace("default").withName("nightly-log");
+    cluster.await(() ->
+        assertThat(cli.run("backups", ZK, "-n", "default").out()).contains("RESTORABLE FROM"));
+    var merge = PatchContext.of(PatchType.JSON_MERGE);
+    schedule.patch(merge, "{\"spec\": {\"suspend\": true}}");
+    cluster.await("the log pod is deleted", () -> logPod.get() == null);
+    try (var client = liveMembers.connect()) {
+      // The leader keeps 500 transactions for a server that returns.
+      for (int i = 0; i < 600; i++) {
+        client.setData("/", new byte[1000], -1);
+      }
+    }
+    schedule.patch(merge, "{\"spec\": {\"suspend\": false}}");
+
+    cluster.await(() ->
+        assertThat(kubernetes.v1().events().inNamespace("default").list().getItems())
+            .anyMatch(
+                event -> event.getReason().equals("LogGap") && event.getType().equals("Warning")));
+    assertThat(cli.run("backups", ZK, "-n", "default").out())
+        .contains("Warning: nightly: the archive has a gap before");
+  }
+
+  /** Returns after the first write of a restore that needs one write for each step. */
+  private void deleteAndStartRestore(ZooKeeper client, String name, int steps) throws Exception {
+    var path = "/" + name;
+    client.create(path, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    for (int i = 0; i < steps / 1000; i++) {
+      client.multi(Collections.nCopies(1000, Op.setData(path, new byte[] {7}, -1)));
+    }
+    var until = Instant.now().plusMillis(2);
+    cluster.await("the clock has moved", () -> Instant.now().isAfter(until.plusMillis(2)));
+    client.delete(path, -1);
+    var started = new CompletableFuture<Boolean>();
+    client.exists(path, _ -> started.complete(true));
+    apply(
+        name,
+        "clusterRef: {name: zk}, path: %s, until: '%s', storage: {claimName: backups}"
+            .formatted(path, until));
+    Eventually.awaitResult("the first write", started);
   }
 
   private void apply(String name, String spec) {

@@ -1,27 +1,38 @@
 package dev.quorate.backup.controller;
 
+import dev.quorate.api.ClusterReferenceSpec;
 import dev.quorate.api.KeepSpec;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
+import dev.quorate.api.ZookeeperBackupScheduleSpec;
+import dev.quorate.api.ZookeeperBackupSpec;
 import dev.quorate.api.ZookeeperRestore;
+import dev.quorate.api.ZookeeperRestoreSpec;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
+import dev.quorate.model.EventOccurrence;
+import dev.quorate.model.job.ArchiveCoverage;
 import dev.quorate.model.job.BackupTask;
 import dev.quorate.runtime.loop.ControlLoop;
 import dev.quorate.runtime.loop.LoopHealth;
 import dev.quorate.runtime.metrics.BackupMeters;
+import dev.quorate.runtime.notify.Notification;
 import dev.quorate.runtime.resource.BackupImageProvider;
 import dev.quorate.runtime.resource.ControllerGroup;
 import dev.quorate.runtime.resource.StatusReporter;
 import dev.quorate.runtime.write.EventPublisher;
 import dev.quorate.runtime.write.ObjectWriter;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +53,7 @@ public final class BackupControllers implements AutoCloseable {
   private final InstantSource clock;
   private final ControlLoop<ZookeeperBackup> backups;
   private final ControlLoop<ZookeeperBackupSchedule> schedules;
+  private final ControlLoop<ZookeeperRestore> restores;
 
   /**
    * The external dependencies of the controllers.
@@ -52,6 +64,8 @@ public final class BackupControllers implements AutoCloseable {
    * @param assignsUids whether the Kubernetes cluster assigns the user IDs of pods, as OpenShift
    *     does
    * @param logUploadSender asks the log archive pods of an ensemble to upload at once
+   * @param coverageReader returns the latest report of a log archive pod
+   * @param eventSink receives events in addition to Kubernetes
    */
   public record Dependencies(
       ControllerGroup.SharedContext loopContext,
@@ -59,7 +73,9 @@ public final class BackupControllers implements AutoCloseable {
       BackupImageProvider image,
       BooleanSupplier assignsUids,
       Consumer<CachedEnsemble> logUploadSender,
+      Function<Pod, Optional<ArchiveCoverage>> coverageReader,
       BackupMeters meters,
+      Consumer<Notification> eventSink,
       InstantSource clock) {}
 
   public BackupControllers(Dependencies dependencies, EnsembleCache ensembles) {
@@ -72,7 +88,6 @@ public final class BackupControllers implements AutoCloseable {
     var source =
         new BackupEnsembleLookup(
             new EnsembleLookup(ensembles, client, dependencies.installation()));
-    var statusReporter = new StatusReporter(new EventPublisher(client, clock, _ -> {}));
     backups =
         loops.add(
             ZookeeperBackup.class,
@@ -80,7 +95,8 @@ public final class BackupControllers implements AutoCloseable {
                 source,
                 new BackupPodLauncher(writer, dependencies.image(), this::findRetention),
                 new BackupResourcePruner(writer, () -> backups().resources()),
-                statusReporter,
+                statusReporter(
+                    dependencies, () -> backups().resources(), ZookeeperBackupSpec::clusterRef),
                 clock),
             (_, _) -> {});
     schedules =
@@ -89,24 +105,30 @@ public final class BackupControllers implements AutoCloseable {
             new BackupScheduleReconciler(
                 new LogArchivePods(writer, dependencies.image(), source),
                 uploads,
+                dependencies.coverageReader(),
                 () -> backups().resources(),
                 dependencies.meters(),
-                statusReporter,
+                statusReporter(
+                    dependencies,
+                    () -> schedules().resources(),
+                    ZookeeperBackupScheduleSpec::clusterRef),
                 clock),
             dependencies.meters()::remove);
     restoreLoop = new ControllerGroup(dependencies.loopContext());
-    restoreLoop.add(
-        ZookeeperRestore.class,
-        new RestoreReconciler(
-            source.ensembles(),
-            new RestoreCheck(
-                new BackupPodLauncher(writer, dependencies.image(), this::findRetention),
-                dependencies.assignsUids(),
-                dependencies.meters()),
-            () -> backups().resources(),
-            statusReporter,
-            clock),
-        dependencies.meters()::removeCheck);
+    restores =
+        restoreLoop.add(
+            ZookeeperRestore.class,
+            new RestoreReconciler(
+                source.ensembles(),
+                new RestoreCheck(
+                    new BackupPodLauncher(writer, dependencies.image(), this::findRetention),
+                    dependencies.assignsUids(),
+                    dependencies.meters()),
+                () -> backups().resources(),
+                statusReporter(
+                    dependencies, () -> restores().resources(), ZookeeperRestoreSpec::clusterRef),
+                clock),
+            dependencies.meters()::removeCheck);
   }
 
   /**
@@ -114,6 +136,42 @@ public final class BackupControllers implements AutoCloseable {
    */
   private ControlLoop<ZookeeperBackup> backups() {
     return backups;
+  }
+
+  private ControlLoop<ZookeeperBackupSchedule> schedules() {
+    return schedules;
+  }
+
+  private ControlLoop<ZookeeperRestore> restores() {
+    return restores;
+  }
+
+  /** Returns a reporter whose events also reach the event sink, with the name of their ensemble. */
+  private static <S> StatusReporter statusReporter(
+      Dependencies dependencies,
+      Supplier<Stream<? extends CustomResource<S, ?>>> resources,
+      Function<S, ClusterReferenceSpec> clusterRef) {
+    Consumer<EventOccurrence> listener =
+        event -> {
+          var id = new ResourceID(event.cluster(), event.namespace());
+          resources
+              .get()
+              .filter(resource -> ResourceID.fromResource(resource).equals(id))
+              .findFirst()
+              .ifPresent(resource -> {
+                var cluster =
+                    Optional.ofNullable(resource.getSpec())
+                        .map(clusterRef)
+                        .map(ClusterReferenceSpec::name)
+                        .map(String::strip)
+                        .orElse(null);
+                dependencies
+                    .eventSink()
+                    .accept(new Notification(event, resource.getKind(), cluster));
+              });
+        };
+    return new StatusReporter(
+        new EventPublisher(dependencies.loopContext().client(), dependencies.clock(), listener));
   }
 
   private Optional<BackupTask.RetentionLimits> findRetention(ZookeeperBackup backup) {

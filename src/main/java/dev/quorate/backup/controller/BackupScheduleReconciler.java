@@ -1,11 +1,13 @@
 package dev.quorate.backup.controller;
 
+import dev.quorate.api.TimeRangeStatus;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperBackupScheduleStatus;
 import dev.quorate.api.ZookeeperBackupSpec;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.job.ArchiveCoverage;
 import dev.quorate.runtime.metrics.BackupMeters;
 import dev.quorate.runtime.resource.ConditionValue;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
@@ -25,10 +27,12 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -38,9 +42,13 @@ import java.util.stream.Stream;
  */
 @ControllerConfiguration(name = "zookeeperbackupschedule", fieldManager = Labels.MANAGER)
 final class BackupScheduleReconciler implements Reconciler<ZookeeperBackupSchedule> {
+  /** No pod event announces a gap in the archive. */
+  private static final Duration COVERAGE_POLL_INTERVAL = Duration.ofMinutes(1);
+
   private final ObjectWriter writer;
   private final LogArchivePods logArchivePods;
   private final LogUploadRequester uploads;
+  private final Function<Pod, Optional<ArchiveCoverage>> coverageReader;
   private final Supplier<Stream<ZookeeperBackup>> backups;
   private final BackupMeters meters;
   private final StatusReporter statusReporter;
@@ -54,12 +62,14 @@ final class BackupScheduleReconciler implements Reconciler<ZookeeperBackupSchedu
   BackupScheduleReconciler(
       LogArchivePods logArchivePods,
       LogUploadRequester uploads,
+      Function<Pod, Optional<ArchiveCoverage>> coverageReader,
       Supplier<Stream<ZookeeperBackup>> backups,
       BackupMeters meters,
       StatusReporter statusReporter,
       InstantSource clock) {
     this.writer = logArchivePods.writer();
     this.uploads = uploads;
+    this.coverageReader = coverageReader;
     this.logArchivePods = logArchivePods;
     this.backups = backups;
     this.meters = meters;
@@ -170,9 +180,13 @@ final class BackupScheduleReconciler implements Reconciler<ZookeeperBackupSchedu
     Duration requeueDelay(Instant now) {
       return backups.isBusy(now)
           ? ResourceRequeueDelays.WHILE_WAITING
-          : Stream.concat(
-                  backups.cron().nextExecution(now).stream(),
-                  archiveStatus.flatMap(state -> state.nextCheckTime(now)).stream())
+          : Stream.of(
+                  backups.cron().nextExecution(now),
+                  archiveStatus.flatMap(state -> state.nextCheckTime(now)),
+                  archiveStatus
+                      .filter(LogArchiveStatus::isArchiving)
+                      .map(_ -> now.plus(COVERAGE_POLL_INTERVAL)))
+              .flatMap(Optional::stream)
               .min(Comparator.naturalOrder())
               .map(time -> ResourceRequeueDelays.until(time, now))
               .orElse(ResourceRequeueDelays.STEADY_STATE);
@@ -268,28 +282,55 @@ final class BackupScheduleReconciler implements Reconciler<ZookeeperBackupSchedu
     var now = clock.instant();
     var previous = schedule.getStatus() == null ? null : schedule.getStatus().conditions();
     long generation = schedule.getMetadata().getGeneration();
-    var conditions =
-        BackupConditions.ofSchedule(new StatusConditions(previous, generation, now), condition);
+    var builder = new StatusConditions(previous, generation, now);
+    var restorable = findRestorableTimes(schedule, health.archiveStatus(), context);
+    var conditions = new ArrayList<>(BackupConditions.ofSchedule(builder, condition));
+    health.archiveStatus().ifPresent(archive -> conditions.add(archive.toCondition(generation)));
+    restorable
+        .condition()
+        .ifPresent(
+            value -> conditions.add(builder.toCondition(RestorableTimes.CONDITION_TYPE, value)));
     var state = Optional.ofNullable(health.backups());
     var latestSuccessful = state.flatMap(ScheduledBackups::latestSuccessful);
     var next =
         state
             .filter(_ -> condition.reason() != Reason.BACKUPS_SUSPENDED)
             .flatMap(s -> s.cron().nextExecution(now));
-    statusReporter.updateStatus(
-        schedule,
-        new ZookeeperBackupSchedule(),
-        new ZookeeperBackupScheduleStatus(
-            generation,
-            latestSuccessful.map(OwnedPods::name).orElse(null),
-            latestSuccessful.map(ScheduledBackups::takenAt).map(Instant::toString).orElse(null),
-            next.map(Instant::toString).orElse(null),
-            health
-                .archiveStatus()
-                .map(archiveStatus -> archiveStatus.appendTo(conditions, generation))
-                .orElse(conditions)),
-        context);
+    Function<List<TimeRangeStatus>, ZookeeperBackupScheduleStatus> statusWith =
+        ranges ->
+            new ZookeeperBackupScheduleStatus(
+                generation,
+                latestSuccessful.map(OwnedPods::name).orElse(null),
+                latestSuccessful.map(ScheduledBackups::takenAt).map(Instant::toString).orElse(null),
+                next.map(Instant::toString).orElse(null),
+                conditions,
+                ranges);
+    var newGap = restorable.findNewGap(schedule);
+    OlderCrd.writeStatus(
+        status ->
+            statusReporter.updateStatus(schedule, new ZookeeperBackupSchedule(), status, context),
+        statusWith.apply(restorable.ranges()),
+        "restorable",
+        statusWith.apply(null));
     statusReporter.publishEventIfChanged(schedule, previous, condition);
+    statusReporter.events().publish(schedule, newGap.stream().toList());
+  }
+
+  private RestorableTimes findRestorableTimes(
+      ZookeeperBackupSchedule schedule,
+      Optional<LogArchiveStatus> archiveStatus,
+      Context<ZookeeperBackupSchedule> context) {
+    var now = clock.instant();
+    if (archiveStatus.filter(LogArchiveStatus::isArchiving).isEmpty()) {
+      var stopped = archiveStatus.map(LogArchiveStatus::since).orElse(now);
+      return RestorableTimes.of(schedule, Optional.empty(), Optional.of(stopped));
+    }
+    var report =
+        OwnedPods.of(schedule, context.getSecondaryResources(Pod.class), now).active().stream()
+            .filter(LogArchiveStatus::isReady)
+            .flatMap(pod -> coverageReader.apply(pod).stream())
+            .max(Comparator.comparing(ArchiveCoverage::checked));
+    return RestorableTimes.of(schedule, report, Optional.empty());
   }
 
   @Override

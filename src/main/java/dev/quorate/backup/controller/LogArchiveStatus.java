@@ -157,9 +157,4 @@ record LogArchiveStatus(boolean isArchiving, Instant since, String message) {
         since.toString(),
         generation);
   }
-
-  /** Returns the given conditions followed by the LogStored condition. */
-  List<Condition> appendTo(List<Condition> conditions, long generation) {
-    return Stream.concat(conditions.stream(), Stream.of(toCondition(generation))).toList();
-  }
 }

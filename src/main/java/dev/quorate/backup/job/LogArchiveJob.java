@@ -131,6 +131,8 @@ public record LogArchiveJob(
             startPosition,
             LogSegmentUploader.Limits.DEFAULT);
     LOG.info("archiving transactions after zxid 0x{}", Long.toHexString(startPosition.zxid()));
+    var stopReporting =
+        new ArchiveScanner(task, work, progress.clock()).startReporting(startPosition.zxid());
     try (var observer =
         BackupObserver.start(
             task, address, dataDir, progress.clock(), Optional.of(startPosition.lastContact()))) {
@@ -142,6 +144,8 @@ public record LogArchiveJob(
       }
     } catch (MissingTransactionsException e) {
       LOG.warn("starting a new transaction log archive: {}", e.getMessage());
+    } finally {
+      stopReporting.run();
     }
   }
 
@@ -168,6 +172,11 @@ public record LogArchiveJob(
     uploadRemaining(observer, uploader, store);
     if (hasEnded) {
       throw new IOException("the observer that receives the ensemble's transactions has stopped");
+    }
+    if (observer.peer().filter(GapDetectingPeer::hasGap).isPresent()) {
+      LOG.warn(
+          "the archive has a gap and continues from a new base backup, because the leader cannot"
+              + " send the transactions that follow the archived ones");
     }
   }
 

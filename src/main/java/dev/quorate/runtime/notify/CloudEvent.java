@@ -4,16 +4,16 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.quorate.model.EventOccurrence;
 import dev.quorate.model.Labels;
+import java.util.Locale;
 
 /**
- * The webhook payload: an event about a {@code ZookeeperCluster} as a CloudEvent 1.0 in structured
- * JSON mode.
+ * The webhook payload: an event about a custom resource as a CloudEvent 1.0 in structured JSON
+ * mode.
  *
  * @param id stays the same across delivery attempts, and differs when the same thing happens again
  * @param source the URL path of the resource in the Kubernetes API
- * @param subject the pod name of the affected member, or otherwise the ensemble name
+ * @param subject the pod name of the affected member, or otherwise the name of the resource
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonPropertyOrder({
@@ -46,9 +46,19 @@ record CloudEvent(
    * @param severity the type of the Kubernetes event: Normal or Warning
    * @param remedy what the user can do
    * @param member the pod name of the affected member; null if the event concerns no single member
+   * @param kind the kind of the resource
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  @JsonPropertyOrder({"reason", "severity", "message", "remedy", "namespace", "cluster", "member"})
+  @JsonPropertyOrder({
+    "reason",
+    "severity",
+    "message",
+    "remedy",
+    "namespace",
+    "cluster",
+    "member",
+    "kind"
+  })
   record Data(
       String reason,
       String severity,
@@ -56,16 +66,22 @@ record CloudEvent(
       String remedy,
       String namespace,
       String cluster,
-      String member) {}
+      String member,
+      String kind) {}
 
-  static CloudEvent of(EventOccurrence eventOccurrence) {
+  static CloudEvent of(Notification notification) {
+    var eventOccurrence = notification.occurrence();
     var event = eventOccurrence.clusterEvent();
     var member = event.member();
     return new CloudEvent(
         "1.0",
         eventOccurrence.identity() + "-" + eventOccurrence.at().toEpochMilli(),
-        "/apis/%s/v1alpha1/namespaces/%s/zookeeperclusters/%s"
-            .formatted(Labels.GROUP, eventOccurrence.namespace(), eventOccurrence.cluster()),
+        "/apis/%s/v1alpha1/namespaces/%s/%ss/%s"
+            .formatted(
+                Labels.GROUP,
+                eventOccurrence.namespace(),
+                notification.kind().toLowerCase(Locale.ROOT),
+                eventOccurrence.cluster()),
         TYPE_PREFIX + event.reason().text(),
         member.orElse(eventOccurrence.cluster()),
         eventOccurrence.at().toString(),
@@ -76,8 +92,9 @@ record CloudEvent(
             event.message(),
             event.reason().remedy(),
             eventOccurrence.namespace(),
-            eventOccurrence.cluster(),
-            member.orElse(null)));
+            notification.cluster(),
+            member.orElse(null),
+            notification.kind()));
   }
 
   String toJson() {

@@ -17,11 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the events of {@code ZookeeperCluster}s to a webhook, in order and on a dedicated thread.
- * Publishing an event never blocks: if the queue is full, the oldest event is dropped. A series of
- * failed deliveries is logged only once.
+ * Sends events to a webhook, in order and on a dedicated thread. Publishing an event never blocks:
+ * if the queue is full, the oldest event is dropped. A series of failed deliveries is logged only
+ * once.
  */
-public final class WebhookNotifier implements Consumer<EventOccurrence>, AutoCloseable {
+public final class WebhookNotifier implements Consumer<Notification>, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(WebhookNotifier.class);
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(1);
@@ -34,7 +34,7 @@ public final class WebhookNotifier implements Consumer<EventOccurrence>, AutoClo
   private final WebhookClient webhookClient;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
-  private final Deque<EventOccurrence> queue = new ArrayDeque<>();
+  private final Deque<Notification> queue = new ArrayDeque<>();
   private final AtomicBoolean failing = new AtomicBoolean();
   private final Thread sender;
   private boolean closing;
@@ -68,8 +68,8 @@ public final class WebhookNotifier implements Consumer<EventOccurrence>, AutoClo
   }
 
   @Override
-  public void accept(EventOccurrence eventOccurrence) {
-    if (!settings.shouldSend(eventOccurrence.clusterEvent().reason())) {
+  public void accept(Notification notification) {
+    if (!settings.shouldSend(notification.occurrence().clusterEvent().reason())) {
       return;
     }
     lock.lock();
@@ -82,7 +82,7 @@ public final class WebhookNotifier implements Consumer<EventOccurrence>, AutoClo
         queue.removeFirst();
         recordDropped(1);
       }
-      queue.addLast(eventOccurrence);
+      queue.addLast(notification);
       changed.signalAll();
     } finally {
       lock.unlock();
@@ -111,7 +111,7 @@ public final class WebhookNotifier implements Consumer<EventOccurrence>, AutoClo
   /**
    * Waits for the next event. Returns empty once the notifier is closing and the queue is empty.
    */
-  private Optional<EventOccurrence> take() throws InterruptedException {
+  private Optional<Notification> take() throws InterruptedException {
     lock.lock();
     try {
       while (queue.isEmpty() && !closing) {
@@ -123,8 +123,9 @@ public final class WebhookNotifier implements Consumer<EventOccurrence>, AutoClo
     }
   }
 
-  private void send(EventOccurrence eventOccurrence) throws InterruptedException {
-    var event = CloudEvent.of(eventOccurrence);
+  private void send(Notification notification) throws InterruptedException {
+    var eventOccurrence = notification.occurrence();
+    var event = CloudEvent.of(notification);
     for (int attempt = 1; !isTooOld(eventOccurrence); attempt++) {
       if (!hooks.isLeader().getAsBoolean()) {
         recordDropped(1);

@@ -2,20 +2,27 @@ package dev.quorate.backup.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.api.TimeRangeStatus;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
+import dev.quorate.api.ZookeeperBackupScheduleStatus;
 import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.monitor.ClusterMeters;
 import dev.quorate.local.api.ApiServer;
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.JobImage;
+import dev.quorate.model.Reason;
 import dev.quorate.model.RestoreSource;
+import dev.quorate.model.job.ArchiveCoverage;
 import dev.quorate.model.job.RestoreCheckResult;
+import dev.quorate.model.job.SubtreeTask;
 import dev.quorate.model.job.TaskJson;
 import dev.quorate.runtime.loop.LoopSettings;
 import dev.quorate.runtime.metrics.OperatorMeters;
+import dev.quorate.runtime.notify.Notification;
 import dev.quorate.runtime.resource.BackupImageProvider;
 import dev.quorate.runtime.resource.ControllerGroup;
 import dev.quorate.testing.Ensembles;
@@ -41,6 +48,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,12 +68,16 @@ import org.junit.jupiter.api.TestInfo;
 @Tag("slow")
 class BackupControllersTest {
   private static final String NAMESPACE = "ns";
+  private static final String LAST_TRANSACTION =
+      ", \"dataTime\": \"2025-12-31T23:59:58.250Z\", \"lastZxid\": \"10000002a\"";
   private final ApiServer server = ApiServer.start();
   private final KubernetesClient client = server.client();
   private final EnsembleCache ensembles = new EnsembleCache();
   private final ClusterMeters meters = new ClusterMeters();
   private volatile Optional<String> imageFailure = Optional.empty();
   private final Queue<String> uploadRequests = new ConcurrentLinkedQueue<>();
+  private final Queue<Notification> notifications = new ConcurrentLinkedQueue<>();
+  private volatile Optional<ArchiveCoverage> coverage = Optional.empty();
   private volatile Duration clockOffset = Duration.ZERO;
   private final BackupControllers controllers =
       new BackupControllers(
@@ -80,7 +92,9 @@ class BackupControllersTest {
               new FakeImageProvider(),
               () -> true,
               cached -> uploadRequests.add(cached.ensemble().names().cluster()),
+              _ -> coverage,
               meters.backups(),
+              notifications::add,
               this::now),
           ensembles);
 
@@ -286,6 +300,87 @@ class BackupControllersTest {
     awaitReady(ZookeeperBackupSchedule.class, "nightly", "False LogNotStored", Kstatus.IN_PROGRESS);
   }
 
+  /** Lets the log pod report ranges that start at these hours, with a gap between them. */
+  private void reportRanges(int... hours) {
+    var ranges = new ArrayList<ArchiveCoverage.Range>();
+    for (int hour : hours) {
+      var from = Instant.parse("2026-01-01T00:00:00Z").plus(Duration.ofHours(hour));
+      ranges.add(
+          new ArchiveCoverage.Range(
+              from, hour == hours[hours.length - 1] ? null : from.plusSeconds(1800)));
+    }
+    coverage = Optional.of(new ArchiveCoverage(now(), ranges, hours.length > 1));
+    setPodStatus("nightly-log", podStatus(true));
+    Eventually.passes(() ->
+        assertThat(Serialization.asJson(scheduleStatus().conditions()))
+            .contains("restorable: " + ranges.getFirst().from(), ranges.getLast().from() + " to"));
+  }
+
+  private ZookeeperBackupScheduleStatus scheduleStatus() {
+    return resource(ZookeeperBackupSchedule.class, "nightly").getStatus();
+  }
+
+  private List<String> gapWarnings() {
+    return notifications.stream()
+        .map(notification -> notification.occurrence().clusterEvent())
+        .filter(event -> event.reason() == Reason.LOG_GAP)
+        .map(event -> event.type() + ": " + event.message())
+        .toList();
+  }
+
+  private void startContinuousSchedule() {
+    EnsembleCacheFixture.reconcile(ensembles, Ensembles.three(), ObservedStates.healthy(3));
+    create("ZookeeperBackupSchedule", "nightly", ", schedule: '@yearly', continuous: true");
+    awaitPod("nightly-log");
+  }
+
+  private Optional<String> continuity() {
+    return condition(resource(ZookeeperBackupSchedule.class, "nightly"), "LogContinuous");
+  }
+
+  @Test
+  void scheduleWarnsOncePerGapAndKeepsItsRangesWithoutAReport() {
+    startContinuousSchedule();
+    setPodStatus("nightly-log", podStatus(true));
+    awaitLog("True LogStored");
+    assertThat(continuity()).as("a pod of an older image reports nothing").isEmpty();
+    reportRanges(1);
+    assertThat(continuity()).contains("True LogContinuous");
+
+    reportRanges(1, 2);
+    assertThat(continuity()).contains("False LogGap");
+    assertThat(scheduleStatus().restorable())
+        .containsExactly(
+            new TimeRangeStatus("2026-01-01T01:00:00Z", "2026-01-01T01:30:00Z"),
+            new TimeRangeStatus("2026-01-01T02:00:00Z", null));
+    coverage = Optional.empty();
+    setPodStatus("nightly-log", podStatus(false));
+    awaitLog("False LogNotStored");
+    assertThat(continuity()).contains("False LogGap");
+    assertThat(Instant.parse(scheduleStatus().restorable().getLast().to())).isBefore(now());
+
+    reportRanges(0, 2);
+    assertThat(scheduleStatus().restorable().getLast().to()).isNull();
+    reportRanges(2, 3);
+    reportRanges(3);
+    awaitReady(
+        ZookeeperBackupSchedule.class, "nightly", "True BackupsAsScheduled", Kstatus.CURRENT);
+    assertThat(continuity()).contains("True LogContinuous");
+    assertThat(gapWarnings())
+        .satisfiesExactly(
+            first -> assertThat(first).startsWith("Warning").contains("before 2026-01-01T02:00"),
+            second -> assertThat(second).contains("before 2026-01-01T03:00"));
+  }
+
+  @Test
+  void scheduleReportsAGapWithAnOlderCrd() {
+    removeStatusField("zookeeperbackupschedules", "restorable");
+    startContinuousSchedule();
+    reportRanges(1, 2);
+    assertThat(continuity()).contains("False LogGap");
+    assertThat(scheduleStatus().restorable()).isNull();
+  }
+
   /** The readiness of a service mesh sidecar must have no effect. */
   private static String podStatus(boolean isBackupReady) {
     return """
@@ -408,6 +503,69 @@ class BackupControllersTest {
 
     client.resource(resource(ZookeeperRestore.class, "drill")).delete();
     Eventually.passes(() -> assertThat(gauge("quorate_restore_check_failing")).isEmpty());
+  }
+
+  /** Starts a subtree restore, and returns the task of its pod. */
+  private SubtreeTask startSubtreeRestore() {
+    EnsembleCacheFixture.reconcile(ensembles, Ensembles.three(), ObservedStates.healthy(3));
+    create("ZookeeperRestore", "shop", ", path: /shop, until: '2026-01-01T00:00:00Z'");
+    return awaitPod("shop-subtree").getSpec().getContainers().getFirst().getEnv().stream()
+        .filter(variable -> String.valueOf(variable.getValue()).startsWith("{"))
+        .map(variable -> TaskJson.read(variable.getValue(), SubtreeTask.class))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private JsonNode finishSubtreeRestore(String moreFields) throws Exception {
+    terminatePod(
+        "shop-subtree",
+        0,
+        "{\"succeeded\": true, \"message\": \"done\", \"created\": 1%s}".formatted(moreFields));
+    awaitReady(ZookeeperRestore.class, "shop", "True RestoreCompleted", Kstatus.CURRENT);
+    return new ObjectMapper().valueToTree(resource(ZookeeperRestore.class, "shop").getStatus());
+  }
+
+  /** The address of a member's pod changes with a restart, and any other pod may inherit it. */
+  @Test
+  void restorePodConnectsToTheServicesOfTheMembers() throws Exception {
+    assertThat(startSubtreeRestore().target().servers())
+        .containsExactly(
+            "zk-member-0.ns.svc.cluster.local:2181",
+            "zk-member-1.ns.svc.cluster.local:2181",
+            "zk-member-2.ns.svc.cluster.local:2181");
+    assertThat(finishSubtreeRestore("").has("lastZxid")).as("a pod of an older image").isFalse();
+  }
+
+  @Test
+  void restoreReportsItsLastTransaction() throws Exception {
+    startSubtreeRestore();
+    var status = finishSubtreeRestore(LAST_TRANSACTION);
+    assertThat(status.path("dataTime").asText()).isEqualTo("2025-12-31T23:59:58.250Z");
+    assertThat(status.path("lastZxid").asText()).isEqualTo("10000002a");
+  }
+
+  @Test
+  void restoreFinishesWithAnOlderCrd() throws Exception {
+    removeStatusField("zookeeperrestores", "lastZxid");
+    startSubtreeRestore();
+    var status = finishSubtreeRestore(LAST_TRANSACTION);
+    assertThat(status.has("dataTime")).isTrue();
+    assertThat(status.has("lastZxid")).isFalse();
+  }
+
+  private void removeStatusField(String plural, String field) {
+    client
+        .apiextensions()
+        .v1()
+        .customResourceDefinitions()
+        .withName(plural + ".zookeeper.quorate.dev")
+        .edit(crd -> {
+          for (var version : crd.getSpec().getVersions()) {
+            var status = version.getSchema().getOpenAPIV3Schema().getProperties().get("status");
+            status.getProperties().remove(field);
+          }
+          return crd;
+        });
   }
 
   @Test

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,7 +54,9 @@ class CrossNamespaceBackupTest {
               () -> JobImage.of("quorate:1"),
               () -> false,
               _ -> {},
+              _ -> Optional.empty(),
               new BackupMeters(),
+              _ -> {},
               () -> Instant.now().plus(Duration.ofDays(2))),
           ensembles);
 

@@ -32,7 +32,7 @@ class NotificationsPageTest {
               Reason.MEMBER_UNREACHABLE, "zk-1", "zk-1 does not respond: connection refused"));
 
   private static JsonNode json(EventOccurrence eventOccurrence) throws IOException {
-    return JSON.readTree(CloudEvent.of(eventOccurrence).toJson());
+    return JSON.readTree(CloudEvent.of(Notification.ofCluster(eventOccurrence)).toJson());
   }
 
   @Test

@@ -100,11 +100,12 @@ class WebhookNotifierTest {
     return webhookNotifier;
   }
 
-  private static EventOccurrence eventOccurrence(Reason reason, String message) {
-    return new EventOccurrence("orders", "zk", "0a1b", ClusterEvent.of(reason, message), NOON);
+  private static Notification eventOccurrence(Reason reason, String message) {
+    return Notification.ofCluster(
+        new EventOccurrence("orders", "zk", "0a1b", ClusterEvent.of(reason, message), NOON));
   }
 
-  private static EventOccurrence quorumLost(Object message) {
+  private static Notification quorumLost(Object message) {
     return eventOccurrence(Reason.QUORUM_LOST, message.toString());
   }
 

@@ -1,0 +1,54 @@
+package dev.quorate.backup.controller;
+
+import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.job.ArchiveCoverage;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the latest {@link ArchiveCoverage} from the log of a log archive pod. The result is empty
+ * if the log cannot be read or has no report, as with the image of an earlier release.
+ */
+public record ArchiveLogReader(KubernetesClient client)
+    implements Function<Pod, Optional<ArchiveCoverage>> {
+  private static final Logger LOG = LoggerFactory.getLogger(ArchiveLogReader.class);
+  private static final int MAX_LINES = 5000;
+
+  @Override
+  public Optional<ArchiveCoverage> apply(Pod pod) {
+    try {
+      var log =
+          client
+              .pods()
+              .inNamespace(pod.getMetadata().getNamespace())
+              .withName(OwnedPods.name(pod))
+              .inContainer(ResourceKeys.BACKUP_CONTAINER)
+              .sinceSeconds((int) ArchiveCoverage.REPORT_INTERVAL.multipliedBy(2).toSeconds())
+              .tailingLines(MAX_LINES)
+              .getLogInputStream();
+      if (log == null) {
+        return Optional.empty();
+      }
+      try (var lines = new BufferedReader(new InputStreamReader(log, StandardCharsets.UTF_8))) {
+        return lines
+            .lines()
+            .flatMap(line -> ArchiveCoverage.parse(line).stream())
+            .max(Comparator.comparing(ArchiveCoverage::checked));
+      }
+    } catch (KubernetesClientException | IOException | UncheckedIOException e) {
+      LOG.debug("cannot read the log of pod {}: {}", OwnedPods.name(pod), e.getMessage());
+      return Optional.empty();
+    }
+  }
+}

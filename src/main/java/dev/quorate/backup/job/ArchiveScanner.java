@@ -1,0 +1,143 @@
+package dev.quorate.backup.job;
+
+import dev.quorate.backup.Directories;
+import dev.quorate.backup.storage.BackupRepository;
+import dev.quorate.backup.storage.StoredBackup;
+import dev.quorate.backup.storage.TransactionLogArchive;
+import dev.quorate.backup.storage.TransactionLogArchive.Segment;
+import dev.quorate.model.job.ArchiveCoverage;
+import dev.quorate.model.job.ArchiveCoverage.Range;
+import dev.quorate.model.job.BackupTask;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Derives the restorable times of an ensemble from the manifests and the segment names in the
+ * backup storage. It keeps no state, so every pod gets the same result.
+ *
+ * @param work a directory for temporary files
+ */
+record ArchiveScanner(BackupTask task, Path work, InstantSource clock) {
+  private static final Logger LOG = LoggerFactory.getLogger(ArchiveScanner.class);
+  private static final int MAX_RANGES = 10;
+  private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
+
+  /**
+   * Logs the coverage now and at intervals, until the returned action runs. It uses a separate
+   * thread, because the uploads must not wait for a listing of the storage.
+   *
+   * @param startZxid the zxid after which this pod archives
+   */
+  Runnable startReporting(long startZxid) {
+    var stopped = new CountDownLatch(1);
+    Thread.ofVirtual().name("archive-scanner").start(() -> reportUntil(stopped, startZxid));
+    return stopped::countDown;
+  }
+
+  private void reportUntil(CountDownLatch stopped, long startZxid) {
+    try {
+      Duration delay;
+      do {
+        delay = report(startZxid) ? ArchiveCoverage.REPORT_INTERVAL : RETRY_DELAY;
+      } while (!stopped.await(delay.toSeconds(), TimeUnit.SECONDS));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean report(long startZxid) {
+    try {
+      LOG.info("{}", scan(startZxid).toLogMessage());
+      return true;
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("cannot determine which times can be restored, will retry: {}", e.getMessage());
+      return false;
+    }
+  }
+
+  ArchiveCoverage scan(long startZxid) throws IOException {
+    var checked = clock.instant();
+    var current = TransactionLogArchive.archiveNameOf(task.uid(), task.history());
+    var ranges = new ArrayList<Range>();
+    boolean hasGap = false;
+    var directory = Files.createTempDirectory(work, "scan");
+    try (var storage = BackupStorageFactory.open(task.place())) {
+      var histories =
+          new BackupRepository(storage, Optional.empty(), directory)
+              .list().stream()
+                  .filter(backup -> task.uid().equals(backup.backupManifest().uid()))
+                  .collect(Collectors.groupingBy(StoredBackup::logArchiveName));
+      for (var history : histories.entrySet()) {
+        var segments =
+            list(new TransactionLogArchive(storage, history.getKey(), Optional.empty(), directory));
+        long end = segments.stream().mapToLong(Segment::lastZxid).reduce(startZxid, Math::max);
+        for (var backup : history.getValue()) {
+          long reached = TransactionLogArchive.lastReachableZxid(segments, backup.zxid());
+          boolean isCurrent = history.getKey().equals(current);
+          var from = BackupSelector.earliestRestoreTime(backup);
+          if (isCurrent && reached >= end) {
+            ranges.add(new Range(from, null));
+          } else {
+            ranges.add(new Range(from, PointInTimeReplayer.completeUntil(segments, reached)));
+            hasGap |= isCurrent && isFollowed(backup, segments);
+          }
+        }
+      }
+    } finally {
+      Directories.deleteRecursively(directory);
+    }
+    return new ArchiveCoverage(checked, merge(ranges), hasGap);
+  }
+
+  /**
+   * Lists twice, because one listing can miss both a merged segment and its parts. Leaves out the
+   * files of earlier releases, which do not record where they end.
+   */
+  private static List<Segment> list(TransactionLogArchive log) throws IOException {
+    return Stream.concat(log.listSegments().stream(), log.listSegments().stream())
+        .distinct()
+        .filter(segment -> segment.completeUntil() != null)
+        .sorted(Comparator.comparing(Segment::afterZxid, Long::compareUnsigned))
+        .toList();
+  }
+
+  /** A backup from before archiving started, or whose segments have expired, is not followed. */
+  private static boolean isFollowed(StoredBackup backup, List<Segment> segments) {
+    return segments.stream()
+        .anyMatch(
+            segment -> segment.afterZxid() <= backup.zxid() && backup.zxid() <= segment.lastZxid());
+  }
+
+  private static List<Range> merge(List<Range> ranges) {
+    var merged = new ArrayList<Range>();
+    for (var range : ranges.stream().sorted(Comparator.comparing(Range::from)).toList()) {
+      if (merged.isEmpty() || range.from().isAfter(endOf(merged.getLast()))) {
+        if (range.from().isBefore(endOf(range))) {
+          merged.add(range);
+        }
+      } else if (endOf(range).isAfter(endOf(merged.getLast()))) {
+        merged.add(new Range(merged.removeLast().from(), range.to()));
+      }
+    }
+    return merged.subList(Math.max(0, merged.size() - MAX_RANGES), merged.size());
+  }
+
+  private static Instant endOf(Range range) {
+    return Objects.requireNonNullElse(range.to(), Instant.MAX);
+  }
+}
