@@ -40,7 +40,11 @@ class SubtreeRestoreIT extends EnsembleTestBase {
 
   @BeforeAll
   void start() throws Exception {
-    startEnsemble("subtree", Manifests.ensemble(ZK, 1, "tls: {clients: Accepted}"));
+    // The factor keeps the leader from sending missed transactions from its log files.
+    startEnsemble(
+        "subtree",
+        Manifests.ensemble(
+            ZK, 1, "tls: {clients: Accepted}\n  config: {snapshotSizeFactor: '-1'}"));
     cli = CliRunner.using(cluster.local().kubeconfig());
     user.apply(Manifests.BACKUP_PVC);
     user.apply(

@@ -16,13 +16,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -109,8 +109,9 @@ record ArchiveScanner(BackupTask task, Path work, InstantSource clock) {
    * files of earlier releases, which do not record where they end.
    */
   private static List<Segment> list(TransactionLogArchive log) throws IOException {
-    return Stream.concat(log.listSegments().stream(), log.listSegments().stream())
-        .distinct()
+    var segments = new HashSet<>(log.listSegments());
+    segments.addAll(log.listSegments());
+    return segments.stream()
         .filter(segment -> segment.completeUntil() != null)
         .sorted(Comparator.comparing(Segment::afterZxid, Long::compareUnsigned))
         .toList();

@@ -284,9 +284,7 @@ class BackupControllersTest {
 
   @Test
   void scheduleReportsWhetherItsLogIsArchived() {
-    EnsembleCacheFixture.reconcile(ensembles, Ensembles.three(), ObservedStates.healthy(3));
-    create("ZookeeperBackupSchedule", "nightly", ", schedule: '@daily', continuous: true");
-    awaitPod("nightly-log");
+    startContinuousSchedule();
     awaitReady(
         ZookeeperBackupSchedule.class, "nightly", "True BackupsAsScheduled", Kstatus.CURRENT);
     awaitLog("False LogNotStored");
@@ -330,7 +328,7 @@ class BackupControllersTest {
 
   private void startContinuousSchedule() {
     EnsembleCacheFixture.reconcile(ensembles, Ensembles.three(), ObservedStates.healthy(3));
-    create("ZookeeperBackupSchedule", "nightly", ", schedule: '@yearly', continuous: true");
+    create("ZookeeperBackupSchedule", "nightly", ", schedule: '@daily', continuous: true");
     awaitPod("nightly-log");
   }
 
@@ -459,9 +457,7 @@ class BackupControllersTest {
 
   @Test
   void logPodIsDeletedOnlyAfterTheLastMemberOfAStoppedEnsemble() {
-    EnsembleCacheFixture.reconcile(ensembles, Ensembles.three(), ObservedStates.healthy(3));
-    create("ZookeeperBackupSchedule", "nightly", ", schedule: '@daily', continuous: true");
-    awaitPod("nightly-log");
+    startContinuousSchedule();
     var stopped = Ensembles.of(3).stopped().build();
     var last = ObservedStates.healthy(3).replicas(0).podMissing(1).podMissing(2).terminating(3);
 

@@ -59,6 +59,8 @@ final class ArchivedEnsemble implements AutoCloseable {
         BareEnsemble.of(ZooKeeperDistribution.defaultRelease(), 3, 0)
             .start(
                 "-Dzookeeper.extendedTypesEnabled=true",
+                // A leader then sends at most 500 missed transactions, and otherwise a snapshot.
+                "-Dzookeeper.snapshotSizeFactor=-1",
                 "-Djute.maxbuffer=" + maxBuffer,
                 "-Xmx384m");
     client = connect();
