@@ -12,9 +12,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.zip.Adler32;
@@ -45,6 +48,7 @@ public final class OfflineDatabase {
 
   private final ReplayedDataTree tree;
   private final long currentEpoch;
+  private Optional<Instant> lastReplayedTime = Optional.empty();
 
   OfflineDatabase(ReplayedDataTree tree, long currentEpoch) {
     this.tree = tree;
@@ -58,16 +62,22 @@ public final class OfflineDatabase {
    */
   public static OfflineDatabase loadFromMember(Path directory) throws IOException {
     var files = directory.resolve("version-2");
-    var epochFile = files.resolve("currentEpoch");
     var snapshots = TxnLogFiles.listByZxid(files, "snapshot.");
     var source = new SourceFiles(snapshots, TxnLogFiles.listLogs(files), List.of());
     try {
       return new OfflineDatabase(
           SourceLoader.load(source, SourceLoader.Origin.MEMBER).snapshot().tree(),
-          Files.exists(epochFile) ? Long.parseLong(Files.readString(epochFile).strip()) : 0);
+          readEpoch(files.resolve("currentEpoch")));
     } catch (RejectedImportException e) {
       throw new IOException(e.problem().replace(files + File.separator, ""), e);
     }
+  }
+
+  /** A power loss can leave the file empty. The zxid of the data then gives the epoch. */
+  private static long readEpoch(Path file) throws IOException {
+    var text =
+        Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1).strip() : "";
+    return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
   }
 
   /**
@@ -127,6 +137,7 @@ public final class OfflineDatabase {
           entry = log.next()) {
         if (entry.getHeader().getZxid() > zxid()) {
           tree.apply(entry, listener);
+          lastReplayedTime = Optional.of(Instant.ofEpochMilli(entry.getHeader().getTime()));
         }
       }
     }
@@ -227,6 +238,11 @@ public final class OfflineDatabase {
     }
   }
 
+  /** Returns the time of the last transaction that {@link #replay} has applied. */
+  public Optional<Instant> lastReplayedTime() {
+    return lastReplayedTime;
+  }
+
   /** Returns the zxid of the last applied transaction. */
   public long zxid() {
     return tree.lastProcessedZxid;
@@ -266,7 +282,8 @@ public final class OfflineDatabase {
     Files.writeString(directory.resolve("currentEpoch"), Long.toString(epoch));
   }
 
-  DataTree tree() {
+  /** Returns the data tree, which the caller must not change. */
+  public DataTree tree() {
     return tree;
   }
 

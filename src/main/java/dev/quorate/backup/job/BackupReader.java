@@ -9,6 +9,7 @@ import dev.quorate.backup.storage.StoredBackup;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.model.RestoreSource;
 import dev.quorate.model.job.RestoreParameters;
+import dev.quorate.model.job.RestoreResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,8 +50,24 @@ public record BackupReader(
    * The loaded data.
    *
    * @param backup the backup that the data is based on
+   * @param lacksLog whether the end of the archive was requested, but no segment continues the
+   *     backup
    */
-  public record LoadedBackup(StoredBackup backup, OfflineDatabase offlineDatabase) {
+  public record LoadedBackup(
+      StoredBackup backup, OfflineDatabase offlineDatabase, boolean lacksLog) {
+
+    /**
+     * Describes the data. Call this before the data starts a new history, which changes its zxid.
+     */
+    public RestoreResult toResult() {
+      return new RestoreResult(
+          backup.name(),
+          backup.takenAt(),
+          offlineDatabase.zxid(),
+          offlineDatabase.lastReplayedTime().orElse(null),
+          lacksLog);
+    }
+
     @Override
     public String toString() {
       return "%s: %d znodes, taken at %s, last zxid 0x%x"
@@ -103,7 +120,10 @@ public record BackupReader(
       }
       pause();
     }
-    return loaded;
+    boolean lacksLog =
+        log.listSegments().stream()
+            .allMatch(segment -> Long.compareUnsigned(segment.lastZxid(), backup.zxid()) < 0);
+    return new LoadedBackup(backup, loaded.offlineDatabase(), lacksLog);
   }
 
   private LoadedBackup read(BackupRepository backupRepository, StoredBackup backup)
@@ -113,7 +133,7 @@ public record BackupReader(
     backupRepository.read(backup, plain);
     var offlineDatabase = OfflineDatabase.loadFromBackup(plain);
     Files.delete(plain);
-    return new LoadedBackup(backup, offlineDatabase);
+    return new LoadedBackup(backup, offlineDatabase, false);
   }
 
   /** The log archive does not reach the target time. */

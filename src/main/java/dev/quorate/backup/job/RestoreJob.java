@@ -5,7 +5,9 @@ import dev.quorate.backup.HistoryEpochs;
 import dev.quorate.backup.OfflineDatabase;
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.job.RestoreResult;
 import dev.quorate.model.job.RestoreTask;
+import dev.quorate.model.job.TaskJson;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -16,6 +18,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.slf4j.Logger;
@@ -38,15 +41,17 @@ public record RestoreJob(
   private static final String CONF_DIR = "conf";
   private static final String HISTORY_FILE = "history";
   private static final String RESTORED_MARKER = "restored";
+  private static final String RESULT_FILE = "restore-result";
   private static final DateTimeFormatter SET_ASIDE_TIME_FORMAT =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   /**
    * Restores the backup, unless the restore is already done or is no longer requested.
    *
+   * @return the {@link RestoreResult} as JSON, also if an earlier pod has restored this volume
    * @throws IOException if the backup cannot be restored
    */
-  public void run() throws IOException {
+  public Optional<String> run() throws IOException {
     var data = Path.of(task.data());
     var work = data.resolve("restoring");
     if (Files.exists(work) && !Files.exists(data.resolve(CONF_DIR))) {
@@ -57,7 +62,7 @@ public record RestoreJob(
     var skipReason = findSkipReason(data);
     if (skipReason.isPresent()) {
       LOG.info("skipping the restore: {}", skipReason.get());
-      return;
+      return readResult(data);
     }
     var doneMarker = podDir.resolve("quorate-restored");
     if (Files.exists(doneMarker)) {
@@ -72,10 +77,23 @@ public record RestoreJob(
     new DiskSpaceReclaimer(data, Path.of(task.log()))
         .ensureFreeSpace(loaded.offlineDatabase().snapshotSize());
     Files.createDirectory(work);
-    install(loaded.offlineDatabase(), work);
+    var result = loaded.toResult();
+    install(loaded.offlineDatabase(), result, work);
     Files.createFile(doneMarker);
-    LOG.info("restored {}", loaded);
+    LOG.info("{}; it has {} znodes", result.describe(), loaded.offlineDatabase().znodeCount());
     Directories.deleteRecursively(work);
+    return readResult(data);
+  }
+
+  /** The volume may also have the result of an earlier restore, which this pod must not report. */
+  private Optional<String> readResult(Path data) throws IOException {
+    var conf = data.resolve(CONF_DIR);
+    boolean isCurrent =
+        isRestoredForThisCluster(data)
+            && readFirstLine(conf.resolve(HISTORY_FILE))
+                .equals(Objects.requireNonNullElse(task.history(), ""));
+    return Optional.of(readFirstLine(conf.resolve(RESULT_FILE)))
+        .filter(json -> isCurrent && !json.isEmpty());
   }
 
   private Optional<String> findSkipReason(Path data) throws IOException {
@@ -150,13 +168,15 @@ public record RestoreJob(
    * zxid that this member will write. The configuration is moved into place last, because a volume
    * without it is not trusted.
    */
-  private void install(OfflineDatabase offlineDatabase, Path work) throws IOException {
+  private void install(OfflineDatabase offlineDatabase, RestoreResult result, Path work)
+      throws IOException {
     long epoch = nextEpoch(offlineDatabase);
     var files = Files.createDirectory(work.resolve(DATABASE_DIR));
     offlineDatabase.startNewHistory(epoch << Integer.SIZE).writeMemberFiles(files, epoch);
     var conf = Files.createDirectory(work.resolve(CONF_DIR));
     Files.writeString(conf.resolve("started-as"), "state=member\n");
     Files.writeString(conf.resolve(RESTORED_MARKER), clusterUid() + "\n");
+    Files.writeString(conf.resolve(RESULT_FILE), TaskJson.write(result) + "\n");
     if (task.history() != null) {
       Files.writeString(conf.resolve(HISTORY_FILE), task.history() + "\n");
     }

@@ -1,7 +1,6 @@
 package dev.quorate.backup.subtree;
 
 import dev.quorate.backup.OfflineDatabase;
-import dev.quorate.backup.OfflineTrees;
 import dev.quorate.backup.job.BackupSelector;
 import dev.quorate.backup.job.BackupStorageFactory;
 import dev.quorate.backup.job.PointInTimeReplayer;
@@ -162,7 +161,7 @@ public record SubtreeJob(SubtreeTask task, Optional<BackupKey> key, Path work, P
     var database = OfflineDatabase.loadFromBackup(file);
     Files.delete(file);
     if (history.hasPassedTargetTime()) {
-      history.continueAfterGap(OfflineTrees.of(database));
+      history.continueAfterGap(database.tree());
     }
     var log = logOf(backup, repository);
     int idlePolls = 0;
@@ -239,7 +238,7 @@ public record SubtreeJob(SubtreeTask task, Optional<BackupKey> key, Path work, P
           "spec.until: %s is within a gap of the transaction log archive; use a time in the ranges that kubectl zk backups shows"
               .formatted(until));
     }
-    history.copyFrom(OfflineTrees.of(database));
+    history.copyFrom(database.tree());
   }
 
   static void pause() throws InterruptedException {
