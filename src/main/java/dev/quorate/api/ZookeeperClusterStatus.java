@@ -18,8 +18,8 @@ public record ZookeeperClusterStatus(
         Long observedGeneration,
     @JsonPropertyDescription(
             "The conditions Ready, Reconciling, Stalled, QuorumAvailable, Degraded,"
-                + " MembershipInSync, UpToDate, Paused, DiagnosisClear, SpecWarnings and Encrypted."
-                + " See docs/reference/status.md.")
+                + " MembershipInSync, UpToDate, Paused, DiagnosisClear, SpecWarnings, Encrypted and"
+                + " Restored. See docs/reference/status.md.")
         List<Condition> conditions,
     @JsonPropertyDescription("Number of voter pods that exist.") Integer replicas,
     @JsonPropertyDescription("Number of voters that serve clients.") Integer readyReplicas,

@@ -17,7 +17,9 @@ public enum ConditionType {
   /** Present only while a valid spec has warnings. */
   SPEC_WARNINGS("SpecWarnings"),
   /** Present only while members use TLS or the spec enables it. */
-  ENCRYPTED("Encrypted");
+  ENCRYPTED("Encrypted"),
+  /** Present only after the ensemble was restored from a backup. */
+  RESTORED("Restored");
 
   private final String text;
 

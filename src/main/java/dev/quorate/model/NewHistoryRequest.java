@@ -1,5 +1,6 @@
 package dev.quorate.model;
 
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,5 +22,13 @@ public record NewHistoryRequest(MemberId member, String marker, Optional<Restore
    */
   public static String restoreMarker(String annotation) {
     return "restore " + annotation;
+  }
+
+  /** Whether these annotations of the cluster resource still make this request. */
+  public boolean isMadeBy(Map<String, String> annotations) {
+    return marker.equals(
+        backup.isPresent()
+            ? restoreMarker(annotations.getOrDefault(Labels.RESTORE, ""))
+            : annotations.get(Labels.RECOVER_FROM));
   }
 }

@@ -130,6 +130,9 @@ public enum Reason {
   RESTORE_REFUSED("RestoreRefused", Severity.STALLED),
   RECOVERING("Recovering", Severity.WARNING),
   RECOVERY_REFUSED("RecoveryRefused", Severity.WARNING),
+  REQUEST_PENDING("RequestPending"),
+  REQUEST_EXPIRED("RequestExpired", Severity.WARNING),
+  RESTORED_WITHOUT_LOG("RestoredWithoutLog", Severity.WARNING),
   RESTORE_PENDING("RestorePending"),
   BACKUP_UNREADABLE("BackupUnreadable", Severity.STALLED),
   BACKUP_TOO_LARGE("BackupTooLarge", Severity.STALLED),
@@ -200,6 +203,11 @@ public enum Reason {
   /** Returns whether the blocked operation cannot continue without manual action. */
   public boolean needsManualAction() {
     return severity == Severity.STALLED;
+  }
+
+  /** Returns whether a reason in {@code status.blocked} describes a destructive request. */
+  public static boolean isRequestNotice(String text) {
+    return REQUEST_PENDING.text.equals(text) || REQUEST_EXPIRED.text.equals(text);
   }
 
   /** Returns a sentence that describes what happened, without the final period. */

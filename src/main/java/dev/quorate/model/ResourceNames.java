@@ -97,6 +97,11 @@ public record ResourceNames(
     return cluster + "-membership";
   }
 
+  /** The history of the requests that discard data. It exists after the first such request. */
+  public String requestsConfigMap() {
+    return cluster + "-requests";
+  }
+
   public String connectionConfigMap() {
     return cluster + "-connection";
   }

@@ -33,6 +33,7 @@ final class ArchitectureRules {
     "ensemble.desired",
     "ensemble.plan",
     "ensemble.planner",
+    "ensemble.request",
     "ensemble.diagnosis",
     "ensemble.status"
   };

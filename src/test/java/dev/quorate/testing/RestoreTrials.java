@@ -60,7 +60,12 @@ public final class RestoreTrials {
         false,
         Optional.empty(),
         Optional.of(
-            new RestoreTrial(meta.getAnnotations().get(Labels.REVISION), passed, problem, size)),
+            new RestoreTrial(
+                meta.getAnnotations().get(Labels.REVISION),
+                passed,
+                problem,
+                size,
+                Optional.empty())),
         Optional.empty());
   }
 }

@@ -339,6 +339,11 @@ final class KubernetesWriter implements ClusterWriter {
         || !Objects.equals(resource.getMetadata().getGeneration(), owner.generation())) {
       return Optional.of("the spec has changed");
     }
+    // A changed annotation does not change the generation.
+    var annotations = resource.getMetadata().getAnnotations();
+    if (ensemble.newHistory().filter(request -> !request.isMadeBy(annotations)).isPresent()) {
+      return Optional.of("the restore or recovery was canceled");
+    }
     return currentPodVersions().equals(observedPodVersions())
         ? findChangedObject().or(this::findExpiredObservation)
         : Optional.of("the member pods have changed");

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminatedBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -130,7 +131,8 @@ public final class JobPodStatus {
         termination(pod)
             .map(termination ->
                 RestoreTrialResult.parseSize(NullSafe.text(termination.getMessage())))
-            .orElse(OptionalLong.empty()));
+            .orElse(OptionalLong.empty()),
+        waitingReason(pod).map(_ -> pod.getMetadata().getCreationTimestamp()).map(Instant::parse));
   }
 
   /**

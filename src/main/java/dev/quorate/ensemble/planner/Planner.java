@@ -12,7 +12,6 @@ import dev.quorate.ensemble.planner.volume.AutomaticExpansion;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.model.Ensemble;
-import dev.quorate.model.Reason;
 import dev.quorate.model.Topology;
 import java.util.List;
 import java.util.Optional;
@@ -135,13 +134,10 @@ public final class Planner {
         input.dataComparison());
   }
 
-  /**
-   * Returns a plan without actions that still reports the members' health, for when planning has
-   * failed.
-   */
-  public Plan planAfterError(Ensemble ensemble, ObservedState state, String reason) {
+  /** Returns a plan without actions that still reports the members' health. */
+  public Plan planNothing(Ensemble ensemble, ObservedState state, Blocker blocker) {
     return new PlanBuilder(ensemble, state, FormationState.of(state), Optional.empty(), intervals)
-        .buildBlocked(List.of(Blocker.of(Reason.UNEXPECTED_ERROR, reason)));
+        .buildBlocked(List.of(blocker));
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.monitor.RequeueDelay;
 import dev.quorate.ensemble.observe.Observation;
+import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.ExecutionResult;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.RecentObservations;
@@ -18,6 +19,7 @@ import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
+import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -123,15 +125,23 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
     var resourceNames = resourceNames(cluster);
     var previousStatus = statusStep.latest(cluster);
 
-    // 1. Observe the Kubernetes objects and the members.
+    // 1. Observe the Kubernetes objects and the members, and record new destructive requests.
     var request = ObservationRequestReader.read(cluster, resourceNames, previousStatus);
     var observation = components.stateCollector().collect(resourceNames, request, context);
+    var store = new RequestStore(context.getClient(), cluster, resourceNames, observation);
+    var requests = new RequestStep(store, components.events());
+    if (!requests.update()) {
+      return ReconcileGuard.retrySoon();
+    }
 
     // 2. Validate the spec. A rejected spec skips the next two steps.
+    var resource = requests.effectiveResource();
     ReconcileSummary result =
-        switch (validationStep.validate(cluster, resourceNames, observation, context)) {
-          case ValidationResult.Invalid rejected ->
-              new ReconcileSummary.InvalidSpec(resourceNames, rejected, observation.state());
+        switch (validationStep.validate(resource, resourceNames, observation, context)) {
+          case ValidationResult.Invalid rejected -> {
+            requests.recordRejectedSpec();
+            yield new ReconcileSummary.InvalidSpec(resourceNames, rejected, observation.state());
+          }
           case ValidationResult.Valid valid -> {
             // 3. Plan the next actions.
             var plan =
@@ -140,8 +150,16 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
                     valid.ensemble(),
                     observation.state(),
                     recentObservations(cluster, previousStatus, diagnosis));
+            var allowed =
+                requests
+                    .recordPlan(plan)
+                    .map(blocker ->
+                        components
+                            .planner()
+                            .planNothing(valid.ensemble(), observation.state(), blocker))
+                    .orElse(plan);
             // 4. Execute the plan.
-            yield execute(cluster, valid, observation, plan, context);
+            yield execute(cluster, valid, observation, allowed, context);
           }
         };
     if (ReconcileGuard.wasDeleted(cluster, context)) {
@@ -149,7 +167,8 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
     }
 
     // 5. Update the status and record events.
-    var status = statusStep.update(cluster, previousStatus, result, diagnosis, context);
+    var status =
+        statusStep.update(cluster, previousStatus, result, diagnosis, requests.report(), context);
 
     idleClusters.update(cluster, result, diagnosis, status);
     components.sampler().onReconciled(ResourceID.fromResource(cluster), result, status);
@@ -199,7 +218,11 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
       LOG.atError().setCause(e).log("planning failed with an unexpected error");
       return components
           .planner()
-          .planAfterError(ensemble, state, "the operator failed to plan the next step: " + e);
+          .planNothing(
+              ensemble,
+              state,
+              Blocker.of(
+                  Reason.UNEXPECTED_ERROR, "the operator failed to plan the next step: " + e));
     }
   }
 

@@ -5,6 +5,7 @@ import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.status.DiagnosisResult;
 import dev.quorate.ensemble.status.ReconcileSummary;
+import dev.quorate.ensemble.status.RequestReport;
 import dev.quorate.ensemble.status.StatusEvents;
 import dev.quorate.runtime.resource.StatusReporter;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -52,18 +53,23 @@ final class StatusStep {
       ZookeeperClusterStatus previous,
       ReconcileSummary result,
       DiagnosisResult diagnosis,
+      RequestReport requests,
       Context<ZookeeperCluster> context) {
     var now = result.state().now();
     var computed =
         components
             .statusComputer()
-            .compute(previous, cluster.getMetadata().getGeneration(), result, diagnosis, now);
+            .compute(
+                previous, cluster.getMetadata().getGeneration(), result, diagnosis, requests, now);
     var status = now.isBefore(nextEstimatesAttempt) ? computed.withoutEstimates() : computed;
     if (debouncer.shouldWrite(cluster, status)) {
       write(cluster, status, context, now);
       ownership.recordOwnerIfAbsent(cluster, context);
     }
-    var events = StatusEvents.of(previous, status, result.state(), completedActions(result));
+    var events =
+        StatusEvents.of(previous, status, result.state(), completedActions(result)).stream()
+            .filter(event -> !requests.explains(event))
+            .toList();
     components
         .events()
         .publish(cluster, elections.filter(ResourceID.fromResource(cluster), events, status, now));

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.state;
 
+import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -12,6 +13,11 @@ import java.util.OptionalLong;
  * @param problem why the trial has not passed yet; empty if no problem is known
  * @param snapshotSize size in bytes of a member's snapshot of the backup; empty if it was not
  *     reported
+ * @param startingSince when the pod was created, if its container has not started yet
  */
 public record RestoreTrial(
-    String revision, boolean passed, Optional<String> problem, OptionalLong snapshotSize) {}
+    String revision,
+    boolean passed,
+    Optional<String> problem,
+    OptionalLong snapshotSize,
+    Optional<Instant> startingSince) {}

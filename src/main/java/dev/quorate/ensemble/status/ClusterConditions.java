@@ -29,17 +29,20 @@ final class ClusterConditions {
    * Evaluates every condition.
    *
    * @param diagnosis the DiagnosisClear condition, which affects no other condition
-   * @param outage present during an outage that the user requested with {@code spec.stopped}
    */
   static ClusterConditions of(
-      ConditionInput input, ConditionValue diagnosis, Optional<ConditionResult> outage) {
-    var quorum = outage.orElseGet(() -> QuorumCondition.evaluate(input));
+      ConditionInput input, StatusView before, ConditionValue diagnosis, RequestReport requests) {
+    var outage = PlannedOutage.evaluate(input, before);
+    var quorum = outage.orElseGet(() -> requests.describeQuorum(QuorumCondition.evaluate(input)));
     var membership = MembershipCondition.evaluate(input);
     var upToDate = UpToDateCondition.evaluate(input);
     var stalled = StalledCondition.evaluate(input);
     var evaluatedReady =
-        ReadyCondition.evaluate(
-            input, new ReadyCondition.OtherConditions(quorum, membership, upToDate, stalled));
+        requests.describeReady(
+            ReadyCondition.evaluate(
+                input, new ReadyCondition.OtherConditions(quorum, membership, upToDate, stalled)),
+            input,
+            stalled.isTrue());
     var ready =
         outage
             .map(planned -> ConditionResult.ofFalse(planned.reason(), evaluatedReady.message()))
@@ -59,6 +62,9 @@ final class ClusterConditions {
         .ifPresent(w -> clusterConditions.put(ConditionType.SPEC_WARNINGS, w));
     EncryptedCondition.evaluate(input)
         .ifPresent(e -> clusterConditions.put(ConditionType.ENCRYPTED, e));
+    requests
+        .restoredCondition(input, before)
+        .ifPresent(restored -> clusterConditions.values.put(ConditionType.RESTORED, restored));
     return clusterConditions;
   }
 

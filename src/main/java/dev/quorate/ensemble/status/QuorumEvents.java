@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * when the leader changes.
  */
 final class QuorumEvents {
-  private static final Set<Reason> LOSS_REASONS =
+  static final Set<Reason> LOSS_REASONS =
       Set.of(Reason.QUORUM_LOST, Reason.NO_LEADER, Reason.QUORUM_UNKNOWN);
 
   private QuorumEvents() {}

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Computes the complete status of a {@code ZookeeperCluster} from what one reconciliation observed
@@ -64,6 +65,7 @@ public final class StatusComputer {
       long generation,
       ReconcileSummary summary,
       DiagnosisResult diagnosisResult,
+      RequestReport requests,
       Instant now) {
     var before = StatusView.of(previous);
     var formed = formedStatus(before, summary, now);
@@ -80,7 +82,7 @@ public final class StatusComputer {
     int ready = (int) voters.stream().filter(input::isReady).count();
     return new ZookeeperClusterStatus(
         generation,
-        ClusterConditions.of(input, diagnosis, PlannedOutage.evaluate(input, before))
+        ClusterConditions.of(input, before, diagnosis, requests)
             .asList(before.conditions(), generation, now),
         countVoterPods(input),
         ready,
@@ -96,13 +98,25 @@ public final class StatusComputer {
         MemberStatuses.of(input),
         rolloutStatus(input, before, now),
         PlanStatusMapper.of(input, before).orElse(null),
-        input.blockers().map(b -> blockedStatus(b, before, now)).toList(),
+        Stream.concat(input.blockers(), requests.notices().stream())
+            .map(b -> blockedStatus(b, before, now))
+            .toList(),
         problems,
         advisories(summary, before).orElse(null),
         previous == null ? null : previous.operator(),
         Estimates.of(input, Optional.ofNullable(previous).map(ZookeeperClusterStatus::estimates))
             .orElse(null),
         SaslStatuses.of(input, previous).orElse(null));
+  }
+
+  /** Computes the status of an ensemble without destructive requests. */
+  public ZookeeperClusterStatus compute(
+      ZookeeperClusterStatus previous,
+      long generation,
+      ReconcileSummary summary,
+      DiagnosisResult diagnosisResult,
+      Instant now) {
+    return compute(previous, generation, summary, diagnosisResult, RequestReport.NONE, now);
   }
 
   /** Computes the status of an ensemble that has not been diagnosed yet. */

@@ -58,6 +58,7 @@ public final class StatusEvents {
             BlockerEvents.of(before, after),
             QuorumEvents.of(before, after),
             MemberEvents.of(before, after, observed),
+            RequestReport.restoredEvent(before, after),
             ProblemEvents.of(before, after))
         .flatMap(s -> s)
         .map(a -> new ClusterEvent(a.reason(), a.member(), BoundedText.truncate(a.message())))

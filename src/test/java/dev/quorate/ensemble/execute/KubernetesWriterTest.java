@@ -307,6 +307,21 @@ class KubernetesWriterTest extends ApiServerTestBase {
     return Ensembles.of(3).inNamespace("default").uid(uid).build();
   }
 
+  /** Removing an annotation does not change the generation of the resource. */
+  @Test
+  void preconditionCheckDetectsACanceledRecovery() throws Exception {
+    var uid = createClusterResource().owner().uid();
+    var requested = Ensembles.of(3).inNamespace("default").uid(uid).recoverFrom(2).build();
+    var writer = writer(requested, Optional::empty, false);
+    assertThat(writer.findChangeSincePlan()).contains("the restore or recovery was canceled");
+
+    client
+        .resource(Manifests.ensemble("zk", 3))
+        .accept(zk -> zk.getMetadata().setAnnotations(Map.of(Labels.RECOVER_FROM, "zk-1")));
+
+    assertThat(writer.findChangeSincePlan()).isEmpty();
+  }
+
   @Test
   void preconditionCheckDetectsAnExpiredObservation() throws Exception {
     var writer = writer(createClusterResource(), Optional::empty, false);

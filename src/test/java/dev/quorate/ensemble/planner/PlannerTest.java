@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedState;
@@ -331,7 +332,11 @@ class PlannerTest {
 
   @Test
   void reportsMemberHealthEvenIfPlanningFails() {
-    var plan = planner.planAfterError(Ensembles.three(), ObservedStates.healthy(3).build(), "why");
+    var plan =
+        planner.planNothing(
+            Ensembles.three(),
+            ObservedStates.healthy(3).build(),
+            Blocker.of(Reason.UNEXPECTED_ERROR, "why"));
     assertThat(plan.actions()).isEmpty();
     assertThat(plan.health()).hasSize(3);
     assertThat(reasons(plan)).containsExactly("UnexpectedError");

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -26,6 +27,12 @@ import java.util.stream.Stream;
  * data, configuration drift and risky versions.
  */
 public final class PodProblemRules {
+  private static final Evaluation.AdviceOverride ONLY_VOTER_ADVICE =
+      new Evaluation.AdviceOverride(
+          "cannot load its data, and no other voter has a copy",
+          "Restore a backup only if the member still crashes after a recovery, which repairs its"
+              + " epoch files and keeps its data: kubectl zk recover {cluster} -n {namespace}");
+
   private static final Duration WINDOW = Duration.ofMinutes(10);
 
   public static final List<DiagnosticRule> ALL =
@@ -84,7 +91,7 @@ public final class PodProblemRules {
                   SuggestedCommands.PREVIOUS_LOG)
               .firesWhen(
                   ConsecutiveSamples.FIRST_SAMPLE,
-                  new PerMember((_, member) -> checkCorruptData(member)),
+                  new PerMember(PodProblemRules::checkCorruptData),
                   "ContainerRestarted",
                   "MemberMissing",
                   "OneFailureFromOutage",
@@ -180,10 +187,16 @@ public final class PodProblemRules {
   }
 
   /** The log may show an oversized record that the termination message lacks. */
-  private static Evaluation checkCorruptData(MemberSample member) {
-    return LoadRules.findOversizedRecord(member).isPresent()
-        ? Evaluation.noMatch()
-        : checkCrashCause(member, CrashCause.BAD_DATA);
+  private static Evaluation checkCorruptData(RecentSamples samples, MemberSample member) {
+    if (LoadRules.findOversizedRecord(member).isPresent()) {
+      return Evaluation.noMatch();
+    }
+    var crash = checkCrashCause(member, CrashCause.BAD_DATA);
+    return crash instanceof Evaluation.Match match
+            && samples.latest().voters().equals(Set.of(member.id()))
+        ? new Evaluation.Match(
+            match.severity(), match.kind(), match.evidence(), Optional.of(ONLY_VOTER_ADVICE))
+        : crash;
   }
 
   private static OptionalDouble recentRestarts(RecentSamples samples, MemberSample member) {

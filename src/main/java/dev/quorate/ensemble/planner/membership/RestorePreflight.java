@@ -14,6 +14,7 @@ import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RestoreSource;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -26,6 +27,8 @@ import java.util.stream.Stream;
  * and all other work continues.
  */
 public final class RestorePreflight {
+  private static final Duration NORMAL_STARTUP_TIME = Duration.ofMinutes(1);
+
   private RestorePreflight() {}
 
   /**
@@ -119,6 +122,11 @@ public final class RestorePreflight {
   private static Blocker findBlocker(PlanInput input, RestoreSource backup) {
     var pod = input.ensemble().names().restoreTrialPod();
     var trial = findTrial(input.ensemble(), backup, input.state());
+    boolean isSlowToStart =
+        trial
+            .flatMap(RestoreTrial::startingSince)
+            .filter(since -> since.plus(NORMAL_STARTUP_TIME).isBefore(input.state().now()))
+            .isPresent();
     return trial
         .flatMap(RestoreTrial::problem)
         .map(problem ->
@@ -135,8 +143,8 @@ public final class RestorePreflight {
         .orElseGet(() ->
             Blocker.of(
                 Reason.RESTORE_PENDING,
-                "pod %s is verifying %s; if that succeeds, all members stop for the restore%s"
-                    .formatted(pod, backup.displayName(), pvcHint(backup))));
+                "pod %s is verifying %s (step 1 of 4); if that succeeds, all members stop for the restore%s"
+                    .formatted(pod, backup.displayName(), isSlowToStart ? pvcHint(backup) : "")));
   }
 
   private static String memoryAdvice(String problem) {
@@ -150,7 +158,9 @@ public final class RestorePreflight {
     return backup
         .storage()
         .pvcName()
-        .map("; the pod cannot start while PVC %s is in use on another node"::formatted)
+        .map(
+            "; the pod has not started after a minute, so check whether PVC %s is in use on another node"
+                ::formatted)
         .orElse("");
   }
 

@@ -158,7 +158,8 @@ public final class MigrationRule implements PlanningRule {
           waitResult(
               input,
               Reason.MOVE_HELD,
-              "start %s again now; do not start any other source server".formatted(name));
+              "start %s again now; do not start any other source server; to cancel the rollback, set spec.migrateFrom.until to Moved"
+                  .formatted(name));
       case AWAIT ->
           sourceServer.isPresent()
               ? waitResult(

@@ -70,7 +70,8 @@ public final class RestoreConflictCheck {
 
   /**
    * Only existing objects prove that this resource has passed the check. Its status does not, and
-   * neither does a ConfigMap of a deleted resource that awaits garbage collection.
+   * neither does a ConfigMap of a deleted resource that awaits garbage collection, or the history
+   * of requests, which is written before this check.
    */
   private static boolean hasStarted(Ensemble ensemble, ObservedState state) {
     var uid = Optional.of(ensemble.owner().uid());
@@ -82,7 +83,9 @@ public final class RestoreConflictCheck {
             .filter(owner -> !owner.equals(ensemble.owner().uid()))
             .isPresent();
     return (hasMembership && !isLeftOver)
-        || state.objects().stream().anyMatch(object -> object.controllerUid().equals(uid));
+        || state.objects().stream()
+            .filter(object -> !object.name().equals(ensemble.names().requestsConfigMap()))
+            .anyMatch(object -> object.controllerUid().equals(uid));
   }
 
   private static boolean isRecreatedWithSamePvcs(

@@ -22,7 +22,8 @@ public final class RecoveryRules {
   /** The field path of the restore annotation, for messages. */
   public static final String RESTORE_FIELD = "metadata.annotations." + Labels.RESTORE;
 
-  private static final int MAX_MARKER_LENGTH = 100;
+  /** The maximum length of the value of both annotations. */
+  public static final int MAX_MARKER_LENGTH = 100;
 
   private RecoveryRules() {}
 

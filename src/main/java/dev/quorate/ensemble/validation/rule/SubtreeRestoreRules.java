@@ -1,5 +1,7 @@
 package dev.quorate.ensemble.validation.rule;
 
+import dev.quorate.api.RestoreMode;
+import dev.quorate.api.ZookeeperRestoreSpec;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.Violation;
 import java.time.Instant;
@@ -55,5 +57,12 @@ public final class SubtreeRestoreRules {
     return time.filter(now::isBefore)
         .map(future ->
             new Violation(field, future + " is in the future", "check the time and its time zone"));
+  }
+
+  /** Whether the restore changes znodes, unlike a dry run, a report or a check. */
+  public static boolean writesZnodes(ZookeeperRestoreSpec spec) {
+    return spec.mode() != RestoreMode.REPORT
+        && spec.mode() != RestoreMode.CHECK
+        && !Boolean.TRUE.equals(spec.dryRun());
   }
 }

@@ -1,0 +1,141 @@
+package dev.quorate.ensemble.reconcile;
+
+import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.ensemble.observe.Observation;
+import dev.quorate.ensemble.request.Request;
+import dev.quorate.ensemble.request.RequestHistory;
+import dev.quorate.model.Labels;
+import dev.quorate.model.MemberMount;
+import dev.quorate.model.ResourceNames;
+import dev.quorate.model.job.TaskJson;
+import dev.quorate.runtime.write.ObjectWriter;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads and writes the objects that hold an ensemble's destructive requests and their history. */
+record RequestStore(
+    KubernetesClient client,
+    ZookeeperCluster cluster,
+    ResourceNames names,
+    Observation observation) {
+  private static final String KEY = "requests.json";
+
+  Optional<RequestHistory> readCached() {
+    return observation.objects().get("ConfigMap", names.requestsConfigMap()).flatMap(this::parse);
+  }
+
+  /** Reads without a cache, which may not have the last write yet. */
+  Optional<RequestHistory> read() {
+    var configMap =
+        client
+            .configMaps()
+            .inNamespace(names.namespace())
+            .withName(names.requestsConfigMap())
+            .get();
+    if (configMap != null
+        && !names.cluster().equals(configMap.getMetadata().getLabels().get(Labels.CLUSTER))) {
+      throw new KubernetesClientException("a ConfigMap of this name belongs to something else");
+    }
+    return Optional.ofNullable(configMap).flatMap(this::parse);
+  }
+
+  /** A damaged history counts as missing. Old annotations then expire by their write time. */
+  private Optional<RequestHistory> parse(HasMetadata configMap) {
+    try {
+      return Optional.ofNullable(((ConfigMap) configMap).getData().get(KEY))
+          .map(json -> TaskJson.read(json, RequestHistory.class));
+    } catch (IllegalStateException _) {
+      return Optional.empty();
+    }
+  }
+
+  void write(RequestHistory history) {
+    new ObjectWriter(client)
+        .apply(
+            new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace(names.namespace())
+                .withName(names.requestsConfigMap())
+                .withLabels(Labels.commonLabels(names.cluster()))
+                .addNewOwnerReference()
+                .withApiVersion(HasMetadata.getApiVersion(ZookeeperCluster.class))
+                .withKind(cluster.getKind())
+                .withName(names.cluster())
+                .withUid(cluster.getMetadata().getUid())
+                .withController(true)
+                .endOwnerReference()
+                .endMetadata()
+                .addToData(KEY, TaskJson.write(history))
+                .build());
+  }
+
+  /**
+   * Returns the latest time at which the annotation can have been written, according to {@code
+   * managedFields}. Only that shows the age of a request that was made while no operator ran. The
+   * caches do not keep these fields.
+   */
+  Optional<Instant> findWriteTime(Request request) {
+    Stream<? extends HasMetadata> annotated =
+        request.kind() == Request.Kind.REPLACEMENT
+            ? client
+                .pods()
+                .inNamespace(names.namespace())
+                .withField("metadata.name", request.value())
+                .list()
+                .getItems()
+                .stream()
+            : Stream.ofNullable(
+                client
+                    .resources(ZookeeperCluster.class)
+                    .inNamespace(names.namespace())
+                    .withName(names.cluster())
+                    .get());
+    return annotated
+        .flatMap(object -> object.getMetadata().getManagedFields().stream())
+        .filter(entry -> ownsAnnotation(entry, request.kind().annotation()))
+        .map(ManagedFieldsEntry::getTime)
+        .filter(Objects::nonNull)
+        .map(Instant::parse)
+        .max(Comparator.naturalOrder());
+  }
+
+  private static boolean ownsAnnotation(ManagedFieldsEntry entry, String key) {
+    return entry.getFieldsV1() != null
+        && entry.getFieldsV1().getAdditionalProperties().get("f:metadata") instanceof Map<?, ?> meta
+        && meta.get("f:annotations") instanceof Map<?, ?> annotations
+        && annotations.containsKey("f:" + key);
+  }
+
+  /** Cancels a replacement as a user would. */
+  void cancelReplacement(String pod) {
+    forgetReplacement(pod);
+    observation.objects().get("Pod", pod).ifPresent(live -> annotateReplace(live, "false"));
+  }
+
+  /** Removes the copy of the request on the PVC, which would apply to the member's next pod. */
+  void forgetReplacement(String pod) {
+    observation
+        .objects()
+        .get("PersistentVolumeClaim", MemberMount.DATA.volume() + "-" + pod)
+        .filter(pvc -> !pvc.isMarkedForDeletion())
+        .filter(pvc -> pvc.getMetadata().getAnnotations().containsKey(Labels.REPLACE))
+        .ifPresent(pvc -> annotateReplace(pvc, null));
+  }
+
+  private void annotateReplace(HasMetadata object, String value) {
+    var annotations = Collections.singletonMap(Labels.REPLACE, value);
+    new ObjectWriter(client)
+        .mergePatch(object, Map.of("metadata", Map.of("annotations", annotations)));
+  }
+}

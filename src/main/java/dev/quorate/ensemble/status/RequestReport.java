@@ -1,0 +1,102 @@
+package dev.quorate.ensemble.status;
+
+import dev.quorate.ensemble.plan.Blocker;
+import dev.quorate.ensemble.status.DiagnosisCondition.ConditionValue;
+import dev.quorate.model.ClusterEvent;
+import dev.quorate.model.ConditionType;
+import dev.quorate.model.Reason;
+import dev.quorate.model.job.RestoreResult;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What the status shows about the user's destructive requests. A restore or recovery stops all
+ * members on purpose, so its outage is described as one of its steps. QuorumAvailable and Degraded
+ * keep their values and reasons, because clients have no service whatever the cause is.
+ *
+ * @param notices pending and ignored requests, for {@code status.blocked}; they affect no condition
+ * @param step describes the restore or recovery that is running
+ * @param restored what a member's pod reports to have restored
+ */
+public record RequestReport(
+    List<Blocker> notices, Optional<String> step, Optional<RestoreResult> restored) {
+  public static final RequestReport NONE =
+      new RequestReport(List.of(), Optional.empty(), Optional.empty());
+
+  private static final Set<Reason> EXPECTED_MEMBER_EVENTS =
+      Set.of(
+          Reason.POD_MISSING,
+          Reason.POD_PENDING,
+          Reason.POD_TERMINATING,
+          Reason.MEMBER_UNREACHABLE,
+          Reason.VOTER_NOT_SYNCED);
+
+  /** Whether the event only reports the outage that the running request causes. */
+  public boolean explains(ClusterEvent event) {
+    return step.isPresent()
+        && (QuorumEvents.LOSS_REASONS.contains(event.reason())
+            || EXPECTED_MEMBER_EVENTS.contains(event.reason()));
+  }
+
+  ConditionResult describeQuorum(ConditionResult quorum) {
+    return step.filter(_ -> QuorumEvents.LOSS_REASONS.contains(quorum.reason()))
+        .map(text -> new ConditionResult(quorum.status(), quorum.reason(), text))
+        .orElse(quorum);
+  }
+
+  /** A stalled restore keeps its reason, so that those who wait for the restore give up. */
+  ConditionResult describeReady(ConditionResult ready, ConditionInput input, boolean isStalled) {
+    if (step.isEmpty() || ready.isTrue()) {
+      return ready;
+    }
+    if (!QuorumEvents.LOSS_REASONS.contains(ready.reason())) {
+      return new ConditionResult(
+          ready.status(), ready.reason(), step.get() + "; " + ready.message());
+    }
+    return ConditionResult.ofFalse(
+        isStalled ? ready.reason() : Reason.RECOVERING,
+        Stream.concat(step.stream(), input.blockers().map(Blocker::fullMessage))
+            .collect(Collectors.joining("; ")));
+  }
+
+  /**
+   * Computes the Restored condition. It outlives the pod that has reported it, and ends when the
+   * next restore or recovery stops the members.
+   */
+  Optional<ConditionValue> restoredCondition(ConditionInput input, StatusView before) {
+    boolean isStopping =
+        input.planned().filter(p -> p.plan().stage().reason() == Reason.RECOVERING).isPresent();
+    if (isStopping) {
+      return Optional.empty();
+    }
+    return restored
+        .filter(_ -> input.quorum().isAvailable())
+        .map(result ->
+            ConditionValue.of(
+                ConditionResult.ofTrue(
+                    result.lacksLog() ? Reason.RESTORED_WITHOUT_LOG : Reason.RESTORE_COMPLETED,
+                    result.describe())))
+        .or(() ->
+            before
+                .condition(ConditionType.RESTORED)
+                .map(kept ->
+                    new ConditionValue(
+                        ConditionResult.ConditionStatus.TRUE, kept.reason(), kept.message())));
+  }
+
+  /** Returns the event for a Restored condition that has appeared or changed. */
+  static Stream<ClusterEvent> restoredEvent(StatusView before, StatusView after) {
+    var previous = before.condition(ConditionType.RESTORED);
+    return after.condition(ConditionType.RESTORED).stream()
+        .filter(now -> previous.filter(old -> now.message().equals(old.message())).isEmpty())
+        .map(now ->
+            ClusterEvent.of(
+                Reason.RESTORED_WITHOUT_LOG.text().equals(now.reason())
+                    ? Reason.RESTORED_WITHOUT_LOG
+                    : Reason.RESTORE_COMPLETED,
+                now.message()));
+  }
+}
