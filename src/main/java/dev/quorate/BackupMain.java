@@ -166,13 +166,12 @@ public final class BackupMain {
   /** The operator replaces a pod that exits without a result. */
   private static boolean restoreSubtree(JobEnvironment environment) throws InterruptedException {
     try {
-      var result =
+      var task = environment.subtreeTask();
+      var job =
           new SubtreeJob(
-                  environment.subtreeTask(),
-                  environment.key(),
-                  Files.createTempDirectory(TEMP_DIR, "subtree"),
-                  System.out)
-              .run();
+              task, environment.key(), Files.createTempDirectory(TEMP_DIR, "subtree"), System.out);
+      var expired = task.findExpiry(InstantSource.system().instant());
+      var result = expired.isPresent() ? expired.get() : job.run();
       LOG.info("{}", result.message());
       writeTerminationMessage(TaskJson.write(result));
       return result.succeeded();
@@ -209,7 +208,8 @@ public final class BackupMain {
   private static boolean restore(JobEnvironment environment) {
     try {
       new RestoreJob(environment.restoreTask(), environment.key(), TEMP_DIR, InstantSource.system())
-          .run();
+          .run()
+          .ifPresent(BackupMain::writeTerminationMessage);
       return true;
     } catch (IOException e) {
       LOG.error("the restore failed: {}", e.getMessage());

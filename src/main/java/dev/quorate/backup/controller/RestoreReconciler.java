@@ -1,10 +1,13 @@
 package dev.quorate.backup.controller;
 
+import dev.quorate.api.Condition;
 import dev.quorate.api.RestoreMode;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSpec;
 import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.api.ZookeeperRestoreStatus;
+import dev.quorate.backup.controller.RestoreRuns.Outcome;
+import dev.quorate.backup.controller.RestoreRuns.Run;
 import dev.quorate.ensemble.desired.pod.SubtreeRestorePod;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
@@ -13,6 +16,7 @@ import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.ensemble.validation.rule.SubtreeRestoreRules;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.RequestExpiry;
 import dev.quorate.model.job.SubtreeResult;
 import dev.quorate.model.job.SubtreeTask;
 import dev.quorate.model.job.TaskJson;
@@ -31,6 +35,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -40,16 +45,19 @@ import java.util.stream.Stream;
 
 /**
  * Reconciles ZookeeperRestore resources. Takes a backup if znodes will be replaced, runs the
- * restore pod, replaces a pod that ends without a result, and reports the result in the status.
+ * restore pod, replaces a pod that ends without a result, and reports the result in the status. A
+ * restore that writes znodes runs at most once, and expires if it cannot start (invariant I14).
  */
 @ControllerConfiguration(name = "zookeeperrestore", fieldManager = Labels.MANAGER)
 final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
   private static final int MAX_PODS = 5;
   private static final int UID_SUFFIX_LENGTH = 8;
+  private static final Duration ACTIVITY_RECORD_INTERVAL = Duration.ofMinutes(5);
 
   private final EnsembleLookup ensembles;
   private final BackupPodLauncher pods;
   private final RestoreCheck check;
+  private final RestoreRuns runs;
   private final Supplier<Stream<ZookeeperBackup>> backups;
   private final StatusReporter statusReporter;
   private final InstantSource clock;
@@ -63,6 +71,7 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
     this.ensembles = ensembles;
     this.pods = check.pods();
     this.check = check;
+    this.runs = new RestoreRuns(pods.writer());
     this.backups = backups;
     this.statusReporter = statusReporter;
     this.clock = clock;
@@ -86,31 +95,111 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
       return UpdateControl.<ZookeeperRestore>noUpdate()
           .rescheduleAfter(ResourceRequeueDelays.WHILE_WAITING);
     }
-    if (isFinished(restore)) {
+    boolean writes = SubtreeRestoreRules.writesZnodes(restore.getSpec());
+    var reported = findReportedOutcome(restore);
+    if (reported.isPresent()) {
       owned.all().stream().filter(JobPodStatus::isRunningAfterJobExit).forEach(pods::terminate);
+      // Earlier releases of the operator kept the outcome only in the status.
+      if (writes && runs.find(restore).isEmpty()) {
+        runs.save(restore, Run.of(restore).withOutcome(reported.get()));
+      }
       return UpdateControl.noUpdate();
     }
-    var finished = owned.all().stream().filter(pod -> readResult(pod).isPresent()).findFirst();
-    var condition =
-        finished
-            .flatMap(RestoreReconciler::readResult)
-            .map(result ->
-                result.succeeded()
-                    ? ConditionValue.ofTrue(Reason.RESTORE_COMPLETED, result.message())
-                    : failed(result.message()))
-            .or(() -> validate(restore))
-            .or(() -> checkPods(owned))
-            .or(() -> start(restore, owned));
-    condition.ifPresent(value -> report(restore, value, finished, Optional.empty(), context));
+    if (!(ensembles.find(restore, restore.getSpec().clusterRef())
+        instanceof EnsembleLookup.Result.OtherInstallation)) {
+      advance(restore, writes ? recordRun(restore, owned) : Run.of(restore), owned, context);
+    }
     return UpdateControl.<ZookeeperRestore>noUpdate()
         .rescheduleAfter(ResourceRequeueDelays.WHILE_WAITING);
   }
 
-  private static boolean isFinished(ZookeeperRestore restore) {
+  /** Records a new restore before it gets a pod, and from time to time that its pod is running. */
+  private Run recordRun(ZookeeperRestore restore, OwnedPods owned) {
+    var known = runs.find(restore);
+    var run = known.orElseGet(() -> Run.of(restore));
+    if (isRunning(owned) && run.activeAt().plus(ACTIVITY_RECORD_INTERVAL).isBefore(owned.now())) {
+      run = run.withActivity(owned.now());
+    }
+    if (!known.equals(Optional.of(run))) {
+      runs.save(restore, run);
+    }
+    return run;
+  }
+
+  private static boolean isRunning(OwnedPods owned) {
+    return owned.unfinished().stream().anyMatch(JobPodStatus::isRunning);
+  }
+
+  private void advance(
+      ZookeeperRestore restore, Run run, OwnedPods owned, Context<ZookeeperRestore> context) {
+    var outcome =
+        run.findOutcomeFor(restore)
+            .or(() -> readOutcome(restore, owned))
+            .or(() -> expire(restore, run, owned));
+    if (outcome.isEmpty()) {
+      var condition =
+          validate(restore).or(() -> checkPods(owned)).or(() -> start(restore, run, owned));
+      if (condition.filter(value -> value.reason() == Reason.RESTORE_FAILED).isEmpty()) {
+        condition.ifPresent(
+            value -> report(restore, value, Optional.empty(), Optional.empty(), context));
+        return;
+      }
+      outcome = condition.map(failure -> Outcome.failure(failure.message()));
+    }
+    if (SubtreeRestoreRules.writesZnodes(restore.getSpec())
+        && run.outcome() == null
+        && run.isOf(restore)) {
+      runs.save(restore, run.withOutcome(outcome.orElseThrow()));
+    }
+    var result = outcome.orElseThrow().result();
+    var condition =
+        result.succeeded()
+            ? ConditionValue.ofTrue(Reason.RESTORE_COMPLETED, result.message())
+            : failed(result.message());
+    report(restore, condition, outcome, Optional.empty(), context);
+  }
+
+  private static Optional<Outcome> findReportedOutcome(ZookeeperRestore restore) {
     var reasons = List.of(Reason.RESTORE_COMPLETED.text(), Reason.RESTORE_FAILED.text());
-    return restore.getStatus() != null
-        && BackupConditions.find(restore.getStatus().conditions(), StatusConditions.READY)
-            .anyMatch(ready -> reasons.contains(ready.reason()));
+    var status = restore.getStatus();
+    return BackupConditions.find(
+            status == null ? null : status.conditions(), StatusConditions.READY)
+        .filter(ready -> reasons.contains(ready.reason()))
+        .map(ready ->
+            new Outcome(
+                SubtreeResult.of(
+                    ready.reason().equals(reasons.getFirst()), String.valueOf(ready.message())),
+                status.pod(),
+                status.backup()))
+        .findFirst();
+  }
+
+  private static Optional<Outcome> readOutcome(ZookeeperRestore restore, OwnedPods owned) {
+    return owned.all().stream()
+        .flatMap(pod ->
+            readResult(pod)
+                .map(result ->
+                    new Outcome(result, OwnedPods.name(pod), backupName(restore).orElse(null)))
+                .stream())
+        .findFirst();
+  }
+
+  /** Deletes a pod that is still waiting, because it would start as soon as it can. */
+  private Optional<Outcome> expire(ZookeeperRestore restore, Run run, OwnedPods owned) {
+    if (!SubtreeRestoreRules.writesZnodes(restore.getSpec())
+        || isRunning(owned)
+        || owned.now().isBefore(RequestExpiry.after(run.activeAt()))) {
+      return Optional.empty();
+    }
+    owned.unfinished().forEach(pods::delete);
+    var cause =
+        BackupConditions.find(
+                restore.getStatus() == null ? null : restore.getStatus().conditions(),
+                StatusConditions.READY)
+            .map(Condition::message)
+            .findFirst()
+            .orElse("no operator was running");
+    return Optional.of(new Outcome(SubtreeResult.expired(cause), null, null));
   }
 
   private static ConditionValue failed(String message) {
@@ -167,10 +256,11 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
   }
 
   /** Returns empty if a different installation of the operator manages the ensemble. */
-  private Optional<ConditionValue> start(ZookeeperRestore restore, OwnedPods owned) {
+  private Optional<ConditionValue> start(ZookeeperRestore restore, Run run, OwnedPods owned) {
     return switch (ensembles.find(restore, restore.getSpec().clusterRef())) {
       case EnsembleLookup.Result.Found(CachedEnsemble cached) ->
-          findBlocker(restore, cached).or(() -> Optional.of(createPod(restore, cached, owned)));
+          findBlocker(restore, cached)
+              .or(() -> Optional.of(createPod(restore, run, cached, owned)));
       case EnsembleLookup.Result.Paused(ConditionValue condition) -> Optional.of(condition);
       case EnsembleLookup.Result.NotReady(ConditionValue condition) -> Optional.of(condition);
       case EnsembleLookup.Result.Denied(ConditionValue condition) -> Optional.of(condition);
@@ -236,7 +326,7 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
   }
 
   private ConditionValue createPod(
-      ZookeeperRestore restore, CachedEnsemble cached, OwnedPods owned) {
+      ZookeeperRestore restore, Run run, CachedEnsemble cached, OwnedPods owned) {
     var spec = restore.getSpec();
     var names = cached.ensemble().names();
     var request =
@@ -255,7 +345,9 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
             new SubtreeRestorePod.Parameters(
                 request,
                 BackupStorageRules.toBackupStorage(spec.storage(), names.qualifiedName()),
-                cached.acceptsTlsClients()),
+                cached.acceptsTlsClients(),
+                Optional.of(RequestExpiry.after(run.activeAt()))
+                    .filter(_ -> SubtreeRestoreRules.writesZnodes(spec))),
             pods.image().get());
     try {
       pods.writer()
@@ -270,17 +362,17 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
   private void report(
       ZookeeperRestore restore,
       ConditionValue condition,
-      Optional<Pod> finished,
+      Optional<Outcome> outcome,
       Optional<Instant> dataTime,
       Context<ZookeeperRestore> context) {
     var previous = restore.getStatus() == null ? null : restore.getStatus().conditions();
     long generation = restore.getMetadata().getGeneration();
-    var result = finished.flatMap(RestoreReconciler::readResult).filter(SubtreeResult::succeeded);
+    var result = outcome.map(Outcome::result).filter(SubtreeResult::succeeded);
     var status =
         new ZookeeperRestoreStatus(
             generation,
-            finished.map(OwnedPods::name).orElse(null),
-            finished.flatMap(_ -> backupName(restore)).orElse(null),
+            outcome.map(Outcome::pod).orElse(null),
+            outcome.map(Outcome::backup).orElse(null),
             result.map(SubtreeResult::created).orElse(null),
             result.map(SubtreeResult::deleted).orElse(null),
             result.map(SubtreeResult::conflicts).orElse(null),

@@ -1,6 +1,7 @@
 package dev.quorate.model.job;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.quorate.model.RequestExpiry;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -28,9 +29,22 @@ public record SubtreeResult(
   /** Kubernetes truncates a longer termination message, which then has no readable result. */
   private static final int MAX_BYTES = 4096;
 
+  public SubtreeResult withMessage(String text) {
+    return new SubtreeResult(
+        succeeded, text, created, deleted, conflicts, conflictPaths, dataTime, lastZxid);
+  }
+
   /** Creates a result without numbers. */
   public static SubtreeResult of(boolean succeeded, String message) {
     return new SubtreeResult(succeeded, message, 0, 0, 0, List.of(), null, null).shortened();
+  }
+
+  /** Creates the result of a restore that has waited too long (invariant I14). */
+  public static SubtreeResult expired(String cause) {
+    return of(
+        false,
+        "the restore expired, because it could not start or continue within %s (%s); if you still want it, create a ZookeeperRestore with a new name"
+            .formatted(RequestExpiry.TEXT, cause));
   }
 
   /** Returns a result that fits into a termination message. It drops paths first, and then text. */

@@ -135,7 +135,8 @@ final class ArchivedEnsemble implements AutoCloseable {
         location,
         request,
         new SubtreeTask.Target(
-            servers(), folder.resolve("secret").toString(), null, maxBuffer, true));
+            servers(), folder.resolve("secret").toString(), null, maxBuffer, true),
+        null);
   }
 
   SubtreeResult run(SubtreeTask task, OutputStream out) throws Exception {

@@ -446,10 +446,12 @@ class SubtreeJobIT {
     var out = OutputStream.nullOutputStream();
 
     var smallBuffer = new SubtreeTask.Target(zk.servers(), secret, null, 5000, true);
-    assertThat(zk.run(new SubtreeTask("uid", zk.location, request, smallBuffer), out).message())
+    assertThat(
+            zk.run(new SubtreeTask("uid", zk.location, request, smallBuffer, null), out).message())
         .contains("/limits/large", "raise jute.maxbuffer");
     var withoutTtl = new SubtreeTask.Target(zk.servers(), secret, null, 20_000, false);
-    assertThat(zk.run(new SubtreeTask("uid", zk.location, request, withoutTtl), out).message())
+    assertThat(
+            zk.run(new SubtreeTask("uid", zk.location, request, withoutTtl, null), out).message())
         .contains("/limits/ttl", "extendedTypesEnabled");
     try (var session = openSession()) {
       var certificateAcl = List.of(new ACL(ZooDefs.Perms.ALL, new Id("x509", "CN=shop")));

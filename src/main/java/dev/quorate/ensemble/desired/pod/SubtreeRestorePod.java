@@ -19,8 +19,10 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -38,8 +40,13 @@ public final class SubtreeRestorePod {
    * What the pod restores.
    *
    * @param usesTls whether the pod connects with TLS
+   * @param expiry when the pod may not start any more
    */
-  public record Parameters(SubtreeTask.Request request, BackupStorage storage, boolean usesTls) {}
+  public record Parameters(
+      SubtreeTask.Request request,
+      BackupStorage storage,
+      boolean usesTls,
+      Optional<Instant> expiry) {}
 
   /** Builds a pod that runs once. */
   public static Pod of(
@@ -78,7 +85,8 @@ public final class SubtreeRestorePod {
             ensemble.owner().uid(),
             BackupStorageAccess.location(storage),
             parameters.request(),
-            target);
+            target,
+            parameters.expiry().orElse(null));
     var container =
         new ContainerBuilder(BackupContainer.of(image, "subtree"))
             .withName(ResourceKeys.BACKUP_CONTAINER)
