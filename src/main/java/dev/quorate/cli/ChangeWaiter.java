@@ -37,6 +37,7 @@ final class ChangeWaiter {
       _ -> Stream.empty();
   private List<String> previousUids = List.of();
   private Optional<Condition> previousStall = Optional.empty();
+  private String onFailure = " It is still requested.";
 
   /** Creates a waiter for the changes that have already been requested. */
   ChangeWaiter(ApiConnection apiConnection, CommandContext context, String name) {
@@ -55,7 +56,9 @@ final class ChangeWaiter {
     return expectingNew(progress -> named(pod, progress.pods()));
   }
 
+  /** The command withdraws a replacement that fails, and reports that itself. */
   ChangeWaiter expectingNewPodAndVolume(String pod) {
+    onFailure = "";
     var pvcs =
         apiConnection.client().persistentVolumeClaims().inNamespace(apiConnection.namespace());
     return expectingNew(progress ->
@@ -97,7 +100,7 @@ final class ChangeWaiter {
         new ClusterFinder(apiConnection).require(name), pods.getItems(), statefulSets.getItems());
   }
 
-  /** Returns the exit code. A request stays in place whatever the result is. */
+  /** Returns the exit code. This method never withdraws a request. */
   int await(Duration timeout) throws InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
     try (var watch = new ClusterChangeWatch(apiConnection, name)) {
@@ -107,8 +110,7 @@ final class ChangeWaiter {
           return exitCode.get();
         }
         if (deadline - System.nanoTime() <= 0) {
-          return fail(
-              "The timeout has expired, and the change is not finished. It is still requested.");
+          return fail("The timeout has expired, and the change is not finished." + onFailure);
         }
         watch.awaitChange(POLL_INTERVAL);
       }
@@ -139,8 +141,8 @@ final class ChangeWaiter {
     if (stalledOrPaused.isPresent()) {
       return Optional.of(
           fail(
-              "The change cannot finish, but it is still requested. %s."
-                  .formatted(ChangeProgress.describe(stalledOrPaused.get()))));
+              "The change cannot finish. %s.%s"
+                  .formatted(ChangeProgress.describe(stalledOrPaused.get()), onFailure)));
     }
     var remainingWork = progress.findRemainingWork();
     if (remainingWork.isPresent()) {

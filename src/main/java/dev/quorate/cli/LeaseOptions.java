@@ -36,7 +36,9 @@ final class LeaseOptions {
    * status is up to date.
    */
   ClusterCheckup examine(ClusterFacts facts, ClusterReader reader) {
-    var examination = ClusterCheckup.of(facts, OperatorHealth.of(facts, watch(reader).observe()));
+    var examination =
+        ClusterCheckup.of(facts, OperatorHealth.of(facts, watch(reader).observe()))
+            .withRequests(reader.describeRequests(facts));
     return reader.findLastChange(facts).map(examination::withLastChange).orElse(examination);
   }
 

@@ -7,6 +7,7 @@ import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.cluster.MemberScript;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.CommandHints;
@@ -14,6 +15,7 @@ import dev.quorate.cli.text.Lines;
 import dev.quorate.cli.text.Table;
 import dev.quorate.model.Labels;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -23,6 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -48,6 +52,9 @@ import picocli.CommandLine.Parameters;
       "  kubectl zk recover zk --from zk-1 --yes"
     })
 final class RecoverCommand implements Callable<Integer> {
+  private static final MemberScript LIST_SNAPSHOTS =
+      new MemberScript("compgen -G \"$QUORATE_DATA_DIR/version-2/snapshot.*\" || true");
+
   @Parameters(paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
   private String name;
 
@@ -70,8 +77,12 @@ final class RecoverCommand implements Callable<Integer> {
     this.context = context;
   }
 
-  /** A summary of one member's data, or the error that prevented reading it. */
-  private record ReadResult(Optional<DataSummary> data, String error) {}
+  /**
+   * A summary of one member's data, or the error that prevented reading it.
+   *
+   * @param wasInspected false if the command could not look at the volume, which may have data
+   */
+  private record ReadResult(Optional<DataSummary> data, boolean wasInspected, String error) {}
 
   /**
    * A summary of a member's data, ordered as in ZooKeeper's leader election: by epoch, then by
@@ -92,61 +103,120 @@ final class RecoverCommand implements Callable<Integer> {
   public Integer call() {
     try (var apiConnection = ApiConnection.open(options, context)) {
       var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
-      if (facts.condition("QuorumAvailable").filter(c -> c.status().equals("True")).isPresent()) {
+      var commandHints = new CommandHints(facts.namespace(), name);
+      if (isAlreadyRunning(facts)) {
+        context
+            .out()
+            .println(
+                "The recovery is already running. To watch the progress: " + commandHints.watch());
+        return ExitCode.OK;
+      }
+      if (facts.hasQuorum()) {
         throw new CommandException(
             "%s has a quorum, so there is nothing to recover.".formatted(name));
       }
       var results = readAllMembers(apiConnection, facts);
-      var chosen = chooseSourceMember(results);
+      var chosen = chooseSourceMember(facts, results);
       Lines.print(context.out(), formatPreview(facts, results, chosen));
       if (yes) {
-        new AnnotationWriter(apiConnection)
-            .annotateCluster(
-                name,
-                Labels.RECOVER_FROM,
-                chosen + " " + context.clock().instant().truncatedTo(ChronoUnit.SECONDS),
-                Labels.RESTORE);
-        Lines.print(
-            context.out(), List.of(new CommandHints(facts.namespace(), name).requestedMessage()));
+        request(apiConnection, chosen);
+        Lines.print(context.out(), List.of(commandHints.requestedMessage()));
       }
       return ExitCode.OK;
+    }
+  }
+
+  /** The members are stopped then, so their data cannot be compared again. */
+  private boolean isAlreadyRunning(ClusterFacts facts) {
+    return facts.isRecovering()
+        && facts
+            .annotation(Labels.RECOVER_FROM)
+            .filter(value -> from == null || (value + " ").startsWith(from + " "))
+            .isPresent();
+  }
+
+  private void request(ApiConnection apiConnection, String pod) {
+    var writer = new AnnotationWriter(apiConnection);
+    var value = pod + " " + context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+    Supplier<String> withdraw =
+        () -> {
+          writer.removeFromCluster(name, Labels.RECOVER_FROM, value);
+          return "The recovery request was withdrawn.";
+        };
+    var cancel =
+        "kubectl annotate zkc %s -n %s %s-"
+            .formatted(name, apiConnection.namespace(), Labels.RECOVER_FROM);
+    try (var guard = new RequestGuard(context, withdraw, cancel)) {
+      guard.send(() -> writer.annotateCluster(name, Labels.RECOVER_FROM, value, Labels.RESTORE));
+      guard.keepIfOk(ExitCode.OK);
     }
   }
 
   private static Map<String, ReadResult> readAllMembers(
       ApiConnection apiConnection, ClusterFacts facts) {
     var results = new TreeMap<String, ReadResult>();
-    for (PodSummary pod : facts.requirePods()) {
-      try {
-        var data = BackupCommand.downloadDatabase(apiConnection, pod.name());
-        var summary = new DataSummary(data.epoch(), data.zxid(), data.znodeCount());
-        results.put(pod.name(), new ReadResult(Optional.of(summary), ""));
-      } catch (IOException | CommandException e) {
-        results.put(pod.name(), new ReadResult(Optional.empty(), e.getMessage()));
-      } catch (KubernetesClientException e) {
-        results.put(pod.name(), new ReadResult(Optional.empty(), apiConnection.explain(e)));
-      }
-    }
+    facts.requirePods().forEach(pod -> results.put(pod.name(), read(apiConnection, pod)));
     return results;
   }
 
-  private String chooseSourceMember(Map<String, ReadResult> results) {
+  private static ReadResult read(ApiConnection apiConnection, PodSummary pod) {
+    if (!pod.isRunning()) {
+      return new ReadResult(
+          Optional.empty(), false, "its container is not running: " + pod.state());
+    }
+    try {
+      var snapshots = new ByteArrayOutputStream();
+      LIST_SNAPSHOTS.run(
+          new MemberScript.Target(apiConnection.client(), apiConnection.namespace(), pod.name()),
+          stdout -> stdout.transferTo(snapshots));
+      if (snapshots.size() == 0) {
+        return new ReadResult(Optional.empty(), true, "no snapshot found in the data directory");
+      }
+      var data = BackupCommand.downloadDatabase(apiConnection, pod.name());
+      var summary = new DataSummary(data.epoch(), data.zxid(), data.znodeCount());
+      return new ReadResult(Optional.of(summary), true, "");
+    } catch (IOException e) {
+      return new ReadResult(Optional.empty(), true, e.getMessage());
+    } catch (CommandException e) {
+      return new ReadResult(Optional.empty(), false, e.getMessage());
+    } catch (KubernetesClientException e) {
+      return new ReadResult(Optional.empty(), false, apiConnection.explain(e));
+    }
+  }
+
+  private String chooseSourceMember(ClusterFacts facts, Map<String, ReadResult> results) {
     var readable = new TreeMap<String, DataSummary>();
     results.forEach((pod, member) -> member.data().ifPresent(data -> readable.put(pod, data)));
+    var unknown =
+        results.keySet().stream().filter(pod -> !results.get(pod).wasInspected()).toList();
     if (from != null) {
-      if (!readable.containsKey(from)) {
+      if (!readable.containsKey(from) && !unknown.contains(from)) {
         throw new CommandException(
             "Cannot read the data of %s. Set --from to a member with readable data: %s."
                 .formatted(from, String.join(", ", readable.keySet())));
       }
       return from;
     }
+    // A recovery from the only member discards nothing, so it is safe without a look at the data.
     return readable.entrySet().stream()
         .max(Map.Entry.comparingByValue(Comparator.naturalOrder()))
         .map(Map.Entry::getKey)
-        .orElseThrow(() ->
-            new CommandException(
-                "No member has readable data. Restore a backup instead; see docs/how-to/restore.md."));
+        .or(() -> unknown.stream().filter(_ -> facts.memberNames().size() == 1).findFirst())
+        .orElseThrow(() -> new CommandException(describeMissingData(results, unknown)));
+  }
+
+  private static String describeMissingData(Map<String, ReadResult> results, List<String> unknown) {
+    if (results.isEmpty()) {
+      return "No member has a pod, so no volume could be inspected. Run the command again when the pods exist.";
+    }
+    return unknown.isEmpty()
+        ? "No member has readable data. Restore a backup instead; see docs/how-to/restore.md."
+        : ("The volumes of these members could not be inspected, and may have intact data: %s. If you know"
+                + " which member has the newest data, name it with --from; see docs/how-to/disaster-recovery.md.")
+            .formatted(
+                unknown.stream()
+                    .map(pod -> "%s (%s)".formatted(pod, results.get(pod).error()))
+                    .collect(Collectors.joining(", ")));
   }
 
   private List<String> formatPreview(
@@ -163,7 +233,11 @@ final class RecoverCommand implements Callable<Integer> {
                         Cell.of("0x" + Long.toHexString(data.zxid())),
                         Cell.of(Integer.toString(data.znodeCount()))))
                 .orElseGet(() ->
-                    List.of(Cell.of(pod), Cell.of("none"), Cell.of(member.error()), Cell.of("")))));
+                    List.of(
+                        Cell.of(pod),
+                        Cell.of(member.wasInspected() ? "none" : "unknown"),
+                        Cell.of(member.error()),
+                        Cell.of("")))));
     var lines = new ArrayList<>(table.lines(options.colorMode(context)));
     lines.addAll(
         List.of(
@@ -175,6 +249,10 @@ final class RecoverCommand implements Callable<Integer> {
                 + " volumes for a week, or until they need the disk space.",
             "  - Writes that only the lost members had are lost. You"
                 + " cannot find out whether such writes exist."));
+    if (results.size() > 1 && results.values().stream().anyMatch(r -> !r.wasInspected())) {
+      lines.add(
+          "  - The members that show \"unknown\" may have newer data, which would be lost too.");
+    }
     if (!yes) {
       lines.addAll(
           List.of(

@@ -12,6 +12,7 @@ import dev.quorate.cli.screen.MemberResolver;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.Lines;
 import dev.quorate.model.Labels;
+import dev.quorate.model.MemberMount;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -90,12 +91,38 @@ final class ReplaceCommand implements Callable<Integer> {
               ? Optional.of(
                   new ChangeWaiter(apiConnection, context, name).expectingNewPodAndVolume(pod))
               : Optional.<ChangeWaiter>empty();
-      new AnnotationWriter(apiConnection).annotatePod(pod, Labels.REPLACE, "true");
-      if (waiter.isPresent()) {
-        return waiter.get().await(limit);
+      var cancel =
+          "kubectl annotate pod %s -n %s --overwrite %s=false"
+              .formatted(pod, facts.namespace(), Labels.REPLACE);
+      try (var guard = new RequestGuard(context, () -> withdraw(apiConnection, pod), cancel)) {
+        guard.send(
+            () -> new AnnotationWriter(apiConnection).annotatePod(pod, Labels.REPLACE, "true"));
+        if (waiter.isPresent()) {
+          return guard.keepIfOk(waiter.get().await(limit));
+        }
+        Lines.print(
+            context.out(), List.of(commandHints.requestedMessage(), "To cancel it: " + cancel));
+        return guard.keepIfOk(ExitCode.OK);
       }
-      Lines.print(context.out(), List.of(commandHints.requestedMessage()));
-      return ExitCode.OK;
     }
+  }
+
+  /**
+   * A member that has left and still has its PVCs simply rejoins. One that has lost them needs its
+   * new pod, so that request must stay.
+   */
+  private String withdraw(ApiConnection apiConnection, String pod) {
+    var pvc =
+        apiConnection
+            .client()
+            .persistentVolumeClaims()
+            .inNamespace(apiConnection.namespace())
+            .withName(MemberMount.DATA.volume() + "-" + pod)
+            .get();
+    if (pvc != null && pvc.isMarkedForDeletion()) {
+      return "The PVCs of %s are being deleted, so the replacement continues.".formatted(pod);
+    }
+    new AnnotationWriter(apiConnection).annotatePod(pod, Labels.REPLACE, "false");
+    return "The request was withdrawn, so no further PVC of %s will be deleted.".formatted(pod);
   }
 }

@@ -15,6 +15,8 @@ import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.Lines;
 import dev.quorate.cli.tree.MemberTreeReader;
 import dev.quorate.ensemble.validation.rule.RestoreBackupCheck;
+import dev.quorate.model.ConditionType;
+import dev.quorate.model.RequestExpiry;
 import dev.quorate.zookeeper.ZnodeLookup;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -138,16 +140,18 @@ final class RestoreCommand implements Callable<Integer> {
     }
     var root = SubtreeRequest.parsePath("--path", path, true);
     var targetTime = SubtreeRequest.parseTime("--until", until, context.clock().instant());
-    var limit = Optional.of(timeout.parse()).filter(_ -> !(yes && noWait));
+    var limit = timeout.parse();
+    var mode = replace ? RestoreMode.REPLACE : RestoreMode.MISSING;
     try (var apiConnection = ApiConnection.open(options, context)) {
-      return new SubtreeRequest(apiConnection, context, name)
-          .restore(
-              root, targetTime, replace ? RestoreMode.REPLACE : RestoreMode.MISSING, !yes, limit);
+      var request = new SubtreeRequest(apiConnection, context, name);
+      return yes
+          ? request.restore(root, targetTime, mode, Optional.of(limit).filter(_ -> !noWait))
+          : request.preview(root, targetTime, mode, limit);
     }
   }
 
   private Integer restoreFromBackup() throws InterruptedException {
-    var trialTimeout = timeout.parse();
+    timeout.parse();
     try (var apiConnection = ApiConnection.open(options, context)) {
       var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
       var backupResource =
@@ -168,15 +172,18 @@ final class RestoreCommand implements Callable<Integer> {
       Lines.print(
           context.out(),
           formatConsequences(
-              describeRestorePoint(Optional.ofNullable(backupResource), facts.resource()),
-              hasTrial));
+              describeRestorePoint(Optional.ofNullable(backupResource), facts),
+              hasTrial,
+              RestoreBackupCheck.replaysWholeArchive(facts.resource())));
+      new ClusterReader(apiConnection, context)
+          .describeRequests(facts)
+          .forEach(other -> context.out().println("Earlier request: " + other));
       var expectedRejections = predictRejections(apiConnection, facts, backupResource);
       var prediction =
           hasTrial
               ? "The trial pod is expected to reject the restore: "
               : "The restore is expected to fail: ";
       expectedRejections.forEach(rejection -> context.out().println(prediction + rejection + "."));
-      int exitCode = expectedRejections.isEmpty() ? ExitCode.OK : ExitCode.PROBLEMS;
       var delayReason = findDelayReason(facts.resource());
       delayReason.ifPresent(context.out()::println);
       var commandHints = new CommandHints(facts.namespace(), name);
@@ -192,35 +199,45 @@ final class RestoreCommand implements Callable<Integer> {
                 expectedRejections.isEmpty() ? "To start the restore" : override,
                 commandHints.command("restore"),
                 backup);
-        return exitCode;
+        return expectedRejections.isEmpty() ? ExitCode.OK : ExitCode.PROBLEMS;
       }
       var request = new RestoreRequest(apiConnection, context, facts, backup);
-      if (wait) {
-        return sendAndAwait(apiConnection, request, delayReason.isPresent());
-      }
-      request.send();
-      if (noWait || delayReason.isPresent()) {
-        context.out().println(commandHints.requestedMessage());
-        return exitCode;
-      }
-      return request.awaitTrial(trialTimeout);
+      return send(apiConnection, request, delayReason.isPresent());
     }
   }
 
-  /** Waits for the trial and then for the restore. The timeout covers both phases. */
-  private int sendAndAwait(ApiConnection apiConnection, RestoreRequest request, boolean isDelayed)
+  /** With {@code --wait}, the timeout covers both the trial and the restore. */
+  private int send(ApiConnection apiConnection, RestoreRequest request, boolean isDelayed)
       throws InterruptedException {
-    if (isDelayed) {
+    if (wait && isDelayed) {
       throw new CommandException(
           "Nothing was changed, because --wait cannot wait for a paused or stopped ensemble. Run the command without --wait.");
     }
-    var waiter = new ChangeWaiter(apiConnection, context, name).expectingNewPods();
+    var waiter =
+        wait
+            ? Optional.of(new ChangeWaiter(apiConnection, context, name).expectingNewPods())
+            : Optional.<ChangeWaiter>empty();
     long start = System.nanoTime();
-    request.send();
-    int exitCode = request.awaitTrial(timeout.parse());
-    return exitCode == ExitCode.OK
-        ? waiter.await(timeout.parse().minusNanos(System.nanoTime() - start))
-        : exitCode;
+    try (var guard = request.newGuard()) {
+      guard.send(request::send);
+      if (noWait || isDelayed) {
+        context.out().println(request.describePending());
+        return guard.keepIfOk(ExitCode.OK);
+      }
+      int exitCode = guard.keepIfOk(request.awaitTrial(timeout.parse()));
+      if (exitCode != ExitCode.OK || waiter.isEmpty()) {
+        return exitCode;
+      }
+    }
+    int exitCode = waiter.get().await(timeout.parse().minusNanos(System.nanoTime() - start));
+    if (exitCode == ExitCode.OK) {
+      new ClusterReader(apiConnection, context)
+          .readWithoutMembers(name)
+          .condition(ConditionType.RESTORED.text())
+          .ifPresent(
+              restored -> context.out().println("The operator %s.".formatted(restored.message())));
+    }
+    return exitCode;
   }
 
   private static List<String> predictRejections(
@@ -249,7 +266,9 @@ final class RestoreCommand implements Callable<Integer> {
    * Explains why the operator will not act on the request yet, if the cluster is paused or stopped.
    */
   private static Optional<String> findDelayReason(ZookeeperCluster cluster) {
-    var consequence = " is true, so the restore starts only after you set it to false.";
+    var consequence =
+        " is true, so the restore starts only if you set it to false within %s."
+            .formatted(RequestExpiry.TEXT);
     if (Boolean.TRUE.equals(cluster.getSpec().paused())) {
       return Optional.of("spec.paused" + consequence);
     }
@@ -263,9 +282,10 @@ final class RestoreCommand implements Callable<Integer> {
    * backup.
    */
   private String describeRestorePoint(
-      Optional<ZookeeperBackup> backupResource, ZookeeperCluster cluster) {
+      Optional<ZookeeperBackup> backupResource, ClusterFacts facts) {
+    var cluster = facts.resource();
     new RestoreBackupCheck(backup, backupResource)
-        .findViolation("--backup", cluster, context.clock().instant())
+        .findViolation("--backup", cluster, facts.hasQuorum(), context.clock().instant())
         .ifPresent(violation -> {
           throw new CommandException(violation.message() + ".");
         });
@@ -274,14 +294,17 @@ final class RestoreCommand implements Callable<Integer> {
     return until == null ? takenAt : "%s, plus the transactions until %s".formatted(takenAt, until);
   }
 
-  private List<String> formatConsequences(String takenAt, boolean hasTrial) {
+  private List<String> formatConsequences(String takenAt, boolean hasTrial, boolean isLatest) {
     return List.of(
         "%s will be restored from backup %s, taken at %s:".formatted(name, backup, takenAt),
         hasTrial
             ? "  - A trial pod first checks that the data is complete and that the members can load it."
             : "  - No trial pod checks the backup, because the ensemble is stopped."
                 + " If the backup cannot be loaded, no member starts.",
-        "  - All later writes are lost.",
+        isLatest
+            ? "  - WARNING: spec.restoreFrom.until is Latest, so every archived write after the backup is"
+                + " replayed, including any that you want to undo. To restore only the backup, remove that field."
+            : "  - All later writes are lost.",
         "  - All members stop, and client sessions are closed. One member"
             + " starts from the backup, and the others copy it.",
         "  - The current data stays on the members' volumes for a week, or until they need the disk space.");

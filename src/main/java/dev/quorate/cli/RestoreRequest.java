@@ -10,8 +10,10 @@ import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.ProgressPrinter;
+import dev.quorate.ensemble.validation.rule.RecoveryRules;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.RequestExpiry;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -45,13 +47,40 @@ final class RestoreRequest {
     this.printer = new ProgressPrinter(context.out());
     this.before = before;
     this.backup = backup;
-    this.annotationValue = backup + " " + context.clock().instant().truncatedTo(ChronoUnit.SECONDS);
+    this.annotationValue =
+        findRunning(before, backup)
+            .orElseGet(
+                () -> backup + " " + context.clock().instant().truncatedTo(ChronoUnit.MILLIS));
     this.commandHints = new CommandHints(before.namespace(), before.name());
+  }
+
+  /** A repeated command follows the running restore, instead of restoring a second time. */
+  private static Optional<String> findRunning(ClusterFacts facts, String backup) {
+    return facts
+        .annotation(Labels.RESTORE)
+        .filter(
+            value -> facts.isRecovering() && RecoveryRules.parseBackupName(value).equals(backup));
+  }
+
+  /** Returns a guard that withdraws this request. */
+  RequestGuard newGuard() {
+    return new RequestGuard(context, this::withdraw, cancelCommand());
   }
 
   void send() {
     new AnnotationWriter(apiConnection)
         .annotateCluster(before.name(), Labels.RESTORE, annotationValue, Labels.RECOVER_FROM);
+  }
+
+  private String cancelCommand() {
+    return "kubectl annotate zkc %s -n %s %s-"
+        .formatted(before.name(), before.namespace(), Labels.RESTORE);
+  }
+
+  /** Returns the message for a request that the command does not wait for. */
+  String describePending() {
+    return "%s%nThe request expires if it cannot start within %s. To cancel it: %s"
+        .formatted(commandHints.requestedMessage(), RequestExpiry.TEXT, cancelCommand());
   }
 
   /** Returns the exit code once the trial has passed or failed, or the timeout has expired. */
@@ -68,34 +97,27 @@ final class RestoreRequest {
       } while (deadline - System.nanoTime() > 0);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
+      return fail("Interrupted.");
     }
     return fail(
-        ("The trial pod has not finished after %d s. The restore is still requested,"
-                + " and the members will stop when the trial passes.%nTo watch the progress:"
-                + " %s%nTo cancel the restore: kubectl annotate zkc %s -n %s %s-")
-            .formatted(
-                timeout.toSeconds(),
-                commandHints.watch(),
-                before.name(),
-                before.namespace(),
-                Labels.RESTORE));
+        "The trial pod has not finished after %d s. To wait longer, use --timeout."
+            .formatted(timeout.toSeconds()));
   }
 
   private Optional<Integer> checkTrial() {
     ClusterFacts current;
     try {
-      current = new ClusterReader(apiConnection, context).readWithoutMembers(before.name());
+      current = read();
     } catch (KubernetesClientException e) {
       printer.print(
           "Cannot read the status of the ZookeeperCluster; retrying. " + apiConnection.explain(e));
       return Optional.empty();
     }
-    if (!annotation(current, Labels.RESTORE).equals(Optional.of(annotationValue))) {
+    if (!current.annotation(Labels.RESTORE).equals(Optional.of(annotationValue))) {
       return Optional.of(
           fail("The restore request was canceled, or a different request replaced it."));
     }
-    if (readyMessage(current, Reason.RECOVERING).isPresent()
-        || new RestoreTarget(apiConnection, current.resource()).hasPodFor(annotationValue)) {
+    if (hasStarted(current)) {
       printer.print(
           "The operator accepted the backup and started the restore. To watch the progress: "
               + commandHints.watch());
@@ -103,11 +125,31 @@ final class RestoreRequest {
     }
     var rejection =
         RestorePreflightCheck.findReportedRejection(current, backup)
-            .or(() -> findValidationError(current));
+            .or(() -> findValidationError(current))
+            .or(() -> findExpiry(current));
     if (rejection.isEmpty()) {
       findProgressMessage(current).ifPresent(message -> printer.print("Waiting: " + message));
     }
-    return rejection.map(this::withdraw);
+    return rejection.map(reason -> fail("The restore was rejected: " + reason));
+  }
+
+  private ClusterFacts read() {
+    return new ClusterReader(apiConnection, context).readWithoutMembers(before.name());
+  }
+
+  /** While an earlier request is still running, the Ready condition describes that one. */
+  private boolean hasStarted(ClusterFacts current) {
+    boolean replacesRunningRequest = before.isRecovering() && findRunning(before, backup).isEmpty();
+    return (current.isRecovering() && !replacesRunningRequest)
+        || new RestoreTarget(apiConnection, current.resource()).hasPodFor(annotationValue);
+  }
+
+  private Optional<String> findExpiry(ClusterFacts current) {
+    return current.blocked().stream()
+        .filter(blocked -> Reason.REQUEST_EXPIRED.text().equals(blocked.reason()))
+        .map(BlockedStatus::message)
+        .filter(message -> message.contains(annotationValue))
+        .findFirst();
   }
 
   /**
@@ -118,7 +160,7 @@ final class RestoreRequest {
     return readyMessage(current, Reason.INVALID_SPEC)
         .filter(_ -> RestorePreflightCheck.isStatusCurrent(current))
         .filter(message ->
-            annotation(before, Labels.RESTORE).isEmpty()
+            before.annotation(Labels.RESTORE).isEmpty()
                 || !readyMessage(before, Reason.INVALID_SPEC).equals(Optional.of(message)));
   }
 
@@ -131,17 +173,15 @@ final class RestoreRequest {
         .or(() -> readyMessage(current, Reason.INVALID_SPEC));
   }
 
-  /**
-   * Removes the request. Otherwise the trial would be retried, and a later change could stop the
-   * members unexpectedly.
-   */
-  private int withdraw(String reason) {
-    context.err().println("The restore was rejected: " + reason);
+  /** An earlier request that this one has replaced is not put back, because it could still run. */
+  private String withdraw() {
+    if (hasStarted(read())) {
+      return "The restore has started, and it continues. To watch the progress: "
+          + commandHints.watch();
+    }
     new AnnotationWriter(apiConnection)
-        .reset(before.resource(), List.of(Labels.RESTORE, Labels.RECOVER_FROM));
-    return fail(
-        "The restore request was withdrawn, and no member was"
-            + " stopped. Fix the cause, and run the command again.");
+        .removeFromCluster(before.name(), Labels.RESTORE, annotationValue);
+    return "The restore request was withdrawn, and will not start later. To restore, run the command again.";
   }
 
   private static Optional<String> readyMessage(ClusterFacts facts, Reason reason) {
@@ -149,11 +189,6 @@ final class RestoreRequest {
         .condition("Ready")
         .filter(condition -> reason.text().equals(condition.reason()))
         .map(Condition::message);
-  }
-
-  private static Optional<String> annotation(ClusterFacts facts, String key) {
-    return Optional.ofNullable(facts.resource().getMetadata().getAnnotations())
-        .map(annotations -> annotations.get(key));
   }
 
   private int fail(String message) {

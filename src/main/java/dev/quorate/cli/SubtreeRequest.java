@@ -11,12 +11,17 @@ import dev.quorate.cli.cluster.ClusterFinder;
 import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.cluster.UnfinishedRestores;
 import dev.quorate.cli.text.Lines;
 import dev.quorate.cli.text.ProgressPrinter;
+import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.ensemble.validation.context.Violation;
 import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.ensemble.validation.rule.SubtreeRestoreRules;
+import dev.quorate.model.Labels;
+import dev.quorate.model.RequestExpiry;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -53,6 +58,10 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
   }
 
   ZookeeperRestore create(String path, Instant until, RestoreMode mode, boolean dryRun) {
+    return apiConnection.client().resource(build(path, until, mode, dryRun)).create();
+  }
+
+  private ZookeeperRestore build(String path, Instant until, RestoreMode mode, boolean dryRun) {
     new ClusterFinder(apiConnection).require(cluster);
     var resource = new ClusterReader(apiConnection, context).readWithoutMembers(cluster).resource();
     var storage =
@@ -89,7 +98,7 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
             storage,
             null,
             null));
-    return apiConnection.client().resource(restore).create();
+    return restore;
   }
 
   /**
@@ -102,19 +111,12 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
     var progress = new ProgressPrinter(context.err());
     long deadline = System.nanoTime() + timeout.toNanos();
     do {
-      var current = apiConnection.client().resource(restore).get();
-      if (current == null) {
-        throw new CommandException(
-            "ZookeeperRestore %s was deleted before it finished.".formatted(name));
-      }
-      var conditions =
-          Optional.ofNullable(current.getStatus())
-              .map(ZookeeperRestoreStatus::conditions)
-              .orElse(List.of());
+      var status = readStatus(restore, progress);
+      var conditions = status.map(ZookeeperRestoreStatus::conditions).orElse(List.of());
       for (var condition :
           conditions.stream().filter(one -> one.status().equals("True")).toList()) {
         if (condition.type().equals("Ready")) {
-          return current.getStatus();
+          return status.orElseThrow();
         }
         if (condition.type().equals("Stalled")) {
           throw new CommandException(
@@ -129,45 +131,144 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
             .formatted(name, timeout.toSeconds(), apiConnection.namespace()));
   }
 
+  /**
+   * A request that fails for a moment must not end the wait, because that withdraws the restore.
+   */
+  private Optional<ZookeeperRestoreStatus> readStatus(
+      ZookeeperRestore restore, ProgressPrinter progress) {
+    try {
+      var current = apiConnection.client().resource(restore).get();
+      if (current == null) {
+        throw new CommandException(
+            "ZookeeperRestore %s was deleted before it finished."
+                .formatted(restore.getMetadata().getName()));
+      }
+      return Optional.ofNullable(current.getStatus());
+    } catch (KubernetesClientException e) {
+      progress.print("Cannot read the ZookeeperRestore; retrying. " + apiConnection.explain(e));
+      return Optional.empty();
+    }
+  }
+
   void delete(ZookeeperRestore restore) {
     apiConnection.client().resource(restore).delete();
   }
 
-  /**
-   * Restores a subtree, or previews the restore. The resource of a preview is deleted afterwards.
-   */
-  int restore(
-      String path, Instant until, RestoreMode mode, boolean dryRun, Optional<Duration> timeout)
+  /** Previews a restore. Its resource is deleted afterwards. */
+  int preview(String path, Instant until, RestoreMode mode, Duration timeout)
       throws InterruptedException {
-    var restore = create(path, until, mode, dryRun);
-    if (timeout.isEmpty()) {
+    var restore = create(path, until, mode, true);
+    try {
+      return printResult(
+          path,
+          await(restore, timeout),
+          "Nothing was changed. To restore, stop the application, and run the command with --until %s --yes."
+              .formatted(until));
+    } finally {
+      delete(restore);
+    }
+  }
+
+  /**
+   * Restores a subtree. A repeated command follows the restore that it has requested before.
+   *
+   * @param timeout empty to exit without waiting
+   */
+  int restore(String path, Instant until, RestoreMode mode, Optional<Duration> timeout)
+      throws InterruptedException {
+    var wanted = build(path, until, mode, false);
+    var restore = findUnfinished(wanted.getSpec()).orElse(wanted);
+    var cancel = UnfinishedRestores.cancelCommand(restore);
+    try (var guard = new RequestGuard(context, () -> withdraw(restore), cancel)) {
+      guard.send(() -> {
+        if (restore.getMetadata().getUid() == null) {
+          apiConnection.client().resource(restore).create();
+        }
+      });
+      if (timeout.isPresent()) {
+        return guard.keepIfOk(
+            printResult(
+                path,
+                await(restore, timeout.get()),
+                "Restart the application that uses this path."));
+      }
       Lines.print(
           context.out(),
-          List.of("Created ZookeeperRestore %s.".formatted(restore.getMetadata().getName())));
-      return ExitCode.OK;
+          List.of(
+              "Created ZookeeperRestore %s.".formatted(restore.getMetadata().getName()),
+              "It expires if it cannot start within %s. To cancel it: %s"
+                  .formatted(RequestExpiry.TEXT, cancel)));
+      return guard.keepIfOk(ExitCode.OK);
     }
-    try {
-      var status = await(restore, timeout.get());
-      var lines =
-          new ArrayList<>(
-              List.of("%s: %s.".formatted(path, status.conditions().getFirst().message())));
-      Stream.ofNullable(status.conflictPaths())
-          .flatMap(List::stream)
-          .forEach(conflict -> lines.add("  differs: " + conflict));
-      Optional.ofNullable(status.backup())
-          .ifPresent(
-              backup -> lines.add("ZookeeperBackup %s has the previous data.".formatted(backup)));
-      lines.add(
-          dryRun
-              ? "Nothing was changed. To restore, stop the application, and run the command with --until %s --yes."
-                  .formatted(until)
-              : "Restart the application that uses this path.");
-      Lines.print(context.out(), lines);
-      return ExitCode.OK;
-    } finally {
-      if (dryRun) {
-        delete(restore);
-      }
+  }
+
+  /** Throws if a different restore may write to the same znodes. */
+  private Optional<ZookeeperRestore> findUnfinished(ZookeeperRestoreSpec wanted) {
+    var overlapping =
+        UnfinishedRestores.select(
+                BackupsCommand.listResources(apiConnection, ZookeeperRestore.class), cluster)
+            .filter(other ->
+                other.getSpec().path() != null && overlap(other.getSpec().path(), wanted.path()))
+            .findFirst();
+    if (overlapping.filter(other -> !isSameRequest(other.getSpec(), wanted)).isPresent()) {
+      throw new CommandException(
+          "Nothing was changed. " + UnfinishedRestores.describe(overlapping.get()));
     }
+    return overlapping;
+  }
+
+  private static boolean overlap(String one, String other) {
+    var first = SubtreeRestoreRules.normalizePath(one) + "/";
+    var second = SubtreeRestoreRules.normalizePath(other) + "/";
+    return first.startsWith(second) || second.startsWith(first);
+  }
+
+  private static boolean isSameRequest(ZookeeperRestoreSpec one, ZookeeperRestoreSpec other) {
+    return other.path().equals(one.path())
+        && other.until().equals(one.until())
+        && other.mode() == one.mode();
+  }
+
+  /** A restore whose pod is running continues, because it would leave an incomplete subtree. */
+  private String withdraw(ZookeeperRestore restore) {
+    var name = restore.getMetadata().getName();
+    var current = apiConnection.client().resource(restore).get();
+    if (current == null || UnfinishedRestores.isFinished(current)) {
+      return "ZookeeperRestore %s has ended, and will not run again.".formatted(name);
+    }
+    var pods =
+        apiConnection
+            .client()
+            .pods()
+            .inNamespace(apiConnection.namespace())
+            .withLabel(Labels.BACKUP_OF)
+            .list()
+            .getItems()
+            .stream()
+            .filter(pod -> pod.hasOwnerReferenceFor(current))
+            .toList();
+    if (pods.stream().anyMatch(JobPodStatus::isRunning)) {
+      return "The restore has started, and it continues. " + UnfinishedRestores.describe(current);
+    }
+    delete(current);
+    return "The restore was withdrawn, and will not start later."
+        + (pods.stream().anyMatch(pod -> JobPodStatus.termination(pod).isPresent())
+            ? " An earlier pod has run, so the subtree may be incomplete; run the command again."
+            : "");
+  }
+
+  private int printResult(String path, ZookeeperRestoreStatus status, String nextStep) {
+    var lines =
+        new ArrayList<>(
+            List.of("%s: %s.".formatted(path, status.conditions().getFirst().message())));
+    Stream.ofNullable(status.conflictPaths())
+        .flatMap(List::stream)
+        .forEach(conflict -> lines.add("  differs: " + conflict));
+    Optional.ofNullable(status.backup())
+        .ifPresent(
+            backup -> lines.add("ZookeeperBackup %s has the previous data.".formatted(backup)));
+    lines.add(nextStep);
+    Lines.print(context.out(), lines);
+    return ExitCode.OK;
   }
 }

@@ -157,6 +157,22 @@ class AdoptStepCommandsTest {
         .contains("Route the source's Services to its own pods");
   }
 
+  /** Only the command starts source servers, so a rollback cannot complete by surprise. */
+  @Test
+  void rollbackThatEndsEarlyStartsNoServerAndNamesTheCommandThatCancelsIt() {
+    scaleSource(1);
+    report("Ready", "False", "MoveHeld");
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      var result = cli.run("adopt", "rollback", "zk", "--timeout", "0s");
+
+      assertThat(result.exitCode()).isEqualTo(ExitCode.PROBLEMS);
+      assertThat(result.out()).contains("To cancel it: kubectl zk adopt cutover zk");
+      assertThat(source().getSpec().getReplicas()).isOne();
+      report("Paused", "True", "Paused");
+    }
+  }
+
   @Test
   void startDoesNotContinueTheMigrationOfAnotherSource() {
     assertThat(cli.run("adopt", "start", "other", "--to", "zk").err())

@@ -35,6 +35,7 @@ class ClusterCheckupTest {
         Optional.empty(),
         List.of(problems),
         List.of(),
+        List.of(),
         ClusterFactsFixture.NOW);
   }
 
@@ -60,6 +61,7 @@ class ClusterCheckupTest {
             HEALTHY_OPERATOR,
             Optional.empty(),
             Optional.of(notReady),
+            List.of(),
             List.of(),
             List.of(),
             ClusterFactsFixture.NOW);

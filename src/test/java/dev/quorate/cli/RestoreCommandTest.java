@@ -169,10 +169,23 @@ class RestoreCommandTest {
     assertThat(restore("early").out()).contains("cannot start before");
     assertThat(restore("late").out())
         .contains("has stored no transactions since " + hoursAfterStart(2));
-    assertThat(restore("late", "--yes", "--no-wait").exitCode()).isEqualTo(ExitCode.PROBLEMS);
+    assertThat(restore("late", "--yes", "--no-wait").exitCode()).as("the request remains").isZero();
 
     createSchedule("late", "backups", "LogNotStored", hoursAfterStart(4));
     assertThat(restore("late").exitCode()).isZero();
+  }
+
+  @Test
+  void latestIsAcceptedWithAWarningAfterArchivingHasStopped() {
+    createClusterWithBackup("latest", "Latest", "1Mi");
+    createSchedule("latest", "backups", "LogNotStored", hoursAfterStart(2));
+
+    var preview = restore("latest");
+
+    assertThat(preview.exitCode()).as(preview.out()).isZero();
+    assertThat(preview.out())
+        .contains("WARNING", "is replayed")
+        .doesNotContain("All later writes are lost");
   }
 
   @Test
@@ -188,7 +201,7 @@ class RestoreCommandTest {
   }
 
   @Test
-  void rejectedRequestIsWithdrawnAndChangesNothing() {
+  void rejectedRequestIsWithdrawnAndPutsNoEarlierRequestBack() {
     createClusterWithBackup("rejected", "", "1Mi");
     resource("rejected")
         .edit(zk -> {
@@ -201,7 +214,7 @@ class RestoreCommandTest {
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.PROBLEMS);
     assertThat(result.err()).contains("wrong key", "withdrawn");
-    assertThat(annotations("rejected")).isEqualTo(Map.of(Labels.RECOVER_FROM, "rejected-1"));
+    assertThat(annotations("rejected")).isEmpty();
   }
 
   @Test
@@ -224,7 +237,7 @@ class RestoreCommandTest {
   }
 
   @Test
-  void timeoutKeepsTheRequestAndIgnoresTheRejectionOfAnotherBackup() {
+  void timeoutWithdrawsTheRequestAndIgnoresTheRejectionOfAnotherBackup() {
     createClusterWithBackup("slow", "", "1Mi");
     writeStatus("slow", "BackupUnreadable", "backup slow-2 has a wrong key");
 
@@ -233,8 +246,8 @@ class RestoreCommandTest {
     var result = restore("slow", "--yes", "--timeout", "0s");
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.PROBLEMS);
-    assertThat(result.err()).contains("still requested", Labels.RESTORE + "-");
-    assertThat(annotations("slow")).containsKey(Labels.RESTORE);
+    assertThat(result.err()).contains("has not finished", "withdrawn").doesNotContain("wrong key");
+    assertThat(annotations("slow")).isEmpty();
   }
 
   @Test

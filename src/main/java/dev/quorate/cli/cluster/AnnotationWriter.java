@@ -10,16 +10,14 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Collectors;
 
 /**
  * Sets the documented annotations through which users request actions from the operator, such as a
  * restart or a restore.
  */
 public final class AnnotationWriter {
+  private static final int HTTP_UNPROCESSABLE = 422;
+
   private final KubernetesClient client;
   private final String namespace;
 
@@ -55,21 +53,27 @@ public final class AnnotationWriter {
         "\"%s\":\"%s\",\"%s\":null".formatted(key, value, keyToRemove));
   }
 
-  /** Resets annotations of a cluster to the values that they had when it was read. */
-  public void reset(ZookeeperCluster earlier, List<String> keys) {
-    var values =
-        Objects.requireNonNullElse(
-            earlier.getMetadata().getAnnotations(), Map.<String, String>of());
-    var name = earlier.getMetadata().getName();
-    write(
-        clusterResource(name),
-        name,
-        keys.stream()
-            .map(key -> "\"%s\":%s".formatted(key, TextNode.valueOf(values.get(key))))
-            .collect(Collectors.joining(",")));
+  /** Removes an annotation of a cluster, unless it has been given a different value. */
+  public void removeFromCluster(String name, String key, String value) {
+    var path = "/metadata/annotations/" + key.replace("/", "~1");
+    try {
+      clusterResource(name)
+          .patch(
+              PatchContext.of(PatchType.JSON),
+              "[{\"op\":\"test\",\"path\":\"%s\",\"value\":%s},{\"op\":\"remove\",\"path\":\"%1$s\"}]"
+                  .formatted(path, TextNode.valueOf(value)));
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HTTP_UNPROCESSABLE || hasAnnotation(name, key, value)) {
+        throw e;
+      }
+    }
   }
 
-  private Resource<?> clusterResource(String name) {
+  private boolean hasAnnotation(String name, String key, String value) {
+    return value.equals(clusterResource(name).require().getMetadata().getAnnotations().get(key));
+  }
+
+  private Resource<ZookeeperCluster> clusterResource(String name) {
     return client.resources(ZookeeperCluster.class).inNamespace(namespace).withName(name);
   }
 

@@ -5,6 +5,7 @@ import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperZnode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 record ApplicationReader(KubernetesClient client) {
   private static final int NEWEST_BACKUPS = 3;
 
-  /** Returns the backup schedules, followed by the newest backups. */
+  /** Returns the backup schedules, the newest backups and the unfinished restores. */
   List<ApplicationSummary> readBackups(ZookeeperCluster cluster) {
     var namespace = cluster.getMetadata().getNamespace();
     var schedules =
@@ -53,7 +54,17 @@ record ApplicationReader(KubernetesClient client) {
                   status.map(s -> s.taken()).orElse(null),
                   status.map(s -> s.conditions()).orElse(List.of()));
             });
-    return Stream.concat(schedules, backups).toList();
+    return Stream.of(schedules, backups, readUnfinishedRestores(cluster).stream())
+        .flatMap(summaries -> summaries)
+        .toList();
+  }
+
+  List<ApplicationSummary> readUnfinishedRestores(ZookeeperCluster cluster) {
+    var metadata = cluster.getMetadata();
+    return UnfinishedRestores.select(
+            listIn(metadata.getNamespace(), ZookeeperRestore.class), metadata.getName())
+        .map(UnfinishedRestores::toSummary)
+        .toList();
   }
 
   private static boolean refersTo(

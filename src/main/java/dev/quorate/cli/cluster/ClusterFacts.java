@@ -11,6 +11,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.Reason;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -28,7 +29,8 @@ import java.util.function.Function;
  * @param live what each member reported, by pod name
  * @param volumes the volume sizes, by pod name
  * @param applications the ZookeeperUsers and ZookeeperZnodes, those that are not ready first
- * @param backups the ZookeeperBackupSchedules and the newest ZookeeperBackups
+ * @param backups the ZookeeperBackupSchedules and the newest ZookeeperBackups, and the unfinished
+ *     ZookeeperRestores
  * @param now when the facts were read
  */
 public record ClusterFacts(
@@ -62,6 +64,32 @@ public record ClusterFacts(
 
   public Optional<Condition> condition(String type) {
     return conditions().stream().filter(c -> type.equals(c.type())).findFirst();
+  }
+
+  /** Returns the value of an annotation of the resource. */
+  public Optional<String> annotation(String key) {
+    return Optional.ofNullable(resource.getMetadata().getAnnotations()).map(all -> all.get(key));
+  }
+
+  public boolean hasQuorum() {
+    return condition(ConditionType.QUORUM_AVAILABLE.text())
+        .filter(c -> "True".equals(c.status()))
+        .isPresent();
+  }
+
+  /** Returns whether a restore or recovery has stopped the members, or is stopping them. */
+  public boolean isRecovering() {
+    return condition(ConditionType.READY.text())
+        .filter(c -> Reason.RECOVERING.text().equals(c.reason()))
+        .isPresent();
+  }
+
+  /** Describes the unfinished ZookeeperRestores, each with the command that cancels it. */
+  public List<String> unfinishedRestores() {
+    return backups.stream()
+        .filter(summary -> summary.resource().startsWith(UnfinishedRestores.PREFIX))
+        .map(ApplicationSummary::message)
+        .toList();
   }
 
   /** Returns whether the operator cannot continue without manual action. */

@@ -1,9 +1,11 @@
 package dev.quorate.cli.cluster;
 
+import dev.quorate.api.BlockedStatus;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
+import dev.quorate.model.Reason;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatus;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -18,6 +20,7 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads the {@link ClusterFacts} of a ZookeeperCluster. Anything that the user may not read becomes
@@ -57,6 +60,18 @@ public final class ClusterReader {
     var resource = new ClusterFinder(apiConnection).require(name);
     return new ClusterFacts(
         resource, readPods(resource), Map.of(), Map.of(), List.of(), List.of(), clock.instant());
+  }
+
+  /** Describes the destructive requests that may still run, or that the operator ignores. */
+  public List<String> describeRequests(ClusterFacts facts) {
+    var restores =
+        new ApplicationReader(apiConnection.client()).readUnfinishedRestores(facts.resource());
+    return Stream.concat(
+            facts.blocked().stream()
+                .filter(blocked -> Reason.isRequestNotice(blocked.reason()))
+                .map(BlockedStatus::message),
+            restores.stream().map(ApplicationSummary::message))
+        .toList();
   }
 
   private Map<String, Probed<LiveMember>> queryMembers(

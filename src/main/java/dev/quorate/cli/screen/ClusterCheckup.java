@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
  *
  * @param advisories known defects of the running ZooKeeper version, for information only
  * @param notReady empty if the members run with the current spec
+ * @param requests describes the destructive requests that may still run or are ignored
  */
 public record ClusterCheckup(
     String namespace,
@@ -31,6 +32,7 @@ public record ClusterCheckup(
     Optional<NotReady> notReady,
     List<ProblemStatus> problems,
     List<AdvisoryStatus> advisories,
+    List<String> requests,
     Instant now) {
   /**
    * No period is appended to a message that ends in a command, because the user will copy the
@@ -48,6 +50,7 @@ public record ClusterCheckup(
         operator.problems().isEmpty() ? NotReady.of(facts) : Optional.empty(),
         facts.problems(),
         facts.advisories(),
+        List.of(),
         facts.now());
   }
 
@@ -61,6 +64,21 @@ public record ClusterCheckup(
         notReady.map(notReadyState -> notReadyState.withLastChange(change)),
         problems,
         advisories,
+        requests,
+        now);
+  }
+
+  /** Returns a copy that includes the destructive requests. */
+  public ClusterCheckup withRequests(List<String> descriptions) {
+    return new ClusterCheckup(
+        namespace,
+        cluster,
+        operator,
+        missingDiagnosisReason,
+        notReady,
+        problems,
+        advisories,
+        descriptions,
         now);
   }
 

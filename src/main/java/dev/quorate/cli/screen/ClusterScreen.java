@@ -85,6 +85,15 @@ public final class ClusterScreen {
         .status()
         .map(ZookeeperClusterStatus::endpoint)
         .ifPresent(endpoint -> textPage.line("clients connect to " + endpoint));
+    facts
+        .condition(ConditionType.RESTORED.text())
+        .ifPresent(restored ->
+            textPage.paragraph(
+                "",
+                "%s ago, the operator %s"
+                    .formatted(
+                        HumanFormat.age(restored.lastTransitionTime(), facts.now()),
+                        restored.message())));
     if (facts.status().isEmpty()) {
       textPage.paragraph(
           "",
@@ -311,6 +320,7 @@ public final class ClusterScreen {
     if (!facts.backups().isEmpty()) {
       textPage.blankLine();
       textPage.lines(backupTable(facts.backups()).lines(textPage.colorMode()));
+      facts.unfinishedRestores().forEach(restore -> textPage.paragraph(INDENT, restore));
     }
   }
 

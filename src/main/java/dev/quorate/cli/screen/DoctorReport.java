@@ -1,5 +1,6 @@
 package dev.quorate.cli.screen;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.quorate.api.AdvisoryStatus;
 import dev.quorate.api.ProblemStatus;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.List;
  * The result of the {@code doctor} command as a JSON or YAML document.
  *
  * @param notReady null if the ZookeeperCluster is ready
+ * @param requests omitted if there is no pending or ignored destructive request
  */
 public record DoctorReport(
     String namespace,
@@ -18,7 +20,8 @@ public record DoctorReport(
     List<String> notes,
     List<ProblemStatus> problems,
     List<AdvisoryStatus> advisories,
-    NotReady notReady) {
+    NotReady notReady,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> requests) {
 
   public static DoctorReport of(ClusterCheckup examination) {
     return new DoctorReport(
@@ -30,6 +33,7 @@ public record DoctorReport(
         examination.operator().notes(),
         examination.problems(),
         examination.advisories(),
-        examination.notReady().orElse(null));
+        examination.notReady().orElse(null),
+        examination.requests());
   }
 }

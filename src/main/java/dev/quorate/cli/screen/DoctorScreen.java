@@ -41,6 +41,10 @@ public final class DoctorScreen {
           .forEach(operatorProblem -> textPage.paragraph(INDENT, operatorProblem));
     }
     examination.notReady().ifPresent(this::addSection);
+    if (!examination.requests().isEmpty()) {
+      textPage.blankLine().line("Requests that discard data:");
+      examination.requests().forEach(request -> textPage.paragraph(INDENT, request));
+    }
     examination
         .missingDiagnosisReason()
         .ifPresent(reason ->

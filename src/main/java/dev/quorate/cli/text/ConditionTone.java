@@ -26,7 +26,8 @@ public final class ConditionTone {
           Map.entry(ConditionType.RECONCILING.text(), FALSE),
           Map.entry(ConditionType.STALLED.text(), FALSE),
           Map.entry(ConditionType.SPEC_WARNINGS.text(), FALSE),
-          Map.entry(ConditionType.ENCRYPTED.text(), TRUE));
+          Map.entry(ConditionType.ENCRYPTED.text(), TRUE),
+          Map.entry(ConditionType.RESTORED.text(), TRUE));
 
   private ConditionTone() {}
 

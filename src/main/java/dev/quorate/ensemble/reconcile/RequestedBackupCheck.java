@@ -29,7 +29,11 @@ record RequestedBackupCheck(KubernetesClient client) {
         .map(RecoveryRules::parseBackupName)
         .flatMap(name ->
             new RestoreBackupCheck(name, find(cluster, name))
-                .findViolation(RecoveryRules.RESTORE_FIELD, cluster, state.now()));
+                .findViolation(
+                    RecoveryRules.RESTORE_FIELD,
+                    cluster,
+                    state.quorum().isAvailable(),
+                    state.now()));
   }
 
   /** Validation rejects an invalid request anyway. */

@@ -78,6 +78,17 @@ class RequestedBackupCheckTest {
     }
   }
 
+  /** After the loss of all volumes, the end of the archive is the data that users want. */
+  @Test
+  void latestIsRejectedOnlyWhileTheEnsembleServes() {
+    createBackup("taken: '%s'".formatted(ObservedStates.NOW.minusSeconds(60)));
+    var restoreFrom = "storage: {claimName: backups}, until: ' latest'";
+    assertThat(violation(restoreFrom, ObservedStates.healthy(3)))
+        .hasValueSatisfying(
+            text -> assertThat(text).startsWith("spec.restoreFrom.until: is Latest"));
+    assertThat(violation(restoreFrom, ObservedStates.healthy(3).electing())).isEmpty();
+  }
+
   /** By then, the members wait for the backup themselves, and old backups may be deleted. */
   @Test
   void restoreInProgressIsNotCheckedAgain() {

@@ -197,6 +197,9 @@ public final class Cutover {
         .ifPresent(statefulSet ->
             IntStream.range(replicas(statefulSet), takeover.sourceServers().size())
                 .forEach(ordinal -> scale(statefulSet, "Start", ordinal, ordinal + 1)));
+    steps.say(
+        "The rollback discards no data. If this command ends early, the rollback stays requested, but no further source server starts. To cancel it: "
+            + takeover.command("cutover"));
     steps.await(this::nextRollbackStep);
     takeover
         .sourceStatefulSet()

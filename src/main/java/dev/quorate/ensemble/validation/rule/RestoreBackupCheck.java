@@ -7,6 +7,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.Violation;
 import dev.quorate.model.BackupStorage;
+import dev.quorate.model.RestoreSource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.Optional;
@@ -26,8 +27,10 @@ public record RestoreBackupCheck(String name, Optional<ZookeeperBackup> backupRe
    *
    * @param field the field that contains the backup name, for the message
    * @param cluster the cluster whose {@code spec.restoreFrom} defines the storage
+   * @param hasQuorum whether the ensemble is serving
    */
-  public Optional<Violation> findViolation(String field, ZookeeperCluster cluster, Instant now) {
+  public Optional<Violation> findViolation(
+      String field, ZookeeperCluster cluster, boolean hasQuorum, Instant now) {
     var taken =
         backupResource
             .map(resource -> resource.getStatus())
@@ -52,6 +55,13 @@ public record RestoreBackupCheck(String name, Optional<ZookeeperBackup> backupRe
               "differs from the storage of ZookeeperBackup %s".formatted(name),
               "copy spec.storage from that backup, with path: " + storage.path()));
     }
+    if (hasQuorum && replaysWholeArchive(cluster)) {
+      return Optional.of(
+          new Violation(
+              "spec.restoreFrom.until",
+              "is Latest, so the restore would replay every write since the backup, including any that you want to undo",
+              "remove that field to restore only the backup, or set it to a time"));
+    }
     return Optional.ofNullable(restore.until())
         .flatMap(BackupStorageRules::parseTime)
         .filter(until -> until.isBefore(taken.get()) || until.isAfter(now))
@@ -61,6 +71,14 @@ public record RestoreBackupCheck(String name, Optional<ZookeeperBackup> backupRe
                 "%s is in the future or before ZookeeperBackup %s, which was taken at %s"
                     .formatted(until, name, taken.get()),
                 "correct or remove the target time, or choose an older backup"));
+  }
+
+  /** Whether {@code spec.restoreFrom.until} is Latest, as it may still be after a failover. */
+  public static boolean replaysWholeArchive(ZookeeperCluster cluster) {
+    return Optional.ofNullable(cluster.getSpec().restoreFrom().until())
+        .flatMap(BackupStorageRules::parseTargetTime)
+        .filter(RestoreSource.LATEST::equals)
+        .isPresent();
   }
 
   /** Whether a schedule archives the transaction log that continues a backup. */

@@ -1,0 +1,213 @@
+package dev.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.api.ZookeeperRestore;
+import dev.quorate.model.Labels;
+import dev.quorate.testing.Eventually;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * A command that does not exit with 0 leaves no request behind that could start later (invariant
+ * I14). No operator runs, so a request starts only if the test says so.
+ */
+@Tag("slow")
+class RequestWithdrawalTest {
+  private static final String CLUSTER_SPEC =
+      "{storage: {data: {size: 1Gi}}, restoreFrom: {storage: {claimName: backups}}}";
+
+  @AutoClose private final ApiServerFixture served = new ApiServerFixture();
+  private final KubernetesClient client = served.client();
+  private CliRunner cli;
+
+  enum Command {
+    RESTORE("restore", "zk", "--backup", "good", "--yes"),
+    SUBTREE("restore", "zk", "--path", "/app", "--until", "2026-01-01T00:00:00Z", "--yes"),
+    REPLACE("replace", "zk", "--member", "zk-0", "--yes", "--wait");
+
+    private final String line;
+
+    Command(String... arguments) {
+      line = String.join(" ", arguments);
+    }
+
+    String[] with(String... options) {
+      var arguments = new ArrayList<>(List.of(line.split(" ", -1)));
+      arguments.addAll(List.of(options));
+      return arguments.toArray(String[]::new);
+    }
+  }
+
+  @BeforeEach
+  void createEnsemble(@TempDir Path folder) throws IOException {
+    cli = CliRunner.using(served.withCrds().kubeconfig(folder));
+    client
+        .resource(Files.readString(Path.of("crds/zookeeperrestores.zookeeper.quorate.dev.yaml")))
+        .create();
+    var storage = "storage: {claimName: backups}";
+    put("ZookeeperCluster", "zk", CLUSTER_SPEC, "{}");
+    var spec = "{clusterRef: {name: zk}, %s%%s}".formatted(storage);
+    put("ZookeeperBackup", "good", spec.formatted(""), "{taken: '2026-01-01T00:00:00Z'}");
+    put(
+        "ZookeeperBackupSchedule",
+        "log",
+        spec.formatted(", schedule: '@daily', continuous: true"),
+        "{}");
+    client
+        .resource(
+            """
+            apiVersion: v1
+            kind: Pod
+            metadata:
+              name: zk-0
+              namespace: default
+              labels: {app.kubernetes.io/managed-by: quorate, zookeeper.quorate.dev/cluster: zk, zookeeper.quorate.dev/role: voter}
+            spec: {containers: [{name: zookeeper, image: zookeeper}]}
+            """)
+        .create();
+  }
+
+  private void put(String kind, String name, String spec, String status) {
+    var yaml =
+        """
+        apiVersion: zookeeper.quorate.dev/v1beta1
+        kind: %s
+        metadata: {name: %s, namespace: default}
+        spec: %s
+        status: %s
+        """
+            .formatted(kind, name, spec, status);
+    HasMetadata existing = client.resource(yaml).get();
+    HasMetadata desired = client.resource(yaml).item();
+    desired.setMetadata(
+        (existing == null ? client.resource(yaml).create() : existing).getMetadata());
+    client.resource(desired).updateStatus();
+  }
+
+  private static Map<String, String> annotations(HasMetadata object) {
+    return Objects.requireNonNullElse(object.getMetadata().getAnnotations(), Map.of());
+  }
+
+  private Map<String, String> clusterAnnotations() {
+    return annotations(
+        client.resources(ZookeeperCluster.class).inNamespace("default").withName("zk").get());
+  }
+
+  private List<ZookeeperRestore> restores() {
+    return client.resources(ZookeeperRestore.class).inNamespace("default").list().getItems();
+  }
+
+  private boolean isRequested() {
+    var pod = client.pods().inNamespace("default").withName("zk-0").get();
+    return clusterAnnotations().containsKey(Labels.RESTORE)
+        || restores().stream().anyMatch(restore -> !restore.isMarkedForDeletion())
+        || "true".equals(annotations(pod).get(Labels.REPLACE));
+  }
+
+  private static String status(String type, String value, String reason) {
+    return "{observedGeneration: 1, conditions: [{type: %s, status: '%s', reason: %s, message: cause, lastTransitionTime: '2026-01-01T00:00:00Z'}]}"
+        .formatted(type, value, reason);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void timeoutWithdrawsTheRequest(Command command) {
+    var result = cli.run(command.with("--timeout", "0s"));
+
+    assertThat(isRequested()).isFalse();
+    assertThat(result.exitCode()).isNotZero();
+    assertThat(result.err()).contains("withdrawn");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void interruptWithdrawsTheRequest(Command command) throws Exception {
+    var task = new FutureTask<>(() -> cli.run(command.with()));
+    var thread = Thread.ofPlatform().start(task);
+    Eventually.holds("the request", this::isRequested);
+
+    thread.interrupt();
+
+    var result = task.get();
+    assertThat(isRequested()).isFalse();
+    assertThat(result.err()).contains("withdrawn");
+  }
+
+  @Test
+  void subtreeRestoreThatCannotFinishIsWithdrawn() throws Exception {
+    var task = new FutureTask<>(() -> cli.run(Command.SUBTREE.with("--replace")));
+    Thread.ofPlatform().start(task);
+    Eventually.holds("the request", this::isRequested);
+    var restore = restores().getFirst();
+
+    put(
+        "ZookeeperRestore",
+        restore.getMetadata().getName(),
+        client.getKubernetesSerialization().asJson(restore.getSpec()),
+        status("Stalled", "True", "PodRefused"));
+
+    var result = task.get();
+    assertThat(isRequested()).isFalse();
+    assertThat(result.err()).contains("cannot finish", "withdrawn");
+  }
+
+  @Test
+  void repeatedSubtreeRestoreCreatesNoSecondRequest() {
+    assertThat(cli.run(Command.SUBTREE.with("--no-wait")).exitCode()).isZero();
+    assertThat(cli.run(Command.SUBTREE.with("--no-wait")).exitCode()).isZero();
+    var overlapping =
+        cli.run("restore", "zk", "--path", "/app/a", "--until", "1m", "--yes", "--no-wait");
+
+    assertThat(restores()).hasSize(1);
+    var cancel = "kubectl delete zkrestore " + restores().getFirst().getMetadata().getName();
+    assertThat(overlapping.err()).contains(cancel);
+    assertThat(cli.run("status", "zk").out()).contains(cancel);
+    assertThat(cli.run("doctor", "zk").out()).contains(cancel);
+  }
+
+  @Test
+  void repeatedCommandFollowsTheRestoreThatIsRunning() {
+    var first = Map.of(Labels.RESTORE, "good first");
+    startRecovering(first);
+
+    assertThat(cli.run(Command.RESTORE.with()).exitCode()).isZero();
+    assertThat(clusterAnnotations()).isEqualTo(first);
+  }
+
+  @Test
+  void repeatedCommandFollowsTheRecoveryThatIsRunning() {
+    var first = Map.of(Labels.RECOVER_FROM, "zk-0 first");
+    startRecovering(first);
+
+    var result = cli.run("recover", "zk", "--yes");
+
+    assertThat(result.exitCode()).as(result.err()).isZero();
+    assertThat(clusterAnnotations()).isEqualTo(first);
+  }
+
+  private void startRecovering(Map<String, String> request) {
+    client
+        .resources(ZookeeperCluster.class)
+        .inNamespace("default")
+        .withName("zk")
+        .accept(zk -> zk.getMetadata().setAnnotations(request));
+    put("ZookeeperCluster", "zk", CLUSTER_SPEC, status("Ready", "False", "Recovering"));
+  }
+}
