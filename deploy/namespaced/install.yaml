@@ -720,8 +720,9 @@ spec:
             description: The observed state. Only the operator writes it.
             properties:
               conditions:
-                description: 'The conditions Ready, LogStored (only with continuous:
-                  true) and Stalled (no backups are taken until you edit the schedule).'
+                description: 'The conditions Ready, LogStored and LogContinuous (only
+                  with continuous: true), and Stalled (no backups are taken until
+                  you edit the schedule).'
                 items:
                   properties:
                     lastTransitionTime:
@@ -767,6 +768,20 @@ spec:
               observedGeneration:
                 description: The metadata.generation that this status describes.
                 type: integer
+              restorable:
+                description: 'With continuous: true, the ten newest time ranges that
+                  point-in-time recovery can restore, oldest first.'
+                items:
+                  properties:
+                    from:
+                      description: Earliest target time of the range.
+                      type: string
+                    to:
+                      description: Latest target time of the range. Absent while transactions
+                        are being archived.
+                      type: string
+                  type: object
+                type: array
             type: object
         required:
         - spec
@@ -997,6 +1012,15 @@ spec:
                 type: string
               observedGeneration:
                 type: integer
+              restorable:
+                items:
+                  properties:
+                    from:
+                      type: string
+                    to:
+                      type: string
+                  type: object
+                type: array
             type: object
         required:
         - spec
@@ -3826,8 +3850,8 @@ spec:
                 type: array
               conditions:
                 description: The conditions Ready, Reconciling, Stalled, QuorumAvailable,
-                  Degraded, MembershipInSync, UpToDate, Paused, DiagnosisClear, SpecWarnings
-                  and Encrypted. See docs/reference/status.md.
+                  Degraded, MembershipInSync, UpToDate, Paused, DiagnosisClear, SpecWarnings,
+                  Encrypted and Restored. See docs/reference/status.md.
                 items:
                   properties:
                     lastTransitionTime:
@@ -7155,13 +7179,18 @@ spec:
                   create in a dry run.
                 type: integer
               dataTime:
-                description: 'With mode: Check, the time of the newest data that a
-                  check has restored.'
+                description: 'Time of the last restored transaction, or of the backup
+                  if no transaction followed it. With mode: Check, the time of the
+                  newest data that a check has restored.'
                 type: string
               deleted:
                 description: Number of znodes that the last pod deleted, or would
                   delete in a dry run.
                 type: integer
+              lastZxid:
+                description: 'ID (zxid) of the last restored transaction, in hexadecimal.
+                  Absent with mode: Check.'
+                type: string
               observedGeneration:
                 description: The metadata.generation that this status describes.
                 type: integer
@@ -7398,6 +7427,8 @@ spec:
                 type: string
               deleted:
                 type: integer
+              lastZxid:
+                type: string
               observedGeneration:
                 type: integer
               pod:

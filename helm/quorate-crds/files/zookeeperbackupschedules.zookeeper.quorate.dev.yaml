@@ -178,7 +178,7 @@ spec:
           status:
             properties:
               conditions:
-                description: "The conditions Ready, LogStored (only with continuous: true) and Stalled (no backups are taken until you edit the schedule)."
+                description: "The conditions Ready, LogStored and LogContinuous (only with continuous: true), and Stalled (no backups are taken until you edit the schedule)."
                 items:
                   properties:
                     lastTransitionTime:
@@ -224,6 +224,18 @@ spec:
               observedGeneration:
                 description: The metadata.generation that this status describes.
                 type: integer
+              restorable:
+                description: "With continuous: true, the ten newest time ranges that point-in-time recovery can restore, oldest first."
+                items:
+                  properties:
+                    from:
+                      description: Earliest target time of the range.
+                      type: string
+                    to:
+                      description: Latest target time of the range. Absent while transactions are being archived.
+                      type: string
+                  type: object
+                type: array
             type: object
             description: The observed state. Only the operator writes it.
         type: object
@@ -438,6 +450,15 @@ spec:
                 type: string
               observedGeneration:
                 type: integer
+              restorable:
+                items:
+                  properties:
+                    from:
+                      type: string
+                    to:
+                      type: string
+                  type: object
+                type: array
             type: object
         type: object
         x-kubernetes-validations:

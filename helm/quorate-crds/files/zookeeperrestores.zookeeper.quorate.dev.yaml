@@ -228,11 +228,14 @@ spec:
                 description: "Number of znodes that the last pod created, or would create in a dry run."
                 type: integer
               dataTime:
-                description: "With mode: Check, the time of the newest data that a check has restored."
+                description: "Time of the last restored transaction, or of the backup if no transaction followed it. With mode: Check, the time of the newest data that a check has restored."
                 type: string
               deleted:
                 description: "Number of znodes that the last pod deleted, or would delete in a dry run."
                 type: integer
+              lastZxid:
+                description: "ID (zxid) of the last restored transaction, in hexadecimal. Absent with mode: Check."
+                type: string
               observedGeneration:
                 description: The metadata.generation that this status describes.
                 type: integer
@@ -458,6 +461,8 @@ spec:
                 type: string
               deleted:
                 type: integer
+              lastZxid:
+                type: string
               observedGeneration:
                 type: integer
               pod:

@@ -2379,7 +2379,7 @@ spec:
                   type: object
                 type: array
               conditions:
-                description: "The conditions Ready, Reconciling, Stalled, QuorumAvailable, Degraded, MembershipInSync, UpToDate, Paused, DiagnosisClear, SpecWarnings and Encrypted. See docs/reference/status.md."
+                description: "The conditions Ready, Reconciling, Stalled, QuorumAvailable, Degraded, MembershipInSync, UpToDate, Paused, DiagnosisClear, SpecWarnings, Encrypted and Restored. See docs/reference/status.md."
                 items:
                   properties:
                     lastTransitionTime:
