@@ -107,7 +107,7 @@ public final class ClusterStatusGate {
 
   private void checkCondition(ConditionType type) {
     boolean isOptional = type == ConditionType.ENCRYPTED && facts.condition(type.text()).isEmpty();
-    if (type == ConditionType.SPEC_WARNINGS || isOptional) {
+    if (type == ConditionType.SPEC_WARNINGS || type == ConditionType.RESTORED || isOptional) {
       return;
     }
     facts
