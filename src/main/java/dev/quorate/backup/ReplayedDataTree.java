@@ -43,7 +43,7 @@ final class ReplayedDataTree extends PortableDataTree {
   /** The first of the transactions since the last matching digest; 0 if there is none. */
   private long mismatchZxid;
 
-  /** By how much the last matching digest was off; empty if the last digest did not match. */
+  /** The error in this leader's last digest, usually 0; empty if the data is not verified. */
   private OptionalLong digestError = OptionalLong.empty();
 
   /** Visits all znodes outside {@code /zookeeper}, parents first. */
@@ -126,16 +126,18 @@ final class ReplayedDataTree extends PortableDataTree {
     if (lastProcessedZxid <= snapshotEndZxid) {
       mismatchZxid = 0;
     }
+    if (header.getZxid() != lastProcessedZxid + 1) {
+      digestError = OptionalLong.empty();
+    }
     var root = getNode("/");
     long rootDigest = root.getDigest();
-    boolean hasSameLeader = header.getZxid() == lastProcessedZxid + 1;
     conflict = null;
     processTxn(header, entry.getTxn());
     if (conflict != null && entry.getDigest() == null) {
       throw new IOException(describeMismatch(lastProcessedZxid, conflict));
     }
     boolean isRootWritten = root.stat.getVersion() != 0 || root.stat.getAversion() != 0;
-    compare(entry.getDigest(), hasSameLeader && isRootWritten && root.getDigest() != rootDigest);
+    compare(entry.getDigest(), isRootWritten && root.getDigest() != rootDigest);
   }
 
   /**

@@ -151,8 +151,9 @@ class DigestCheckTest {
   void missingLogAtTheEndOfAnEpochIsRejected() throws Exception {
     source.writeLog(commit(setData(3, "/", 1)));
     commit(setData(4, "/a", 1));
-    source.writeLog(commit(createTxn(EPOCH_2 + 1, "/c", 2)));
-    assertRejected("transaction 0x200000001 does not match");
+    source.writeLog(
+        txn(EPOCH_2 + 1, OpCode.closeSession, null), commit(createTxn(EPOCH_2 + 2, "/c", 2)));
+    assertRejected("transaction 0x200000002 does not match");
   }
 
   @Test
