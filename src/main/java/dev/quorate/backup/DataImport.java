@@ -96,7 +96,8 @@ public final class DataImport {
 
   private static Result write(SourceFiles files, Path target, boolean allowsSnapshotOnly)
       throws IOException {
-    var loaded = SourceLoader.load(files, allowsSnapshotOnly ? Origin.SNAPSHOT_ONLY : Origin.COPY);
+    var origin = allowsSnapshotOnly ? Origin.SNAPSHOT_ONLY : Origin.COPY;
+    var loaded = SourceLoader.load(files.snapshots(), files.logs(), origin);
     var tree = loaded.snapshot().tree();
     // Replaces the source's server list and its ACL with the empty znode of a new server.
     tree.addConfigNode();

@@ -4,11 +4,9 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -16,13 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.zip.Adler32;
 import java.util.zip.CheckedOutputStream;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.Record;
@@ -63,10 +59,10 @@ public final class OfflineDatabase {
   public static OfflineDatabase loadFromMember(Path directory) throws IOException {
     var files = directory.resolve("version-2");
     var snapshots = TxnLogFiles.listByZxid(files, "snapshot.");
-    var source = new SourceFiles(snapshots, TxnLogFiles.listLogs(files), List.of());
+    var logs = TxnLogFiles.listLogs(files);
     try {
       return new OfflineDatabase(
-          SourceLoader.load(source, SourceLoader.Origin.MEMBER).snapshot().tree(),
+          SourceLoader.load(snapshots, logs, SourceLoader.Origin.MEMBER).snapshot().tree(),
           readEpoch(files.resolve("currentEpoch")));
     } catch (RejectedImportException e) {
       throw new IOException(e.problem().replace(files + File.separator, ""), e);
@@ -87,7 +83,7 @@ public final class OfflineDatabase {
    */
   public static OfflineDatabase loadFromBackup(Path file) throws IOException {
     var tree = new ReplayedDataTree();
-    tree.read(openSnapshot(file));
+    tree.read(SourceSnapshot.open(file));
     // Reject a fuzzy snapshot, which a member wrote while it was serving.
     var digest = tree.recordedDigest();
     if (digest == null || digest.getTreeDigest() != tree.getTreeDigest()) {
@@ -96,20 +92,6 @@ public final class OfflineDatabase {
               + " Quorate backup created");
     }
     return new OfflineDatabase(tree, 0);
-  }
-
-  /** Opens the snapshot in a backup file, which may be gzipped or already unpacked. */
-  public static InputStream openSnapshot(Path file) throws IOException {
-    var plain = new BufferedInputStream(Files.newInputStream(file));
-    try {
-      plain.mark(2);
-      boolean isGzipped = plain.read() == 0x1f && plain.read() == 0x8b;
-      plain.reset();
-      return isGzipped ? new BufferedInputStream(new GZIPInputStream(plain)) : plain;
-    } catch (IOException e) {
-      plain.close();
-      throw e;
-    }
   }
 
   /**
@@ -136,7 +118,9 @@ public final class OfflineDatabase {
           entry != null && Long.compareUnsigned(entry.getHeader().getZxid(), upTo) <= 0;
           entry = log.next()) {
         if (entry.getHeader().getZxid() > zxid()) {
-          tree.apply(entry, listener);
+          tree.requireSuccessor(entry);
+          listener.beforeTransaction(entry.getHeader(), entry.getTxn(), tree);
+          tree.apply(entry);
           lastReplayedTime = Optional.of(Instant.ofEpochMilli(entry.getHeader().getTime()));
         }
       }

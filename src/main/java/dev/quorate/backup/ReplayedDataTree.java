@@ -107,17 +107,16 @@ final class ReplayedDataTree extends PortableDataTree {
     }
   }
 
-  /**
-   * Applies the next transaction. Call {@link #findMismatch} after the last one.
-   *
-   * @throws IOException if transactions are missing before it
-   */
-  void apply(TxnLogEntry entry, OfflineDatabase.ReplayListener listener) throws IOException {
-    var header = entry.getHeader();
-    if (!TxnLogFiles.isSuccessor(header.getZxid(), lastProcessedZxid)) {
-      throw new MissingTransactionsException(lastProcessedZxid, header.getZxid());
+  void requireSuccessor(TxnLogEntry entry) throws MissingTransactionsException {
+    if (!TxnLogFiles.isSuccessor(entry.getHeader().getZxid(), lastProcessedZxid)) {
+      throw new MissingTransactionsException(lastProcessedZxid, entry.getHeader().getZxid());
     }
-    listener.beforeTransaction(header, entry.getTxn(), this);
+  }
+
+  /** Applies the next transaction. Call {@link #findMismatch} after the last one. */
+  void apply(TxnLogEntry entry) throws IOException {
+    requireSuccessor(entry);
+    var header = entry.getHeader();
     if (entry.getTxn() instanceof CreateSessionTxn session) {
       sessionTimeouts().put(header.getClientId(), session.getTimeOut());
     } else if (header.getType() == ZooDefs.OpCode.closeSession) {

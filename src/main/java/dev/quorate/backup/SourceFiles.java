@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The snapshots and transaction logs of one server.
+ * The snapshots and transaction logs of the one server that an import reads.
  *
  * @param snapshots oldest first
  * @param logs oldest first

@@ -46,7 +46,6 @@ final class SourceLoader {
 
   private static final String MISMATCH = "does not match the transaction logs";
 
-  private final SourceFiles files;
   private final Origin origin;
   private final Map<Path, String> unusableSnapshots;
   private final SourceSnapshot snapshot;
@@ -61,39 +60,39 @@ final class SourceLoader {
   private long lastLoggedZxid;
   private Instant lastTime;
 
-  private SourceLoader(SourceFiles files, Origin origin, Map<Path, String> unusableSnapshots) {
-    this.files = files;
+  private SourceLoader(List<Path> snapshots, Origin origin, Map<Path, String> unusableSnapshots) {
     this.origin = origin;
     this.unusableSnapshots = unusableSnapshots;
-    this.snapshot = loadNewestUsableSnapshot();
+    this.snapshot = loadNewestUsable(snapshots);
     this.tree = snapshot.tree();
     this.previousFile = snapshot.name();
   }
 
   /**
-   * After a digest mismatch, tries the previous snapshot too. A log cannot complete every valid
-   * snapshot: without {@code closeSessionTxn}, it does not name the znodes that a session deleted.
+   * Loads files that are sorted oldest first. After a digest mismatch, tries the previous snapshot
+   * too. A log cannot complete every valid snapshot: without {@code closeSessionTxn}, it does not
+   * name the znodes that a session deleted.
    */
-  static Loaded load(SourceFiles files, Origin origin) throws IOException {
+  static Loaded load(List<Path> snapshots, List<Path> logs, Origin origin) throws IOException {
     var unusableSnapshots = new LinkedHashMap<Path, String>();
     try {
-      return new SourceLoader(files, origin, unusableSnapshots).load();
+      return new SourceLoader(snapshots, origin, unusableSnapshots).load(logs);
     } catch (RejectedImportException e) {
       if (!unusableSnapshots.containsValue(MISMATCH)) {
         throw e;
       }
       try {
-        return new SourceLoader(files, origin, unusableSnapshots).load();
+        return new SourceLoader(snapshots, origin, unusableSnapshots).load(logs);
       } catch (RejectedImportException _) {
         throw e;
       }
     }
   }
 
-  private Loaded load() throws IOException {
+  private Loaded load(List<Path> logs) throws IOException {
     awaitedZxids.add(snapshot.endZxid());
     unusableSnapshots.keySet().forEach(file -> awaitedZxids.add(TxnLogFiles.zxidOf(file)));
-    replayLogs();
+    replay(TxnLogFiles.logsFrom(logs, snapshot.startZxid()));
     requireUnusableSnapshotsCovered();
     boolean hasLog = checkLogCoversSnapshot();
     var mismatch = tree.findMismatch();
@@ -109,8 +108,8 @@ final class SourceLoader {
     return new Loaded(snapshot, Optional.ofNullable(hasLog ? lastTime : null), warnings);
   }
 
-  private SourceSnapshot loadNewestUsableSnapshot() {
-    for (var file : files.snapshots().reversed()) {
+  private SourceSnapshot loadNewestUsable(List<Path> snapshots) {
+    for (var file : snapshots.reversed()) {
       try {
         if (!unusableSnapshots.containsKey(file)) {
           return SourceSnapshot.load(file);
@@ -122,8 +121,7 @@ final class SourceLoader {
     return SourceSnapshot.empty();
   }
 
-  private void replayLogs() throws IOException {
-    var logs = TxnLogFiles.logsFrom(files.logs(), snapshot.startZxid());
+  private void replay(List<Path> logs) throws IOException {
     var log = new TxnLogReader(logs, 0, origin == Origin.MEMBER ? (_, _) -> {} : this::checkTail);
     try (log) {
       for (var entry = log.next(); entry != null; entry = log.next()) {
@@ -156,7 +154,7 @@ final class SourceLoader {
     }
     if (zxid > tree.lastProcessedZxid) {
       checkContinuation(entry, file);
-      tree.apply(entry, (_, _, _) -> {});
+      tree.apply(entry);
       previousFile = file.toString();
     }
     isPreviousFileCutOff = false;

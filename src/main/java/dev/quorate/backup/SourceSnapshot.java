@@ -3,8 +3,10 @@ package dev.quorate.backup;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.zip.GZIPInputStream;
 import org.apache.zookeeper.server.persistence.SnapStream;
 import org.apache.zookeeper.txn.TxnHeader;
 
@@ -43,10 +45,21 @@ final class SourceSnapshot {
     return snapshot;
   }
 
-  private static InputStream open(Path file) throws IOException {
-    return file.toString().endsWith(".snappy")
-        ? new BufferedInputStream(SnapStream.getInputStream(file.toFile()))
-        : OfflineDatabase.openSnapshot(file);
+  /** Opens a snapshot or a backup file, which may be compressed. */
+  static InputStream open(Path file) throws IOException {
+    if (file.toString().endsWith(".snappy")) {
+      return new BufferedInputStream(SnapStream.getInputStream(file.toFile()));
+    }
+    var plain = new BufferedInputStream(Files.newInputStream(file));
+    try {
+      plain.mark(2);
+      boolean isGzipped = plain.read() == 0x1f && plain.read() == 0x8b;
+      plain.reset();
+      return isGzipped ? new BufferedInputStream(new GZIPInputStream(plain)) : plain;
+    } catch (IOException e) {
+      plain.close();
+      throw e;
+    }
   }
 
   /** Before ZooKeeper 3.6, only the zxids of the znodes show that a snapshot is fuzzy. */
