@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.cli.CliRunner;
+import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.model.job.ChangeReport;
 import dev.quorate.model.job.TaskJson;
 import dev.quorate.testing.Eventually;
@@ -157,18 +158,32 @@ class SubtreeRestoreIT extends EnsembleTestBase {
   @Test
   @Order(4)
   @SuppressWarnings("try")
-  void restoreContinuesAfterItsPodIsKilled() throws Exception {
+  void restoreContinuesAfterItsPodIsKilledAndAfterTheMemberRestarts() throws Exception {
     int steps = 100_000;
+    var member = kubernetes.pods().inNamespace("default").withName("zk-0");
+    var address = member.get().getStatus().getPodIP();
     try (var client = liveMembers.connect()) {
       deleteAndStartRestore(client, "busy", steps);
       var pod = kubernetes.pods().inNamespace("default").withName("busy-subtree");
       var killed = pod.get().getMetadata().getUid();
       pod.withGracePeriod(0).delete();
 
+      cluster.await(() ->
+          assertThat(kubernetes.pods().inNamespace("default").list().getItems())
+              .anyMatch(other ->
+                  other.getMetadata().getName().startsWith("busy-subtree")
+                      && !other.getMetadata().getUid().equals(killed)
+                      && JobPodStatus.isRunning(other)));
+      int reached = client.exists("/busy", false).getVersion();
+      cluster.await(
+          "the new pod writes", () -> client.exists("/busy", false).getVersion() > reached);
       assertThat(client.exists("/busy", false).getVersion()).isLessThan(steps);
-      awaitReady("busy", "RestoreCompleted", "busy-subtree");
-      assertThat(kubernetes.pods().inNamespace("default").list().getItems())
-          .noneMatch(other -> other.getMetadata().getUid().equals(killed));
+      member.withGracePeriod(0).delete();
+    }
+
+    awaitReady("busy", "RestoreCompleted", "busy-subtree");
+    assertThat(member.get().getStatus().getPodIP()).isNotEqualTo(address);
+    try (var client = liveMembers.connect()) {
       var stat = new Stat();
       assertThat(client.getData("/busy", false, stat)).containsExactly(7);
       assertThat(stat.getVersion()).isEqualTo(steps);
@@ -177,25 +192,6 @@ class SubtreeRestoreIT extends EnsembleTestBase {
 
   @Test
   @Order(5)
-  @SuppressWarnings("try")
-  void restoreContinuesAfterTheMemberRestarts() throws Exception {
-    int steps = 100_000;
-    var member = kubernetes.pods().inNamespace("default").withName("zk-0");
-    var address = member.get().getStatus().getPodIP();
-    try (var client = liveMembers.connect()) {
-      deleteAndStartRestore(client, "moved", steps);
-      member.withGracePeriod(0).delete();
-    }
-
-    awaitReady("moved", "RestoreCompleted", "moved-subtree");
-    assertThat(member.get().getStatus().getPodIP()).isNotEqualTo(address);
-    try (var client = liveMembers.connect()) {
-      assertThat(client.exists("/moved", false).getVersion()).isEqualTo(steps);
-    }
-  }
-
-  @Test
-  @Order(6)
   @SuppressWarnings("try")
   void transactionsThatTheLogPodMissedAreReportedAsAGap() throws Exception {
     var schedule =
