@@ -77,14 +77,15 @@ final class NewZnodeAclUpdater implements AutoCloseable {
         createdPaths.drainTo(batch, BATCH_SIZE);
         batch.removeIf(String::isEmpty);
         if (!batch.isEmpty()) {
-          TreeWalk.updateZnodes(session, desired.tree(), desired.userIdentities(), batch);
+          var state = desired;
+          TreeWalk.updateZnodes(session, state.tree(), state.userIdentities(), batch);
         }
       }
     } catch (RequestFailedException e) {
-      LOG.debug(
-          "cannot update the ACLs of new znodes under {}; the next full scan updates them",
+      LOG.info(
+          "cannot update the ACLs of new znodes under {}; the next full scan updates them: {}",
           desired.tree().path(),
-          e);
+          e.getMessage());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
