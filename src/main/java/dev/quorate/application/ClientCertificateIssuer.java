@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * @param passwordGenerator generates a random password for the key stores
  */
 record ClientCertificateIssuer(String name, Supplier<String> passwordGenerator) {
-  private static final String KEY_STORE = "keystore.p12";
+  static final String KEY_STORE = "keystore.p12";
   private static final String TRUST_STORE = "truststore.p12";
   private static final String STORE_PASSWORD = "store.password";
   private static final Set<String> KEY_STORE_ENTRIES =

@@ -38,6 +38,7 @@ record CompetingZnodes(
         index
             .znodesOf(EnsembleLookup.clusterId(znode, znode.getSpec().clusterRef()))
             .filter(other -> !Objects.equals(uid(other), uid(znode)))
+            .filter(other -> ZnodePath.isAllowed(other, ensemble.ensemble().names().namespace()))
             .filter(other -> wasProvisioned(other) || mayUsePath(other, ensemble))
             .toList(),
         ensemble.ensemble().names().namespace());
@@ -56,7 +57,7 @@ record CompetingZnodes(
 
   /**
    * Returns whether the status shows that the path was provisioned. The resource then keeps the
-   * path until it is deleted.
+   * path until it is deleted. A tenant can write the status, so see also {@link #isOverridden}.
    */
   static boolean wasProvisioned(ZookeeperZnode znode) {
     return znode.getStatus() != null && znode.getStatus().configMapName() != null;
@@ -67,6 +68,33 @@ record CompetingZnodes(
             .findViolation(znode.getMetadata().getNamespace(), Target.of(ensemble.ensemble()))
             .isEmpty()
         && ZnodePath.validate(znode, ensemble.ensemble().names().namespace()).isEmpty();
+  }
+
+  /** Returns whether a resource is outside the ensemble's namespace. */
+  boolean isTenant(ZookeeperZnode resource) {
+    return !resource.getMetadata().getNamespace().equals(clusterNamespace);
+  }
+
+  /**
+   * Returns whether a resource of the ensemble's namespace manages the path of this tenant's
+   * resource. The path then does not count as provisioned, whatever the status and ConfigMap claim.
+   */
+  boolean isOverridden() {
+    return candidates.stream().anyMatch(other -> wasProvisioned(other) && overrides(other, znode));
+  }
+
+  /** A tenant keeps a nested path only if its resource is older, which it cannot forge. */
+  private boolean overrides(ZookeeperZnode outer, ZookeeperZnode inner) {
+    boolean isInnerOlder =
+        inner
+                .getMetadata()
+                .getCreationTimestamp()
+                .compareTo(outer.getMetadata().getCreationTimestamp())
+            < 0;
+    return !isTenant(outer)
+        && isTenant(inner)
+        && (ZnodePath.of(inner).equals(ZnodePath.of(outer))
+            || (ZnodePath.isBelow(ZnodePath.of(inner), ZnodePath.of(outer)) && !isInnerOlder));
   }
 
   private static String name(ZookeeperZnode znode) {
@@ -82,6 +110,7 @@ record CompetingZnodes(
   Optional<ConditionValue> findPathConflict(boolean isProvisioned) {
     return validCandidates()
         .filter(this::conflictsWith)
+        .filter(other -> !isProvisioned || isTenant(znode) == isTenant(other))
         .filter(other ->
             wasProvisioned(other) == isProvisioned ? isOlder(other) : wasProvisioned(other))
         .min(Comparator.comparing(CompetingZnodes::creationOrderKey))
@@ -118,7 +147,7 @@ record CompetingZnodes(
     var path = ZnodePath.of(znode);
     return validCandidates()
         .filter(other -> ZnodePath.isBelow(ZnodePath.of(other), path))
-        .filter(other -> !wasRejectedAsNested(other));
+        .filter(other -> !overrides(znode, other) && !wasRejectedAsNested(other));
   }
 
   /**
@@ -154,7 +183,8 @@ record CompetingZnodes(
   Optional<ConditionValue> findQuotaConflict() {
     var path = ZnodePath.of(znode);
     return validCandidates()
-        .filter(other -> other.getSpec().quota() != null && isOlder(other))
+        .filter(
+            other -> other.getSpec().quota() != null && isOlder(other) && !overrides(znode, other))
         .filter(other ->
             ZnodePath.isBelow(path, ZnodePath.of(other))
                 || ZnodePath.isBelow(ZnodePath.of(other), path))

@@ -47,7 +47,11 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
     }
   }
 
-  /** The current data and annotations of the user's Secret. */
+  /**
+   * The current data and annotations of the user's Secret.
+   *
+   * @param annotations a result of {@link LoginHistory#withOwnLoginsOnly}
+   */
   record CurrentSecret(Map<String, String> data, Map<String, String> annotations) {
     private Optional<String> pendingPassword() {
       return SecretData.decode(data, NEXT_PASSWORD_KEY).filter(text -> !text.isBlank());
@@ -62,7 +66,7 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
   private record DesiredLogin(
       LoginHistory history, Optional<String> password, String completedRotationId) {}
 
-  /** Returns the identity that the Secret describes; empty if the Secret has no credentials. */
+  /** Returns the identity that the Secret describes; empty if the Secret never had credentials. */
   Optional<UserIdentity> findIdentity(CurrentSecret secret, Instant now) {
     return LoginHistory.fromSecret(name, secret.data(), secret.annotations(), now)
         .map(history ->
@@ -71,7 +75,12 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
                 .toIdentity(
                     name,
                     secret.pendingPassword().map(p -> UserIdentity.passwordLogin(name, p)),
-                    now));
+                    now))
+        .or(() ->
+            Optional.of(UserIdentity.revoked(name))
+                .filter(_ ->
+                    !LoginHistory.subjectSuffix(secret.annotations()).isEmpty()
+                        && !secret.data().containsKey(SaslCredentials.JAAS_KEY)));
   }
 
   /**
@@ -112,7 +121,7 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
   private IssuedCredentials issueFirst(Request request, CurrentSecret secret, Instant now)
       throws GeneralSecurityException {
     var password = passwordGenerator.get();
-    var history = LoginHistory.start(loginOf(request, password), secret.annotations(), now);
+    var history = LoginHistory.start(loginOf(request, secret, password), secret.annotations(), now);
     return toCredentials(
         new DesiredLogin(history, Optional.of(password), request.rotationId()),
         request,
@@ -121,9 +130,13 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
         now);
   }
 
-  private String loginOf(Request request, String password) {
+  private String subjectName(CurrentSecret secret) {
+    return UserIdentity.commonName(name, LoginHistory.subjectSuffix(secret.annotations()));
+  }
+
+  private String loginOf(Request request, CurrentSecret secret, String password) {
     return switch (request.type()) {
-      case CERTIFICATE -> UserIdentity.certificateLogin(name);
+      case CERTIFICATE -> UserIdentity.certificateLogin(subjectName(secret));
       case PASSWORD -> UserIdentity.passwordLogin(name, password);
       case SASL -> request.sasl().orElseThrow().aclLogin();
     };
@@ -140,7 +153,7 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
           unchanged, request, secret, Optional.of(rotationInProgress(blocker.get())), now);
     }
     var password = secret.pendingPassword().orElseGet(passwordGenerator);
-    var login = loginOf(request, password);
+    var login = loginOf(request, secret, password);
     var logins = new TreeSet<>(history.toIdentity(name, Optional.of(login), now).logins());
     // Save a new password in the Secret before it is added to an ACL. Otherwise the next
     // reconciliation would generate a different one.
@@ -251,7 +264,7 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
     boolean isRotationRequested =
         !request.isPassword()
             && !desired.completedRotationId().equals(secret.completedRotationId());
-    return new ClientCertificateIssuer(name, passwordGenerator)
+    return new ClientCertificateIssuer(subjectName(secret), passwordGenerator)
         .buildSecretData(secret.data(), isRotationRequested, request.caMaterial(), now);
   }
 }

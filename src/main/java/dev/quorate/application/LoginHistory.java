@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * The current login of a user and the previous logins that are still valid. A login is an ACL
@@ -25,8 +27,12 @@ import java.util.TreeSet;
  * @param current the login of the credentials in the Secret
  * @param changedAt when the Secret got these credentials
  * @param previous the previous logins, each with its expiry time
+ * @param subjectSuffix what distinguishes the user's certificates from revoked ones; empty if the
+ *     user was never revoked
  */
-record LoginHistory(String current, Instant changedAt, SortedMap<String, Instant> previous) {
+record LoginHistory(
+    String current, Instant changedAt, SortedMap<String, Instant> previous, String subjectSuffix) {
+  private static final String SUFFIX_ANNOTATION = Labels.GROUP + "/subject-suffix";
   private static final String LOGIN_ANNOTATION = Labels.GROUP + "/login";
   private static final String CHANGED_AT_ANNOTATION = Labels.GROUP + "/password-changed-at";
   private static final String FORMER_LOGINS_ANNOTATION = Labels.GROUP + "/former-logins";
@@ -38,7 +44,50 @@ record LoginHistory(String current, Instant changedAt, SortedMap<String, Instant
   private static final String FORMER_DIGEST_ANNOTATION = Labels.GROUP + "/former-digest";
 
   LoginHistory {
-    previous = Collections.unmodifiableSortedMap(new TreeMap<>(previous));
+    previous = Collections.unmodifiableSortedMap(UserIdentity.newest(previous));
+  }
+
+  /**
+   * Returns the annotations without the logins of others. Whoever can write the Secret could
+   * otherwise add any identity to the ACLs that contain this user, or take over its entries.
+   *
+   * @param ownsSaslLogin whether the members' Secret confirms a SASL login
+   */
+  static Map<String, String> withOwnLoginsOnly(
+      String name, Map<String, String> annotations, Predicate<String> ownsSaslLogin, Instant now) {
+    Predicate<String> isOwn =
+        login ->
+            UserIdentity.isSasl(login)
+                ? ownsSaslLogin.test(login)
+                : UserIdentity.isLoginOf(name, login);
+    var claimed =
+        fromAnnotations(annotations.getOrDefault(LOGIN_ANNOTATION, ""), annotations, isOwn, now);
+    var checked = new TreeMap<>(annotations);
+    checked.remove(FORMER_DIGEST_ANNOTATION);
+    checked.putAll(claimed.toAnnotations());
+    if (!isOwn.test(claimed.current())) {
+      checked.remove(LOGIN_ANNOTATION);
+    }
+    return checked;
+  }
+
+  /** Returns the annotations of a Secret whose logins have ended. The subject suffix is new. */
+  static Map<String, String> annotationsAfterRevocation() {
+    var suffix = "_" + UUID.randomUUID().toString().substring(0, 8);
+    return Map.of(
+        LOGIN_ANNOTATION,
+        "",
+        FORMER_LOGINS_ANNOTATION,
+        "",
+        FORMER_DIGEST_ANNOTATION,
+        "",
+        SUFFIX_ANNOTATION,
+        suffix);
+  }
+
+  static String subjectSuffix(Map<String, String> annotations) {
+    var suffix = annotations.getOrDefault(SUFFIX_ANNOTATION, "");
+    return suffix.matches(UserIdentity.SUBJECT_SUFFIX_PATTERN) ? suffix : "";
   }
 
   /**
@@ -51,8 +100,9 @@ record LoginHistory(String current, Instant changedAt, SortedMap<String, Instant
   static LoginHistory start(String login, Map<String, String> annotations, Instant now) {
     return Optional.ofNullable(annotations.get(LOGIN_ANNOTATION))
         .filter(lost -> !lost.isEmpty())
-        .map(lost -> fromAnnotations(lost, annotations).withNewLogin(login, now))
-        .orElseGet(() -> new LoginHistory(login, now, Collections.emptySortedMap()));
+        .map(lost -> fromAnnotations(lost, annotations, _ -> true, now).withNewLogin(login, now))
+        .orElseGet(() ->
+            new LoginHistory(login, now, Collections.emptySortedMap(), subjectSuffix(annotations)));
   }
 
   /**
@@ -73,29 +123,35 @@ record LoginHistory(String current, Instant changedAt, SortedMap<String, Instant
     var annotatedLogin =
         Optional.ofNullable(annotations.get(LOGIN_ANNOTATION)).filter(text -> !text.isEmpty());
     if (annotatedLogin.filter(UserIdentity::isSasl).isPresent()) {
-      return Optional.of(fromAnnotations(annotatedLogin.get(), annotations))
+      return Optional.of(fromAnnotations(annotatedLogin.get(), annotations, _ -> true, now))
           .filter(_ -> data.containsKey(SaslCredentials.JAAS_KEY));
+    }
+    if (annotatedLogin.isEmpty() && data.containsKey(SaslCredentials.JAAS_KEY)) {
+      return Optional.empty();
     }
     boolean isCertificate =
         annotatedLogin
             .map(UserIdentity::isCertificate)
             .orElse(data.containsKey(ResourceKeys.CLIENT_PEM));
     if (isCertificate) {
+      var login =
+          UserIdentity.certificateLogin(UserIdentity.commonName(name, subjectSuffix(annotations)));
       return data.containsKey(ResourceKeys.CLIENT_PEM)
-          ? Optional.of(fromAnnotations(UserIdentity.certificateLogin(name), annotations))
+          ? Optional.of(fromAnnotations(login, annotations, _ -> true, now))
           : Optional.empty();
     }
     return password.map(text -> {
       var rawLogin = UserIdentity.passwordLogin(name, text);
       var login = UserIdentity.passwordLogin(name, SecretData.withoutLineEnd(text));
-      var history = fromAnnotations(annotatedLogin.orElse(rawLogin), annotations);
+      var history = fromAnnotations(annotatedLogin.orElse(rawLogin), annotations, _ -> true, now);
       // Some clients treat a trailing newline as part of the password, and others do not.
       return history.withNewLogin(rawLogin, now).withNewLogin(login, now);
     });
   }
 
-  private static LoginHistory fromAnnotations(String login, Map<String, String> annotations) {
-    var changedAt = parseChangedAt(annotations);
+  private static LoginHistory fromAnnotations(
+      String login, Map<String, String> annotations, Predicate<String> isOwn, Instant now) {
+    var changedAt = Collections.min(List.of(parseChangedAt(annotations), now));
     var previous =
         new TreeMap<>(
             SubtreeOwnership.parseExpiries(annotations.getOrDefault(FORMER_LOGINS_ANNOTATION, "")));
@@ -103,7 +159,10 @@ record LoginHistory(String current, Instant changedAt, SortedMap<String, Instant
         .filter(digest -> !digest.isEmpty())
         .ifPresent(digest ->
             previous.put("digest:" + digest, changedAt.plus(SubtreeOwnership.GRACE_PERIOD)));
-    return new LoginHistory(login, changedAt, previous);
+    previous.keySet().removeIf(isOwn.negate());
+    var latest = now.plus(SubtreeOwnership.GRACE_PERIOD);
+    previous.replaceAll((_, end) -> end.isAfter(latest) ? latest : end);
+    return new LoginHistory(login, changedAt, previous, subjectSuffix(annotations));
   }
 
   /** Returns the epoch if the annotation is missing or invalid. */
@@ -123,13 +182,13 @@ record LoginHistory(String current, Instant changedAt, SortedMap<String, Instant
     var all = new TreeMap<>(previous);
     all.put(current, now.plus(SubtreeOwnership.GRACE_PERIOD));
     all.remove(login);
-    return new LoginHistory(login, now, all);
+    return new LoginHistory(login, now, all, subjectSuffix);
   }
 
   LoginHistory withoutExpired(Instant now) {
     var unexpired = new TreeMap<>(previous);
     unexpired.values().removeIf(end -> !end.isAfter(now));
-    return new LoginHistory(current, changedAt, unexpired);
+    return new LoginHistory(current, changedAt, unexpired, subjectSuffix);
   }
 
   /** Returns when the last previous login expires; empty if there is none. */
@@ -156,10 +215,12 @@ record LoginHistory(String current, Instant changedAt, SortedMap<String, Instant
     var ids = new TreeSet<>(previous.keySet());
     ids.add(current);
     next.ifPresent(ids::add);
+    // After a revocation, an unknown login may be a revoked one that a restore has brought back.
     boolean isSettled =
-        next.isEmpty()
-            && previous.isEmpty()
-            && changedAt.plus(SubtreeOwnership.GRACE_PERIOD).isBefore(now);
+        !subjectSuffix.isEmpty()
+            || (next.isEmpty()
+                && previous.isEmpty()
+                && changedAt.plus(SubtreeOwnership.GRACE_PERIOD).isBefore(now));
     return new UserIdentity(name, current, ids, isSettled);
   }
 
@@ -168,6 +229,9 @@ record LoginHistory(String current, Instant changedAt, SortedMap<String, Instant
     annotations.put(LOGIN_ANNOTATION, current);
     annotations.put(CHANGED_AT_ANNOTATION, changedAt.toString());
     annotations.put(FORMER_LOGINS_ANNOTATION, SubtreeOwnership.formatExpiries(previous));
+    if (!subjectSuffix.isEmpty()) {
+      annotations.put(SUFFIX_ANNOTATION, subjectSuffix);
+    }
     return annotations;
   }
 }

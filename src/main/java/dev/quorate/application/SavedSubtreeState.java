@@ -12,15 +12,23 @@ import java.util.TreeSet;
  * change of owner or permissions continues after the operator restarts.
  *
  * @param granted the names of the users to whom the operator has granted permissions
+ * @param formerUsers see {@link dev.quorate.application.tree.AclPolicy.OtherUsers}
  * @param rootOrigin whether the root znode was created or adopted; empty if it was not saved
  */
 record SavedSubtreeState(
-    SubtreeOwnership ownership, SortedSet<String> granted, Optional<RootZnodeOrigin> rootOrigin) {
+    SubtreeOwnership ownership,
+    SortedSet<String> granted,
+    SortedSet<String> formerUsers,
+    Optional<RootZnodeOrigin> rootOrigin) {
   static final SavedSubtreeState NONE =
       new SavedSubtreeState(
-          SubtreeOwnership.UNKNOWN, Collections.emptySortedSet(), Optional.empty());
+          SubtreeOwnership.UNKNOWN,
+          Collections.emptySortedSet(),
+          Collections.emptySortedSet(),
+          Optional.empty());
 
   SavedSubtreeState {
     granted = Collections.unmodifiableSortedSet(new TreeSet<>(granted));
+    formerUsers = Collections.unmodifiableSortedSet(new TreeSet<>(formerUsers));
   }
 }

@@ -6,11 +6,13 @@ import dev.quorate.application.tree.DesiredSubtree;
 import dev.quorate.application.tree.RootZnodeOrigin;
 import dev.quorate.application.tree.SubtreeOwnership;
 import dev.quorate.application.tree.SubtreeProvisioner;
-import dev.quorate.application.tree.TreeWalkResult;
 import dev.quorate.application.tree.TreeWalkScheduler;
+import dev.quorate.application.tree.UngrantedEntries;
+import dev.quorate.application.tree.UserIdentities;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
+import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.Reason;
 import dev.quorate.runtime.resource.ConditionValue;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
@@ -21,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeSet;
@@ -65,6 +68,10 @@ record SubtreeSynchronizer(
           "spec.owner is not set, so the existing ACLs are kept; set spec.owner to let the"
               + " operator manage them");
 
+  static final ConditionValue CHECKING_ACLS =
+      ConditionValue.ofFalse(
+          Reason.WAITING_FOR_CLUSTER, "the operator is checking the ACLs of the znodes");
+
   /**
    * The result of synchronizing a subtree.
    *
@@ -72,20 +79,23 @@ record SubtreeSynchronizer(
    * @param isProvisioned whether the path is provisioned, so that applications may be using it
    * @param isPremature whether a referenced user has not been reconciled yet, so that the result
    *     may change shortly
+   * @param events the warning about ACL entries that the spec does not grant, if they are new
    */
   record Result(
       ConditionValue ready,
       Optional<ConditionValue> protection,
       boolean isProvisioned,
       boolean isPremature,
-      Duration requeueDelay) {
+      Duration requeueDelay,
+      List<ClusterEvent> events) {
     static Result rejected(ConditionValue condition, boolean isProvisioned) {
       return new Result(
           condition,
           Optional.empty(),
           isProvisioned,
           false,
-          ResourceRequeueDelays.forCondition(condition));
+          ResourceRequeueDelays.forCondition(condition),
+          List.of());
     }
   }
 
@@ -125,8 +135,10 @@ record SubtreeSynchronizer(
     var configMap = configMaps.read(znode);
     var releasedState = index.findReleasedState(znode);
     boolean isSaved = configMap.isForPath(path);
-    // The ConfigMap is in the resource's namespace, where it may have been written by hand.
-    boolean isPathAllowed = ZnodePath.isAllowed(znode, ensemble.ensemble().names().namespace());
+    // A tenant can write both the ConfigMap and the status.
+    boolean isPathAllowed =
+        ZnodePath.isAllowed(znode, ensemble.ensemble().names().namespace())
+            && !CompetingZnodes.of(znode, ensemble, index).isOverridden();
     return new ReconcileState(
         znode,
         ensemble,
@@ -147,7 +159,12 @@ record SubtreeSynchronizer(
       case ZnodeSpecResolver.Result.Rejected(ConditionValue condition) -> reject(state, condition);
       case ZnodeSpecResolver.Result.UserPending(ConditionValue condition) ->
           new Result(
-              condition, Optional.empty(), state.isProvisioned(), true, ResourceRequeueDelays.SOON);
+              condition,
+              Optional.empty(),
+              state.isProvisioned(),
+              true,
+              ResourceRequeueDelays.SOON,
+              List.of());
       case ZnodeSpecResolver.Result.Resolved(DesiredSubtree tree) -> provision(state, tree);
     };
   }
@@ -165,7 +182,9 @@ record SubtreeSynchronizer(
       saveState(state, desired, state.rootOrigin(), false);
     }
     try (var session = sessionFactory.apply(state.ensemble())) {
-      var provisioner = newProvisioner(session, state);
+      var provisioner = newProvisioner(session, state, desired);
+      var atRoot =
+          state.isProvisioned() ? provisioner.findUngrantedEntries(desired) : UngrantedEntries.NONE;
       var result =
           state.rootOrigin().isPresent()
               ? provisioner.provision(desired, state.rootOrigin().get())
@@ -196,26 +215,47 @@ record SubtreeSynchronizer(
                   origin == RootZnodeOrigin.FOUND
                       ? ADOPTED_ROOT_CHECK_INTERVAL
                       : ResourceRequeueDelays.STEADY_STATE,
-                  ResourceRequeueDelays.until(walkStatus.nextWalkTime(), state.now())));
+                  ResourceRequeueDelays.until(walkStatus.nextWalkTime(), state.now())),
+              reportUngranted(state, tree, atRoot, walkStatus));
         }
       };
     }
   }
 
-  private SubtreeProvisioner newProvisioner(TreeSession session, ReconcileState state) {
+  private List<ClusterEvent> reportUngranted(
+      ReconcileState state,
+      DesiredSubtree tree,
+      UngrantedEntries atRoot,
+      TreeWalkScheduler.WalkStatus walkStatus) {
+    var found =
+        walkStatus.lastResult().map(walk -> atRoot.plus(walk.ungranted().found())).orElse(atRoot);
+    var text =
+        "ACLs contained identities that the spec does not name: "
+            + found.describe()
+            + (tree.aclPolicy().otherUsers().areRemoved()
+                ? "; the operator removes the entries of ZookeeperUsers"
+                : "");
+    return index.putUngranted(state.id(), found.paths().keySet())
+        ? List.of(ClusterEvent.of(Reason.UNGRANTED_ACCESS, text))
+        : List.of();
+  }
+
+  private UserIdentities users(ReconcileState state, DesiredSubtree tree) {
+    return index.usersOf(state.cluster(), state.ensemble(), tree.aclPolicy()::admits);
+  }
+
+  private SubtreeProvisioner newProvisioner(
+      TreeSession session, ReconcileState state, DesiredSubtree tree) {
     return new SubtreeProvisioner(
         session,
-        index.usersOf(state.cluster()),
+        users(state, tree),
         name -> index.isPermanentlyDeleted(name, state.now()),
         state.now());
   }
 
   private TreeWalkScheduler.WalkStatus scheduleWalk(ReconcileState state, DesiredSubtree tree) {
     return scheduler.scheduleIfDue(
-        state.id(),
-        tree,
-        index.usersOf(state.cluster()),
-        () -> sessionFactory.apply(state.ensemble()));
+        state.id(), tree, users(state, tree), () -> sessionFactory.apply(state.ensemble()));
   }
 
   /**
@@ -226,21 +266,28 @@ record SubtreeSynchronizer(
     return reject(loadState(znode, ensemble), condition);
   }
 
-  /** A resource that never had access must not delay the password rotation of users it names. */
+  /** A resource without access must not delay the password rotation of users it names. */
   void recordAccessDenied(ZookeeperZnode znode) {
-    if (!CompetingZnodes.wasProvisioned(znode)) {
-      index.putSubtree(ResourceID.fromResource(znode), SubtreeEntry.NONE);
-    }
+    scheduler.stop(ResourceID.fromResource(znode));
+    index.putSubtree(ResourceID.fromResource(znode), SubtreeEntry.NONE);
+  }
+
+  private Result rejectUnprovisioned(ReconcileState state, ConditionValue condition) {
+    scheduler.stop(state.id());
+    index.putSubtree(state.id(), SubtreeEntry.NONE);
+    return Result.rejected(condition, false);
   }
 
   private Result reject(ReconcileState state, ConditionValue condition) {
     if (!state.isProvisioned()) {
-      index.putSubtree(state.id(), SubtreeEntry.NONE);
-      return Result.rejected(condition, false);
+      return rejectUnprovisioned(state, condition);
     }
     var tree = newResolver(state).resolveFromSavedState(state.now());
     try (var session = sessionFactory.apply(state.ensemble())) {
-      newProvisioner(session, state).updateAncestorAcls(tree);
+      if (tree.isCrossNamespace() && SubtreeProvisioner.hasUnmanagedRoot(session, tree.path())) {
+        return rejectUnprovisioned(state, condition);
+      }
+      newProvisioner(session, state, tree).updateAncestorAcls(tree);
     } catch (RequestFailedException _) {
       // The next walk retries the update. The reason for the rejection still applies.
       return Result.rejected(condition, true);
@@ -254,7 +301,8 @@ record SubtreeSynchronizer(
         false,
         ResourceRequeueDelays.min(
             ResourceRequeueDelays.forCondition(condition),
-            ResourceRequeueDelays.until(walkStatus.nextWalkTime(), state.now())));
+            ResourceRequeueDelays.until(walkStatus.nextWalkTime(), state.now())),
+        reportUngranted(state, tree, UngrantedEntries.NONE, walkStatus));
   }
 
   /**
@@ -278,7 +326,12 @@ record SubtreeSynchronizer(
     }
     var subtreeOwnership =
         areAclsCurrent ? tree.ownership().withoutExpiredOwners(state.now()) : tree.ownership();
-    var savedState = new SavedSubtreeState(subtreeOwnership, granted, origin);
+    var savedState =
+        new SavedSubtreeState(
+            subtreeOwnership,
+            granted,
+            new TreeSet<>(tree.aclPolicy().otherUsers().former()),
+            origin);
     configMaps.write(state.znode(), tree.path(), savedState, state.ensemble(), state.configMap());
     return savedState;
   }
@@ -328,7 +381,7 @@ record SubtreeSynchronizer(
     }
     return walkStatus
         .lastResult()
-        .map(TreeWalkResult::protectedCondition)
+        .map(walk -> walk.isOutdatedFor(tree) ? CHECKING_ACLS : walk.protectedCondition())
         .or(() ->
             walkStatus
                 .failure()

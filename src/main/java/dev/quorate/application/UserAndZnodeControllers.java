@@ -70,6 +70,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
                 lookup,
                 new UserSecretWriter(
                     client, index, logins, dependencies.passwordGenerator(), clock),
+                new CredentialRevoker(client, logins),
                 index,
                 statusReporter,
                 clock),
@@ -95,6 +96,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
         new UserZnodeIndex.Controllers(
             () -> znodes.resources().toList(),
             znodes::isOpen,
+            users::resources,
             this::userExists,
             users::requestReconcile,
             znodes::requestReconcile));
@@ -134,9 +136,23 @@ public final class UserAndZnodeControllers implements AutoCloseable {
     index.znodesOf(cluster).map(ResourceID::fromResource).forEach(znodes::requestReconcile);
   }
 
+  private void checkRestoredAcls(ResourceID cluster, String path) {
+    index
+        .znodesOf(cluster)
+        .filter(znode -> ZnodePath.overlaps(ZnodePath.of(znode), path))
+        .map(ResourceID::fromResource)
+        .forEach(znode -> {
+          scheduler.forceWalk(znode);
+          requeueZnode(znode);
+        });
+  }
+
   /** Starts the controllers as soon as their CRDs are installed. Does not block. */
   public void start() {
-    loops.startWhenCrdsExist(() -> ensembles.addListener(this::requeueResourcesOf));
+    loops.startWhenCrdsExist(() -> {
+      ensembles.addListener(this::requeueResourcesOf);
+      ensembles.addRestoreListener(this::checkRestoredAcls);
+    });
     loginRemover.start();
   }
 

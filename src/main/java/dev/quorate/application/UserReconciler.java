@@ -3,11 +3,13 @@ package dev.quorate.application;
 import dev.quorate.api.BindingStatus;
 import dev.quorate.api.UserType;
 import dev.quorate.api.ZookeeperUser;
+import dev.quorate.api.ZookeeperUserSpec;
 import dev.quorate.api.ZookeeperUserStatus;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.AuthSettings;
+import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.runtime.resource.ConditionValue;
@@ -44,6 +46,7 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
 
   private final EnsembleLookup ensembles;
   private final UserSecretWriter secrets;
+  private final CredentialRevoker revoker;
   private final UserZnodeIndex index;
   private final StatusReporter statusReporter;
   private final InstantSource clock;
@@ -51,11 +54,13 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
   UserReconciler(
       EnsembleLookup ensembles,
       UserSecretWriter secrets,
+      CredentialRevoker revoker,
       UserZnodeIndex index,
       StatusReporter statusReporter,
       InstantSource clock) {
     this.ensembles = ensembles;
     this.secrets = secrets;
+    this.revoker = revoker;
     this.index = index;
     this.statusReporter = statusReporter;
     this.clock = clock;
@@ -67,6 +72,31 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
     if (user.isMarkedForDeletion()) {
       return UpdateControl.noUpdate();
     }
+    try {
+      return reconcileExisting(user, context);
+    } catch (RuntimeException e) {
+      // A user whose Secret cannot be written must not keep the ZookeeperZnodes of others waiting.
+      findClusterId(user)
+          .ifPresent(cluster -> index.putUserIfAbsent(ResourceID.fromResource(user), cluster));
+      throw e;
+    }
+  }
+
+  private static Optional<ResourceID> findClusterId(ZookeeperUser user) {
+    return Optional.ofNullable(user.getSpec())
+        .map(ZookeeperUserSpec::clusterRef)
+        .filter(reference -> reference.name() != null)
+        .map(reference -> EnsembleLookup.clusterId(user, reference));
+  }
+
+  private UpdateControl<ZookeeperUser> reconcileExisting(
+      ZookeeperUser user, Context<ZookeeperUser> context) {
+    var cached =
+        Optional.ofNullable(user.getSpec())
+            .flatMap(spec -> ensembles.findCached(user, spec.clusterRef()));
+    // A revocation does not depend on the rest of the spec being valid.
+    boolean isRevocationWaiting =
+        cached.map(found -> revoker.startIfRequested(user, found)).orElse(false);
     var violation = validateSpec(user);
     if (violation.isPresent()) {
       return report(user, Optional.empty(), violation.get(), context);
@@ -74,7 +104,7 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
     return switch (ensembles.find(user, user.getSpec().clusterRef())) {
       case EnsembleLookup.Result.Found(CachedEnsemble ensemble) ->
           provideSecret(user, ensemble, context);
-      case EnsembleLookup.Result.Paused _ when isReady(user) ->
+      case EnsembleLookup.Result.Paused _ when isReady(user) && !isRevocationWaiting ->
           UpdateControl.<ZookeeperUser>noUpdate()
               .rescheduleAfter(ResourceRequeueDelays.STEADY_STATE);
       case EnsembleLookup.Result.NotReady _ when shouldKeepStatus(user) ->
@@ -82,8 +112,10 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
               .rescheduleAfter(ResourceRequeueDelays.WHILE_WAITING);
       case EnsembleLookup.Result.Paused(ConditionValue blocker) ->
           report(user, Optional.empty(), blocker, context);
-      case EnsembleLookup.Result.NotReady(ConditionValue blocker) ->
-          report(user, Optional.empty(), blocker, context);
+      case EnsembleLookup.Result.NotReady(ConditionValue blocker) -> {
+        cached.ifPresent(unformed -> secrets.registerEarly(user, unformed));
+        yield report(user, Optional.empty(), blocker, context);
+      }
       case EnsembleLookup.Result.Denied(ConditionValue blocker) ->
           report(user, Optional.empty(), blocker, context);
       case EnsembleLookup.Result.NotFound(ConditionValue blocker) ->
@@ -149,23 +181,17 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
       case UserSecretWriter.Result.Written(
               IssuedCredentials credentials,
               ConditionValue condition,
-              boolean isRotated) -> {
+              List<ClusterEvent> events) -> {
         recordIdentity(user, Optional.of(credentials.userIdentity()));
-        if (isRotated) {
-          statusReporter
-              .events()
-              .publish(user, List.of(credentials.rotationEvent(OwnedObjectMetadata.name(user))));
-        }
+        statusReporter.events().publish(user, events);
         yield report(user, Optional.of(credentials), condition, context);
       }
     };
   }
 
   private void recordIdentity(ZookeeperUser user, Optional<UserIdentity> userIdentity) {
-    index.putUser(
-        ResourceID.fromResource(user),
-        EnsembleLookup.clusterId(user, user.getSpec().clusterRef()),
-        userIdentity);
+    findClusterId(user)
+        .ifPresent(cluster -> index.putUser(ResourceID.fromResource(user), cluster, userIdentity));
   }
 
   private static Optional<ConditionValue> checkTlsCompatibility(
@@ -213,11 +239,12 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
       Optional<IssuedCredentials> credentials,
       ConditionValue condition,
       Context<ZookeeperUser> context) {
-    var identity =
-        credentials.map(IssuedCredentials::userIdentity).or(() -> previousIdentity(user));
-    if (credentials.isEmpty() && user.getSpec() != null && user.getSpec().clusterRef() != null) {
+    var identity = credentials.map(IssuedCredentials::userIdentity);
+    if (credentials.isEmpty()) {
       // Existing credentials stay valid even if the resource has a problem.
-      recordIdentity(user, identity);
+      var stored = previousIdentity(user);
+      recordIdentity(user, stored.confirmed());
+      identity = stored.claimed().filter(claimed -> !claimed.isRevoked());
     }
     var notAfter =
         credentials.isPresent()
@@ -226,22 +253,42 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
     updateStatus(user, identity, notAfter, condition, context);
     // No informer watches the user's own password Secret.
     boolean readsSecret = user.getSpec() != null && user.getSpec().passwordSecretName() != null;
-    var delay = ResourceRequeueDelays.forCondition(condition);
+    var delay =
+        isNewSaslProblem(user, condition)
+            ? ResourceRequeueDelays.SOON
+            : ResourceRequeueDelays.forCondition(condition);
     return UpdateControl.<ZookeeperUser>noUpdate()
         .rescheduleAfter(
             readsSecret ? ResourceRequeueDelays.min(delay, PASSWORD_POLL_INTERVAL) : delay);
+  }
+
+  /** Members usually get a password within seconds, and no event reports that they have it. */
+  private boolean isNewSaslProblem(ZookeeperUser user, ConditionValue condition) {
+    if (condition.isTrue() || user.getSpec() == null || user.getSpec().type() != UserType.SASL) {
+      return false;
+    }
+    var now = clock.instant();
+    var previous = user.getStatus() == null ? null : user.getStatus().conditions();
+    var since =
+        new StatusConditions(previous, 0, now)
+            .toCondition(StatusConditions.READY, condition)
+            .lastTransitionTime();
+    return since.compareTo(now.minus(ResourceRequeueDelays.WHILE_WAITING).toString()) > 0
+        && since.compareTo(now.plusSeconds(1).toString()) < 0;
   }
 
   /**
    * Anyone who can write Secrets in the user's namespace can claim a login. That claim counts only
    * if the namespace has access to the ensemble, or had access when the login was issued.
    */
-  private Optional<UserIdentity> previousIdentity(ZookeeperUser user) {
+  private UserSecretWriter.StoredIdentity previousIdentity(ZookeeperUser user) {
     boolean wasIssued = user.getStatus() != null && user.getStatus().identity() != null;
     boolean isDenied =
         user.getSpec() != null
             && ensembles.findAccessDenial(user, user.getSpec().clusterRef()).isPresent();
-    return isDenied && !wasIssued ? Optional.empty() : secrets.findIdentity(user);
+    return isDenied && !wasIssued
+        ? UserSecretWriter.StoredIdentity.NONE
+        : secrets.findIdentity(user, findClusterId(user).flatMap(ensembles.ensembles()::find));
   }
 
   /**

@@ -3,13 +3,14 @@ package dev.quorate.application;
 import dev.quorate.api.UserType;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperUserStatus;
+import dev.quorate.application.sasl.PublishedSecret;
 import dev.quorate.application.sasl.SaslCredentials;
 import dev.quorate.application.sasl.SaslLogins;
 import dev.quorate.application.sasl.SaslUserSpec;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.desired.ConnectionDetails;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
-import dev.quorate.ensemble.lookup.EnsembleLookup;
+import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceKeys;
@@ -33,6 +34,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -45,10 +48,22 @@ final class UserSecretWriter {
   private static final List<String> CHROOT_DEPENDENT_KEYS =
       List.of("client.properties", "connectString", "ZOOKEEPER", ConnectionDetails.CHROOT);
 
+  private static final List<String> TLS_KEYS =
+      List.of("client.properties", "connectString", "endpoint", "outsideHosts");
+
   private static final String NO_CHROOT_MESSAGE =
       "the Secret contains the credentials and ZOOKEEPER_HOSTS; connectString, ZOOKEEPER"
           + " and client.properties need a chroot path, so create a ZookeeperZnode with this user"
           + " as spec.owner to get them";
+
+  private static final ConditionValue REVOKING =
+      ConditionValue.ofFalse(
+          Reason.REVOKING,
+          "the Secret has new credentials; the operator is removing the revoked ones from the ACLs");
+  private static final ClusterEvent REVOKED =
+      ClusterEvent.of(
+          Reason.CREDENTIALS_REVOKED,
+          "the previous credentials are in no ACL that the operator manages; connections that logged in with SASL stay open until the members restart");
 
   /**
    * How long a new user waits for its ZookeeperZnode. Both are often applied together, the user
@@ -75,9 +90,10 @@ final class UserSecretWriter {
     /**
      * The Secret contains the credentials.
      *
-     * @param isRotated whether they have just replaced other credentials
+     * @param events the rotation or revocation that has just finished
      */
-    record Written(IssuedCredentials credentials, ConditionValue condition, boolean isRotated)
+    record Written(
+        IssuedCredentials credentials, ConditionValue condition, List<ClusterEvent> events)
         implements Result {}
 
     /** The Secret will be written when the chroot path is known and the ACLs contain the login. */
@@ -107,9 +123,7 @@ final class UserSecretWriter {
   }
 
   Result provide(ZookeeperUser user, CachedEnsemble ensemble) {
-    var existing =
-        Optional.ofNullable(
-            readSecret(user.getMetadata().getNamespace(), OwnedObjectMetadata.name(user)));
+    var existing = read(client, user);
     if (existing
         .filter(secret -> !OwnedObjectMetadata.belongsTo(secret, user, Labels.USER))
         .isPresent()) {
@@ -124,7 +138,11 @@ final class UserSecretWriter {
       var id = ResourceID.fromResource(user);
       var sasl =
           user.getSpec().type() == UserType.SASL
-              ? Optional.of(saslLogins.provide(user, ensemble, data(existing)))
+              ? Optional.of(
+                  saslLogins.provide(
+                      user,
+                      ensemble,
+                      existing.map(PublishedSecret::of).orElse(PublishedSecret.ABSENT)))
               : Optional.<SaslCredentials>empty();
       var issued = issue(user, existing, ensemble, sasl);
       var credentials = sasl.map(issued::withProgressOf).orElse(issued);
@@ -137,16 +155,14 @@ final class UserSecretWriter {
         }
       }
       pending.remove(id);
-      var data = secretData(user, existing, ensemble, credentials);
-      write(user, existing, data, credentials.annotations());
-      saslLogins.removeUnused(
+      var written = publish(user, existing, ensemble, credentials);
+      saslLogins.retireUnused(
+          user,
           ensemble,
-          (owner, name) ->
-              owner.equals(EnsembleLookup.format(id))
-                  && !credentials.userIdentity().logins().contains(UserIdentity.saslLogin(name))
-                  && sasl.filter(desired -> desired.aclName().equals(name)).isEmpty());
-      return new Result.Written(
-          credentials, readyCondition(credentials, id, data), credentials.replaces(data(existing)));
+          name ->
+              credentials.userIdentity().logins().contains(UserIdentity.saslLogin(name))
+                  || sasl.filter(desired -> desired.aclName().equals(name)).isPresent());
+      return written;
     } catch (SaslUserSpec.RejectedException e) {
       return new Result.Rejected(e.condition());
     } catch (GeneralSecurityException e) {
@@ -155,6 +171,45 @@ final class UserSecretWriter {
               Reason.WAITING_FOR_CLUSTER,
               "cannot issue the client certificate because the CA Secret %s cannot be read: %s"
                   .formatted(ensemble.ensemble().names().caSecret(), e.getMessage())));
+    }
+  }
+
+  private Result publish(
+      ZookeeperUser user,
+      Optional<Secret> existing,
+      CachedEnsemble ensemble,
+      IssuedCredentials credentials) {
+    var events = new ArrayList<ClusterEvent>();
+    if (credentials.replaces(data(existing))) {
+      events.add(credentials.rotationEvent(OwnedObjectMetadata.name(user)));
+    }
+    var revocation = CredentialRevoker.Progress.of(user, existing);
+    if (revocation.isRunning() && index.haveAclsOnly(user, credentials.userIdentity())) {
+      revocation = revocation.complete();
+      events.add(REVOKED);
+    }
+    var data = secretData(user, existing, ensemble, credentials);
+    var annotations = new TreeMap<>(credentials.annotations());
+    annotations.putAll(revocation.toAnnotations());
+    write(user, existing, data, annotations);
+    return new Result.Written(
+        credentials,
+        revocation.isRunning() ? REVOKING : readyCondition(credentials, user, data),
+        events);
+  }
+
+  /**
+   * Registers the login of a Sasl user with an ensemble that has not formed yet. Applications of a
+   * recreated ensemble connect as soon as it serves, and do not retry a failed login.
+   */
+  void registerEarly(ZookeeperUser user, CachedEnsemble ensemble) {
+    var secret = readOwned(client, user);
+    try {
+      if (user.getSpec().type() == UserType.SASL && secret.isPresent()) {
+        saslLogins.register(user, ensemble, PublishedSecret.of(secret.get()));
+      }
+    } catch (SaslUserSpec.RejectedException _) {
+      // The status reports the problem when the ensemble has formed.
     }
   }
 
@@ -172,13 +227,33 @@ final class UserSecretWriter {
     return data;
   }
 
-  /** Returns the identity in the user's existing Secret; empty if no credentials were issued. */
-  Optional<UserIdentity> findIdentity(ZookeeperUser user) {
-    return Optional.ofNullable(
-            readSecret(user.getMetadata().getNamespace(), OwnedObjectMetadata.name(user)))
-        .filter(secret -> OwnedObjectMetadata.belongsTo(secret, user, Labels.USER))
-        .flatMap(secret ->
-            issue(user).findIdentity(toCurrentSecret(Optional.of(secret)), clock.instant()));
+  /**
+   * The identity in a user's existing Secret.
+   *
+   * @param claimed includes SASL logins that the members' Secret does not confirm; only for display
+   * @param confirmed the identity for ACLs
+   */
+  record StoredIdentity(Optional<UserIdentity> claimed, Optional<UserIdentity> confirmed) {
+    static final StoredIdentity NONE = new StoredIdentity(Optional.empty(), Optional.empty());
+  }
+
+  StoredIdentity findIdentity(ZookeeperUser user, Optional<CachedEnsemble> ensemble) {
+    var secret = readOwned(client, user);
+    Function<Predicate<String>, Optional<UserIdentity>> identity =
+        ownsSaslLogin ->
+            secret.flatMap(found ->
+                issue(user)
+                    .findIdentity(
+                        toCurrentSecret(
+                            user,
+                            data(secret),
+                            found.getMetadata().getAnnotations(),
+                            ownsSaslLogin),
+                        clock.instant()));
+    return new StoredIdentity(
+        identity.apply(_ -> true),
+        identity.apply(
+            ensemble.map(cached -> saslLogins.loginsOf(user, cached)).orElse(_ -> false)));
   }
 
   /**
@@ -209,9 +284,15 @@ final class UserSecretWriter {
         UserIdentity.nameOf(ResourceID.fromResource(user)), passwordGenerator);
   }
 
-  private static CredentialIssuer.CurrentSecret toCurrentSecret(Optional<Secret> secret) {
+  private CredentialIssuer.CurrentSecret toCurrentSecret(
+      ZookeeperUser user,
+      Map<String, String> data,
+      Map<String, String> annotations,
+      Predicate<String> ownsSaslLogin) {
     return new CredentialIssuer.CurrentSecret(
-        data(secret), secret.map(s -> s.getMetadata().getAnnotations()).orElseGet(Map::of));
+        data,
+        LoginHistory.withOwnLoginsOnly(
+            issue(user).name(), annotations, ownsSaslLogin, clock.instant()));
   }
 
   private IssuedCredentials issue(
@@ -228,14 +309,18 @@ final class UserSecretWriter {
                 sasl.isEmpty()
                     && UserIdentity.typeOf(l.userIdentity().currentLogin())
                         == user.getSpec().type());
+    var ownsSaslLogin = saslLogins.loginsOf(user, ensemble);
     var current =
         secret.isPresent()
-            ? toCurrentSecret(secret)
+            ? toCurrentSecret(
+                user, data(secret), secret.get().getMetadata().getAnnotations(), ownsSaslLogin)
             : earlier
                 .map(credentials ->
                     new CredentialIssuer.CurrentSecret(
                         credentials.data(), credentials.annotations()))
-                .orElseGet(() -> stateOfLostSecret(user));
+                .orElseGet(() ->
+                    toCurrentSecret(
+                        user, Map.of(), annotationsOfLostSecret(user, ensemble), ownsSaslLogin));
     return issue(user)
         .issue(
             new CredentialIssuer.Request(
@@ -248,25 +333,35 @@ final class UserSecretWriter {
             clock.instant());
   }
 
-  /** Reconstructs the annotations of a deleted Secret, whose login applications may still use. */
-  private CredentialIssuer.CurrentSecret stateOfLostSecret(ZookeeperUser user) {
+  /**
+   * Reconstructs the annotations of a deleted Secret, whose login applications may still use. If
+   * the user requests a revocation, nothing shows whether that login is older than the request.
+   */
+  private Map<String, String> annotationsOfLostSecret(ZookeeperUser user, CachedEnsemble ensemble) {
+    if (!CredentialRevoker.request(user).isEmpty()) {
+      return LoginHistory.annotationsAfterRevocation();
+    }
     var id = ResourceID.fromResource(user);
-    var annotations =
-        Optional.ofNullable(user.getStatus())
-            .map(ZookeeperUserStatus::identity)
-            .map(reported ->
-                UserIdentity.typeOf(reported) != UserType.PASSWORD
-                    ? reported
-                    // After an operator restart the login is unknown. A random one stands in for
-                    // it, so that the status still reports its expiry.
-                    : index
-                        .identityOf(id)
-                        .map(UserIdentity::currentLogin)
-                        .orElseGet(() ->
-                            UserIdentity.passwordLogin(
-                                UserIdentity.nameOf(id), passwordGenerator.get())))
-            .map(LoginHistory::annotationsForLostSecret);
-    return new CredentialIssuer.CurrentSecret(Map.of(), annotations.orElseGet(Map::of));
+    var annotations = new TreeMap<String, String>();
+    if (new RevokedUsers(client, ensemble.ensemble()).contains(user)) {
+      annotations.putAll(LoginHistory.annotationsAfterRevocation());
+    }
+    Optional.ofNullable(user.getStatus())
+        .map(ZookeeperUserStatus::identity)
+        .map(reported ->
+            UserIdentity.typeOf(reported) != UserType.PASSWORD
+                ? reported
+                // After an operator restart the login is unknown. A random one stands in for
+                // it, so that the status still reports its expiry.
+                : index
+                    .identityOf(id)
+                    .map(UserIdentity::currentLogin)
+                    .orElseGet(() ->
+                        UserIdentity.passwordLogin(
+                            UserIdentity.nameOf(id), passwordGenerator.get())))
+        .map(LoginHistory::annotationsForLostSecret)
+        .ifPresent(annotations::putAll);
+    return annotations;
   }
 
   /**
@@ -297,12 +392,12 @@ final class UserSecretWriter {
   }
 
   private ConditionValue readyCondition(
-      IssuedCredentials credentials, ResourceID id, SortedMap<String, String> data) {
+      IssuedCredentials credentials, ZookeeperUser user, SortedMap<String, String> data) {
     if (!credentials.condition().isTrue()) {
       return credentials.condition();
     }
     var path = SecretData.decode(data, ConnectionDetails.CHROOT);
-    var otherPaths = new ArrayList<>(index.ownedPaths(id));
+    var otherPaths = new ArrayList<>(index.chrootCandidates(user, path));
     otherPaths.remove(path.orElse(""));
     var text =
         path.isEmpty()
@@ -333,22 +428,14 @@ final class UserSecretWriter {
       CachedEnsemble ensemble,
       IssuedCredentials credentials) {
     var currentChroot = SecretData.decode(data(existing), ConnectionDetails.CHROOT);
-    var ownedPaths = index.ownedPaths(ResourceID.fromResource(user));
+    var ownedPaths = index.chrootCandidates(user, currentChroot);
     var path =
         currentChroot
             .filter(ownedPaths::contains)
             .or(() -> ownedPaths.stream().findFirst())
             .or(() -> currentChroot);
     var login = credentials.userIdentity().currentLogin();
-    boolean hasCertificate =
-        UserIdentity.isCertificate(login)
-            || (UserIdentity.isSasl(login) && ensemble.requiresClientCertificate());
-    var entries =
-        hasCertificate
-            ? ConnectionDetails.tlsEntries(
-                ensemble.ensemble(), ensemble.topology(), path.orElse(""))
-            : ConnectionDetails.entriesWithoutCertificate(
-                ensemble.ensemble(), ensemble.topology(), path.orElse(""));
+    var entries = connectionEntries(login, ensemble, path.orElse(""));
     var details =
         UserIdentity.isSasl(login)
             ? ConnectionDetails.withSaslLogin(entries, ensemble.ensemble().auth())
@@ -361,6 +448,29 @@ final class UserSecretWriter {
     details.put("host", details.get("ZOOKEEPER_HOST"));
     details.put("port", details.get("ZOOKEEPER_CLIENT_PORT"));
     return new TreeMap<>(SecretData.encode(details));
+  }
+
+  /**
+   * A Sasl user has a certificate as soon as members accept one, and keeps the keys with the prefix
+   * {@code tls.} when TLS becomes required. Its applications can then switch in advance.
+   */
+  private static SortedMap<String, String> connectionEntries(
+      String login, CachedEnsemble cached, String chroot) {
+    var tls = ConnectionDetails.tlsEntries(cached.ensemble(), cached.topology(), chroot);
+    return switch (UserIdentity.typeOf(login)) {
+      case CERTIFICATE -> tls;
+      case PASSWORD ->
+          ConnectionDetails.entriesWithoutCertificate(cached.ensemble(), cached.topology(), chroot);
+      case SASL -> {
+        if (!cached.requiresClientCertificate()) {
+          yield ConnectionDetails.entries(cached.ensemble(), cached.topology(), chroot);
+        }
+        TLS_KEYS.stream()
+            .filter(tls::containsKey)
+            .forEach(key -> tls.put("tls." + key, tls.get(key)));
+        yield tls;
+      }
+    };
   }
 
   private void write(
@@ -390,6 +500,21 @@ final class UserSecretWriter {
 
   private static Map<String, String> data(Optional<Secret> secret) {
     return secret.map(Secret::getData).orElseGet(Map::of);
+  }
+
+  /** Returns the Secret with the name of the user's Secret, which may belong to something else. */
+  private static Optional<Secret> read(KubernetesClient client, ZookeeperUser user) {
+    return Optional.ofNullable(
+        client
+            .secrets()
+            .inNamespace(user.getMetadata().getNamespace())
+            .withName(OwnedObjectMetadata.name(user))
+            .get());
+  }
+
+  static Optional<Secret> readOwned(KubernetesClient client, ZookeeperUser user) {
+    return read(client, user)
+        .filter(secret -> OwnedObjectMetadata.belongsTo(secret, user, Labels.USER));
   }
 
   private Secret readSecret(String namespace, String name) {

@@ -4,6 +4,7 @@ import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.application.tree.UserIdentities;
 import dev.quorate.application.tree.UserIdentity;
+import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.Labels;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -13,7 +14,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -22,6 +25,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -42,15 +46,17 @@ final class UserZnodeIndex {
   private final Map<ResourceID, UserEntry> users = new ConcurrentHashMap<>();
   private final Map<ResourceID, SubtreeEntry> subtrees = new ConcurrentHashMap<>();
   private final Map<String, ReleasedPath> releasedPaths = new ConcurrentHashMap<>();
+  private final Map<ResourceID, Set<String>> reportedEntries = new ConcurrentHashMap<>();
   private final Map<String, Instant> missingSince = new ConcurrentHashMap<>();
   private volatile Controllers controllers =
-      new Controllers(List::of, () -> false, _ -> true, _ -> {}, _ -> {});
+      new Controllers(List::of, () -> false, Stream::empty, _ -> true, _ -> {}, _ -> {});
 
   /**
    * Access to the two controllers.
    *
    * @param znodes supplies the cached ZookeeperZnodes
    * @param isSynced whether the cache contains all ZookeeperZnodes
+   * @param users supplies the cached ZookeeperUsers
    * @param userExists whether a user exists
    * @param requeueUser requeues a user
    * @param requeueZnode requeues a ZookeeperZnode
@@ -58,6 +64,7 @@ final class UserZnodeIndex {
   record Controllers(
       Supplier<List<ZookeeperZnode>> znodes,
       BooleanSupplier isSynced,
+      Supplier<Stream<ZookeeperUser>> users,
       Predicate<ResourceID> userExists,
       Consumer<ResourceID> requeueUser,
       Consumer<ResourceID> requeueZnode) {}
@@ -125,6 +132,13 @@ final class UserZnodeIndex {
     }
   }
 
+  /** Records that a user has been reconciled, and keeps its identity if it has one. */
+  void putUserIfAbsent(ResourceID user, ResourceID cluster) {
+    if (users.putIfAbsent(user, new UserEntry(cluster, Optional.empty())) == null) {
+      requeueZnodesOf(user);
+    }
+  }
+
   private void requeueZnodesOf(ResourceID user) {
     znodesReferencing(user).map(ResourceID::fromResource).forEach(controllers.requeueZnode());
   }
@@ -140,22 +154,57 @@ final class UserZnodeIndex {
                     .isPresent());
   }
 
-  /** Returns all users that can log in to the ensemble. */
-  UserIdentities usersOf(ResourceID cluster) {
+  /**
+   * Returns the users of an ensemble.
+   *
+   * @param isGranted whether a user has permissions; only then does it count without being admitted
+   */
+  UserIdentities usersOf(ResourceID cluster, CachedEnsemble cached, Predicate<String> isGranted) {
+    var ensemble = cached.ensemble();
     var identities = new TreeMap<String, UserIdentity>();
     users.forEach((id, entry) -> {
-      if (entry.cluster().equals(cluster)) {
-        entry
-            .identity()
-            .ifPresent(userIdentity -> identities.put(UserIdentity.nameOf(id), userIdentity));
+      var name = UserIdentity.nameOf(id);
+      if (entry.cluster().equals(cluster)
+          && (ensemble.admitsNamespace(id.getNamespace().orElseThrow()) || isGranted.test(name))) {
+        entry.identity().ifPresent(userIdentity -> identities.put(name, userIdentity));
       }
     });
-    return new UserIdentities(identities);
+    var existing =
+        controllers
+            .users()
+            .get()
+            .filter(user -> ensemble.admitsNamespace(user.getMetadata().getNamespace()))
+            .map(user -> UserIdentity.nameOf(ResourceID.fromResource(user)))
+            .collect(Collectors.toSet());
+    var saslOwners = new TreeMap<>(cached.sasl().loginOwners());
+    saslOwners.replaceAll((_, owner) -> owner.replaceFirst("(.*)/(.*)", "$2.$1"));
+    return new UserIdentities(
+        identities,
+        existing,
+        saslOwners,
+        ensemble.auth().sasl().isPresent() && ensemble.auth().kerberos().isEmpty());
   }
 
-  /** Returns whether the user exists but has not been reconciled yet. */
-  boolean isAwaitingReconcile(ResourceID user) {
-    return !users.containsKey(user) && controllers.userExists().test(user);
+  /**
+   * Returns whether a user that has not been reconciled yet may get credentials for the cluster.
+   */
+  boolean isAwaitingReconcile(ResourceID user, ResourceID cluster) {
+    return !users.containsKey(user)
+        && controllers.userExists().test(user)
+        && controllers
+            .users()
+            .get()
+            .filter(resource -> ResourceID.fromResource(resource).equals(user))
+            .allMatch(resource ->
+                !resource.isMarkedForDeletion()
+                    && resource.getSpec() != null
+                    && EnsembleLookup.refersTo(cluster, resource, resource.getSpec().clusterRef()));
+  }
+
+  /** Records the ungranted identities of a subtree, and returns whether any of them is new. */
+  boolean putUngranted(ResourceID znode, Set<String> identities) {
+    var previous = reportedEntries.put(znode, Set.copyOf(identities));
+    return !Objects.requireNonNullElse(previous, Set.<String>of()).containsAll(identities);
   }
 
   /** Returns the last recorded identity of the user. */
@@ -200,6 +249,7 @@ final class UserZnodeIndex {
    * happens when the resource is renamed.
    */
   void removeZnode(ResourceID znode, Instant now) {
+    reportedEntries.remove(znode);
     var subtree = subtrees.remove(znode);
     if (subtree != null && subtree.isProvisioned()) {
       releasedPaths
@@ -225,9 +275,23 @@ final class UserZnodeIndex {
         .map(released -> released.subtree().savedState());
   }
 
-  /** Returns the paths that the user owns, oldest first. */
-  List<String> ownedPaths(ResourceID user) {
-    return subtrees.values().stream()
+  /**
+   * Returns the paths that the user owns and may get as its chroot, oldest first. A different
+   * tenant could otherwise make the application write into a subtree that this tenant can read.
+   *
+   * @param current the chroot that the user already has
+   */
+  List<String> chrootCandidates(ZookeeperUser resource, Optional<String> current) {
+    var user = ResourceID.fromResource(resource);
+    var cluster = EnsembleLookup.clusterId(resource, resource.getSpec().clusterRef());
+    var trusted = List.of(user.getNamespace(), cluster.getNamespace());
+    return znodesOf(cluster)
+        .map(ResourceID::fromResource)
+        .flatMap(znode ->
+            Stream.ofNullable(subtrees.get(znode))
+                .filter(subtree ->
+                    trusted.contains(znode.getNamespace())
+                        || current.equals(Optional.of(subtree.path()))))
         .filter(subtree -> subtree.owner().filter(user::equals).isPresent())
         .sorted(Comparator.comparing(SubtreeEntry::created).thenComparing(SubtreeEntry::path))
         .map(SubtreeEntry::path)
@@ -267,6 +331,18 @@ final class UserZnodeIndex {
                         .isPresent());
       }
     };
+  }
+
+  /** Returns whether all ACLs that contain the user have exactly the logins of this identity. */
+  boolean haveAclsOnly(ZookeeperUser resource, UserIdentity identity) {
+    var cluster = EnsembleLookup.clusterId(resource, resource.getSpec().clusterRef());
+    return controllers.isSynced().getAsBoolean()
+        && subtreesOf(ResourceID.fromResource(resource), cluster)
+            .allMatch(subtree ->
+                subtree
+                    .filter(p ->
+                        !p.isProvisioned() || identity.equals(p.aclUsers().get(identity.name())))
+                    .isPresent());
   }
 
   private static boolean containsLogins(

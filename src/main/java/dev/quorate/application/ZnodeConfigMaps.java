@@ -16,6 +16,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -26,6 +28,7 @@ import java.util.stream.Collectors;
  */
 record ZnodeConfigMaps(KubernetesClient client) {
   private static final String GRANTED_ANNOTATION = Labels.GROUP + "/granted";
+  private static final String FORMER_USERS_ANNOTATION = Labels.GROUP + "/former-users";
   private static final String OWNER_ANNOTATION = Labels.GROUP + "/owner";
   private static final String FORMER_OWNERS_ANNOTATION = Labels.GROUP + "/former-owners";
   private static final String TOP_NODE_ANNOTATION = Labels.GROUP + "/top-node";
@@ -52,12 +55,16 @@ record ZnodeConfigMaps(KubernetesClient client) {
                   SubtreeOwnership.parse(
                       OwnedObjectMetadata.annotation(o, OWNER_ANNOTATION),
                       OwnedObjectMetadata.annotation(o, FORMER_OWNERS_ANNOTATION)),
-                  Arrays.stream(
-                          OwnedObjectMetadata.annotation(o, GRANTED_ANNOTATION).split(",", -1))
-                      .filter(name -> !name.isEmpty())
-                      .collect(Collectors.toCollection(TreeSet::new)),
+                  parseNames(o, GRANTED_ANNOTATION),
+                  parseNames(o, FORMER_USERS_ANNOTATION),
                   RootZnodeOrigin.parse(OwnedObjectMetadata.annotation(o, TOP_NODE_ANNOTATION))))
           .orElse(SavedSubtreeState.NONE);
+    }
+
+    private static SortedSet<String> parseNames(ConfigMap configMap, String annotation) {
+      return Arrays.stream(OwnedObjectMetadata.annotation(configMap, annotation).split(",", -1))
+          .filter(name -> !name.isEmpty())
+          .collect(Collectors.toCollection(TreeSet::new));
     }
 
     ConditionValue nameConflict(ZookeeperZnode znode) {
@@ -89,15 +96,19 @@ record ZnodeConfigMaps(KubernetesClient client) {
       CachedEnsemble ensemble,
       CurrentConfigMap current) {
     var annotations =
-        Map.of(
-            GRANTED_ANNOTATION,
-            String.join(",", savedState.granted()),
-            OWNER_ANNOTATION,
-            savedState.ownership().owner(),
-            FORMER_OWNERS_ANNOTATION,
-            savedState.ownership().formatPreviousOwners(),
-            TOP_NODE_ANNOTATION,
-            savedState.rootOrigin().map(RootZnodeOrigin::text).orElse(""));
+        new TreeMap<>(
+            Map.of(
+                GRANTED_ANNOTATION,
+                String.join(",", savedState.granted()),
+                OWNER_ANNOTATION,
+                savedState.ownership().owner(),
+                FORMER_OWNERS_ANNOTATION,
+                savedState.ownership().formatPreviousOwners(),
+                TOP_NODE_ANNOTATION,
+                savedState.rootOrigin().map(RootZnodeOrigin::text).orElse("")));
+    if (!savedState.formerUsers().isEmpty()) {
+      annotations.put(FORMER_USERS_ANNOTATION, String.join(",", savedState.formerUsers()));
+    }
     var metadata = OwnedObjectMetadata.metadata(znode, Labels.ZNODE, annotations);
     var data = ConnectionDetails.entries(ensemble.ensemble(), ensemble.topology(), path);
     boolean isUpToDate =

@@ -2,6 +2,7 @@ package dev.quorate.application;
 
 import dev.quorate.api.RetentionPolicy;
 import dev.quorate.api.ZookeeperZnode;
+import dev.quorate.application.tree.SubtreeProvisioner;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.Reason;
@@ -121,9 +122,10 @@ record ZnodeFinalizer(Function<CachedEnsemble, TreeSession> sessionFactory, User
         .formatted(znode.getMetadata().getName(), znode.getMetadata().getNamespace());
   }
 
-  private static boolean ownsItsPath(ZookeeperZnode znode, String clusterNamespace) {
+  private static boolean ownsItsPath(ZookeeperZnode znode, CompetingZnodes competitors) {
     return CompetingZnodes.wasProvisioned(znode)
-        && ZnodePath.validate(znode, clusterNamespace).isEmpty();
+        && !competitors.isOverridden()
+        && ZnodePath.validate(znode, competitors.clusterNamespace()).isEmpty();
   }
 
   private static boolean isDeliberate(ZookeeperZnode znode, KubernetesClient client) {
@@ -153,10 +155,13 @@ record ZnodeFinalizer(Function<CachedEnsemble, TreeSession> sessionFactory, User
       ZookeeperZnode znode, CachedEnsemble ensemble, KubernetesClient client) {
     var path = ZnodePath.of(znode);
     var competitors = CompetingZnodes.of(znode, ensemble, index);
-    if (!ownsItsPath(znode, competitors.clusterNamespace()) || competitors.hasSuccessor()) {
+    if (!ownsItsPath(znode, competitors) || competitors.hasSuccessor()) {
       return Optional.empty();
     }
     try (var session = sessionFactory.apply(ensemble)) {
+      if (competitors.isTenant(znode) && SubtreeProvisioner.hasUnmanagedRoot(session, path)) {
+        return Optional.empty();
+      }
       if (deletesData(znode) && isDeliberate(znode, client)) {
         var nested = competitors.findNestedZnode();
         if (nested.isPresent()) {

@@ -38,6 +38,10 @@ final class ZnodePath {
     return path.startsWith(ancestor + "/");
   }
 
+  static boolean overlaps(String first, String second) {
+    return first.equals(second) || isBelow(first, second) || isBelow(second, first);
+  }
+
   /**
    * Returns whether the namespace of the resource may use its path.
    *

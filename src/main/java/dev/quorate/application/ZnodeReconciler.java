@@ -39,9 +39,6 @@ import java.util.stream.Stream;
     triggerReconcilerOnAllEvents = true)
 final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
   private static final String PROTECTED = "Protected";
-  private static final ConditionValue NOT_YET_WALKED =
-      ConditionValue.ofFalse(
-          Reason.WAITING_FOR_CLUSTER, "the operator is checking the ACLs of the znodes");
 
   private final EnsembleLookup ensembles;
   private final SubtreeSynchronizer synchronizer;
@@ -208,6 +205,7 @@ final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
                 .toList());
     statusReporter.updateStatus(znode, new ZookeeperZnode(), status, context);
     statusReporter.publishEventIfChanged(znode, previous, result.ready());
+    statusReporter.events().publish(znode, result.events());
     return UpdateControl.<ZookeeperZnode>noUpdate().rescheduleAfter(result.requeueDelay());
   }
 
@@ -217,7 +215,7 @@ final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
     return value
         .map(known -> conditions.toCondition(PROTECTED, known))
         .or(() -> conditions.findPrevious(PROTECTED))
-        .orElseGet(() -> conditions.toCondition(PROTECTED, NOT_YET_WALKED));
+        .orElseGet(() -> conditions.toCondition(PROTECTED, SubtreeSynchronizer.CHECKING_ACLS));
   }
 
   /** Watches the ConfigMaps, so that a deleted or edited ConfigMap is rewritten immediately. */

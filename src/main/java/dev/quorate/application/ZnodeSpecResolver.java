@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -44,6 +45,9 @@ record ZnodeSpecResolver(
     SavedSubtreeState savedState,
     boolean isProvisioned) {
 
+  /** Keeps the annotations of the ConfigMap within their size limit. */
+  private static final int MAX_FORMER_USERS = 500;
+
   /** The result of resolving a spec. */
   sealed interface Result {
     /** The spec is valid and the subtree can be provisioned. */
@@ -58,8 +62,11 @@ record ZnodeSpecResolver(
 
   Result resolve(Instant now) {
     var competitors = CompetingZnodes.of(znode, ensemble, index);
+    var cluster = EnsembleLookup.clusterId(znode, znode.getSpec().clusterRef());
     var pendingUser =
-        UserReferences.all(znode).stream().filter(index::isAwaitingReconcile).findFirst();
+        UserReferences.all(znode).stream()
+            .filter(user -> index.isAwaitingReconcile(user, cluster))
+            .findFirst();
     return Stream.<Optional<ConditionValue>>of(
             SpecTypeErrors.toCondition(znode.getSpec().unreadable()),
             ZnodePath.validate(znode, ensemble.ensemble().names().namespace()),
@@ -159,13 +166,36 @@ record ZnodeSpecResolver(
                 revoked,
                 Collections.emptySortedSet(),
                 Collections.emptySortedSet(),
-                spec.protect() == ZnodeProtection.EVERYTHING)
+                protectsAll(),
+                new AclPolicy.OtherUsers(protectsAll(), Set.of(), formerUsers(revoked)))
             .withOwnership(subtreeOwnership, now);
     return toDesiredSubtree(
         competitors,
         subtreeOwnership,
         rule,
         ZnodeQuotaParser.parse(spec.quota(), ensemble, competitors));
+  }
+
+  private boolean protectsAll() {
+    return znode.getSpec().protect() == ZnodeProtection.EVERYTHING
+        && UserReferences.owner(znode).isPresent();
+  }
+
+  private Set<String> formerUsers(Set<String> revoked) {
+    var logins =
+        revoked.stream()
+            .flatMap(name -> index.identityOf(UserIdentity.toResourceId(name)).stream())
+            .flatMap(user -> user.logins().stream())
+            .filter(UserIdentity::isSasl);
+    return Stream.of(
+            revoked.stream(),
+            revoked.stream().map(UserIdentity::abbreviate),
+            logins,
+            savedState.formerUsers().stream())
+        .flatMap(names -> names)
+        .distinct()
+        .limit(MAX_FORMER_USERS)
+        .collect(Collectors.toSet());
   }
 
   /** Without an owner, the subtree is open to everybody. Adopted data keeps its existing ACLs. */
@@ -178,14 +208,23 @@ record ZnodeSpecResolver(
   }
 
   /**
-   * Returns the subtree to maintain while the spec is rejected: its permissions stay unchanged and
-   * only follow the logins of its users.
+   * Returns the subtree to maintain while the spec is rejected: its grants stay unchanged and only
+   * follow the logins of its users. Entries without a grant are still removed, because any user in
+   * {@code spec.access} can get the spec rejected by deleting itself.
    */
   DesiredSubtree resolveFromSavedState(Instant now) {
+    var competitors = CompetingZnodes.of(znode, ensemble, index);
+    var exempt = new TreeSet<>(savedState.granted());
+    UserReferences.all(znode).forEach(user -> exempt.add(UserIdentity.nameOf(user)));
+    var otherUsers =
+        new AclPolicy.OtherUsers(
+            protectsAll() && competitors.findPathConflict(true).isEmpty(),
+            exempt,
+            savedState.formerUsers());
     return toDesiredSubtree(
-        CompetingZnodes.of(znode, ensemble, index),
+        competitors,
         savedState.ownership(),
-        AclPolicy.preserving(savedState.ownership(), now),
+        AclPolicy.preserving(savedState.ownership(), otherUsers, now),
         new DesiredQuota.None());
   }
 

@@ -291,7 +291,8 @@ public final class TreeSession implements AutoCloseable {
   public Optional<String> read(String path) throws RequestFailedException {
     return send(() -> {
       try {
-        return Optional.of(new String(client.getData().forPath(path), StandardCharsets.UTF_8));
+        var data = client.getData().forPath(path);
+        return Optional.of(data == null ? "" : new String(data, StandardCharsets.UTF_8));
       } catch (KeeperException.NoNodeException _) {
         return Optional.empty();
       }

@@ -86,7 +86,7 @@ final class AccessModel implements AutoCloseable {
   /** Returns empty while the user has no Secret. */
   Optional<String> login(String user) {
     return Optional.ofNullable(fixture.secret(NAMESPACE, user))
-        .map(secret -> ApplicationClient.login(user + "." + NAMESPACE, secret.getData()));
+        .map(secret -> ApplicationClient.login(secret.getData()));
   }
 
   /** Call before requesting a rotation, while no other rotation is in progress. */
@@ -117,7 +117,7 @@ final class AccessModel implements AutoCloseable {
     if (secret == null) {
       return Optional.empty();
     }
-    var pod = new SimulatedClientPod(fixture, NAMESPACE, user, secret.getData());
+    var pod = new SimulatedClientPod(fixture, user, secret.getData());
     recordStep("%s starts as %s".formatted(user, pod.client.login()));
     running.add(pod);
     if (running.size() > MAX_RUNNING_PODS) {

@@ -157,7 +157,7 @@ class AccessModelTest {
     var secret = fixture.secret(NAMESPACE, user);
     var kind = types.get(user).equals("Password") ? "digest" : "x509";
     return !secret.getData().containsKey(CredentialIssuer.NEXT_PASSWORD_KEY)
-        && ApplicationClient.login(user, secret.getData()).startsWith(kind)
+        && ApplicationClient.login(secret.getData()).startsWith(kind)
         && OwnedObjectMetadata.annotation(secret, Labels.ROTATE_AT)
             .equals(
                 OwnedObjectMetadata.annotation(fixture.user(NAMESPACE, user), Labels.ROTATE_AT));

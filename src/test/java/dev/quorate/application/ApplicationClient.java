@@ -1,5 +1,6 @@
 package dev.quorate.application;
 
+import dev.quorate.ensemble.certificate.CertificateReader;
 import dev.quorate.model.SecretData;
 import dev.quorate.testing.EmbeddedZooKeeper;
 import java.io.IOException;
@@ -19,23 +20,19 @@ import org.apache.zookeeper.data.ACL;
  */
 record ApplicationClient(ZooKeeper client, String login) implements AutoCloseable {
 
-  /**
-   * Connects as the Secret specifies: with a certificate for TLS, otherwise with a password.
-   *
-   * @param name the common name in the certificate
-   */
-  static ApplicationClient of(EmbeddedZooKeeper server, String name, Map<String, String> secret)
+  /** Connects as the Secret specifies: with a certificate for TLS, otherwise with a password. */
+  static ApplicationClient of(EmbeddedZooKeeper server, Map<String, String> secret)
       throws IOException {
-    var login = login(name, secret).split(" ", 2);
+    var login = login(secret).split(" ", 2);
     return authenticatedAs(server, login[0], login[1]);
   }
 
   /** Returns the authentication scheme and the credentials. */
-  static String login(String name, Map<String, String> secret) {
+  static String login(Map<String, String> secret) {
     var texts = SecretData.decodeAll(secret);
     return texts.get("port").equals("2181")
         ? "digest %s:%s".formatted(texts.get("username"), texts.get("password"))
-        : "x509 CN=" + name;
+        : "x509 " + CertificateReader.subjects(texts.get("tls.crt")).first();
   }
 
   static ApplicationClient authenticatedAs(EmbeddedZooKeeper server, String scheme, String login)

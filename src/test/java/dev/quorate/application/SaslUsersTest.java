@@ -2,9 +2,20 @@ package dev.quorate.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.model.KerberosPrincipal;
+import dev.quorate.model.KerberosSettings;
+import dev.quorate.model.Labels;
+import dev.quorate.model.SaslLogin;
 import dev.quorate.model.SecretData;
+import dev.quorate.zookeeper.AclEntry;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -117,5 +128,250 @@ class SaslUsersTest {
     fixture.await(() -> assertThat(fixture.saslLogins()).containsKey("orders.shop"));
     assertThat(fixture.saslLogins().get("orders.shop").password())
         .contains(password("shop", "orders"));
+  }
+
+  private String createOrders() {
+    fixture.user("shop", "orders", "Sasl");
+    awaitReadyText("shop", "orders", "True UserReady");
+    fixture.await(() -> assertThat(entry("orders.shop")).doesNotContain("state"));
+    fixture.cacheEnsemblesWithSasl();
+    return password("shop", "orders");
+  }
+
+  private String entry(String login) {
+    return fixture.saslLogins().get(login).toText();
+  }
+
+  private List<String> acceptedPasswords(String name) {
+    var login = fixture.saslLogins().get(name);
+    return Stream.concat(login.password().stream(), login.previous().keySet().stream()).toList();
+  }
+
+  private void awaitOtherPassword(String first) {
+    fixture.await(() -> assertThat(password("shop", "orders")).isNotEqualTo(first));
+  }
+
+  @Test
+  void loginOfADifferentUserCannotBeClaimed() {
+    createOrders();
+    fixture.user("shop", "audit", "Password");
+    awaitReadyText("shop", "audit", "True UserReady");
+    var key = Labels.GROUP + "/former-logins";
+
+    fixture.annotate(fixture.secret("shop", "audit"), key, "2999-01-01T00:00:00Z/sasl:orders.shop");
+
+    fixture.await(() ->
+        assertThat(fixture.secret("shop", "audit").getMetadata().getAnnotations())
+            .containsEntry(key, ""));
+  }
+
+  @Test
+  void revocationEndsThePasswordEvenWhileTheEnsembleIsPaused() {
+    var leaked = createOrders();
+    fixture.cacheEnsembles(false);
+
+    fixture.annotate(fixture.user("shop", "orders"), Labels.REVOKE_AT, "1");
+
+    fixture.await(() -> assertThat(acceptedPasswords("orders.shop")).doesNotContain(leaked));
+    fixture.cacheEnsembles(true);
+    awaitOtherPassword(leaked);
+    var renewed = password("shop", "orders");
+    fixture.writePassword("shop", "orders", leaked);
+    fixture.await(() -> assertThat(password("shop", "orders")).isEqualTo(renewed));
+    assertThat(acceptedPasswords("orders.shop")).containsExactly(renewed);
+  }
+
+  @Test
+  void revokedPasswordFromASecretIsRejectedUntilItIsReplaced() {
+    var secret =
+        "apiVersion: v1\nkind: Secret\nmetadata: {name: own, namespace: shop}\ndata: {password: %s}";
+    fixture.apply(secret.formatted("YQ=="));
+    fixture.user("shop", "orders", "Sasl, passwordSecretName: own");
+    awaitReadyText("shop", "orders", "True UserReady");
+
+    fixture.annotate(fixture.user("shop", "orders"), Labels.REVOKE_AT, "1");
+
+    awaitReadyText("shop", "orders", "CredentialsInvalid", "is revoked");
+    assertThat(acceptedPasswords("orders.shop")).isEmpty();
+    fixture.apply(secret.formatted("Yg=="));
+    fixture.reconcileAll();
+    awaitReadyText("shop", "orders", "True UserReady");
+    assertThat(acceptedPasswords("orders.shop")).containsExactly("b");
+  }
+
+  @Test
+  void recreatedUserLosesItsPasswordUnlessItsSecretWasKept() {
+    var first = createOrders();
+    fixture.stopOperator();
+    var orders = fixture.client().resource(fixture.user("shop", "orders"));
+    orders.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
+    fixture.await(() -> assertThat(orders.get()).isNull());
+    fixture.user("shop", "orders", "Sasl");
+    fixture.startOperator();
+    awaitReadyText("shop", "orders", "True UserReady");
+    assertThat(password("shop", "orders")).isEqualTo(first);
+
+    fixture.stopOperator();
+    orders.delete();
+    fixture.await(() -> assertThat(fixture.secret("shop", "orders")).isNull());
+    fixture.user("shop", "orders", "Sasl");
+    fixture.startOperator();
+
+    awaitReadyText("shop", "orders", "True UserReady");
+    assertThat(acceptedPasswords("orders.shop")).hasSize(1).doesNotContain(first);
+  }
+
+  @Test
+  void deletedSecretIsHandledAsARotation() {
+    var first = createOrders();
+
+    fixture.client().resource(fixture.secret("shop", "orders")).delete();
+
+    awaitOtherPassword(first);
+    assertThat(acceptedPasswords("orders.shop")).containsExactly(password("shop", "orders"), first);
+  }
+
+  @Test
+  void loginOfADeletedUserIsRemovedWhileTheEnsembleIsPaused() {
+    createOrders();
+    fixture.cacheEnsembles(false);
+
+    fixture.client().resource(fixture.user("shop", "orders")).delete();
+
+    fixture.await(() -> assertThat(fixture.saslLogins()).isEmpty());
+  }
+
+  @Test
+  void tenantCannotFillTheSecretOfTheMembers() {
+    createOrders();
+    fixture.writePassword("shop", "orders", "a".repeat(10_000));
+    awaitReadyText("shop", "orders", "CredentialsInvalid", "is longer than 256 bytes");
+
+    for (int i = 0; i < 12; i++) {
+      var password = "password-" + i;
+      fixture.writePassword("shop", "orders", password);
+      fixture.await(() ->
+          assertThat(
+                  SecretData.decodeAll(fixture.secret("shop", "orders").getData()).get("jaas.conf"))
+              .contains(password));
+    }
+    fixture.rotate("shop", "orders", "b".repeat(10_000));
+    awaitOtherPassword("password-11");
+
+    assertThat(acceptedPasswords("orders.shop")).hasSize(11).contains("password-11");
+    assertThat(entry("orders.shop")).hasSizeLessThan(1000);
+  }
+
+  @Test
+  void loginsOfARecreatedEnsembleAreRegisteredBeforeItsFirstQuorum() {
+    var password = createOrders();
+    fixture.stopOperator();
+    fixture
+        .client()
+        .secrets()
+        .inNamespace("zoo")
+        .withName("zk-sasl-users")
+        .accept(secret -> secret.setData(null));
+    fixture.memberRevision.set(0);
+    fixture.isFormed = false;
+
+    fixture.startOperator();
+
+    fixture.await(() -> assertThat(acceptedPasswords("orders.shop")).containsExactly(password));
+    fixture.isFormed = true;
+    fixture.cacheEnsemblesWithSasl();
+    awaitReadyText("shop", "orders", "False WaitingForCluster", "to receive the password");
+  }
+
+  @Test
+  void userHasItsCertificateAndTlsSettingsBeforeAndAfterTlsIsRequired() {
+    createOrders();
+    // The test server has no SASL, so the user cannot own a path.
+    fixture
+        .client()
+        .resource(fixture.secret("shop", "orders"))
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"data\":{\"ZOOKEEPER_CHROOT\":\"L2E=\"}}");
+    fixture.await(() ->
+        assertThat(fixture.secret("shop", "orders").getData())
+            .containsKey("tls.client.properties"));
+    var accepted = SecretData.decodeAll(fixture.secret("shop", "orders").getData());
+    assertThat(accepted).containsKey("client.pem");
+    assertThat(accepted.get("tls.client.properties")).contains("keyStore", "sasl.client=true");
+    assertThat(accepted).containsEntry("port", "2181");
+
+    fixture.requiresTls = true;
+    fixture.cacheEnsemblesWithSasl();
+
+    fixture.await(() ->
+        assertThat(SecretData.decodeAll(fixture.secret("shop", "orders").getData()))
+            .containsEntry("port", "2281")
+            .containsEntry("client.pem", accepted.get("client.pem"))
+            .containsEntry("tls.client.properties", accepted.get("tls.client.properties")));
+  }
+
+  @Test
+  void revokedKerberosPrincipalIsUnusableUntilItIsRotated() {
+    var service = KerberosPrincipal.parse("zookeeper/zk@EXAMPLE.COM").orElseThrow();
+    fixture.kerberos =
+        Optional.of(
+            new KerberosSettings(service, "keytab", KerberosSettings.Names.SHORT, List.of()));
+    fixture.cacheEnsemblesWithSasl();
+    fixture.user("zoo", "hbase", "Sasl, login: hbase");
+    awaitReadyText("zoo", "hbase", "True UserReady");
+
+    fixture.annotate(fixture.user("zoo", "hbase"), Labels.REVOKE_AT, "1");
+
+    awaitReadyText("zoo", "hbase", "CredentialsInvalid", "hbase@EXAMPLE.COM is revoked");
+    fixture.znode("zoo", "hbase", "path: /hbase, owner: hbase");
+    fixture.await(() -> {
+      try (var session = fixture.server().superuserSession()) {
+        assertThat(session.readAcl("/hbase").orElseThrow().acl())
+            .extracting(AclEntry::identity)
+            .containsExactly("digest:hbase.zoo:revoked");
+      }
+    });
+    fixture.rotate("zoo", "hbase", "1");
+    fixture.await(() ->
+        assertThat(fixture.user("zoo", "hbase").getStatus().identity()).isEqualTo("sasl:hbase"));
+  }
+
+  @Test
+  void namespaceThatHasUsedItsShareGetsNoMoreLogins() {
+    createOrders();
+    var large =
+        Map.of(
+            SaslLogin.keyOf("large.shop"), "owner shop/orders\npassword " + "YWFh".repeat(17_000));
+    fixture
+        .client()
+        .secrets()
+        .inNamespace("zoo")
+        .withName("zk-sasl-users")
+        .accept(secret -> secret.getData().putAll(SecretData.encode(large)));
+
+    fixture.user("shop", "late", "Sasl");
+    fixture.user("zoo", "other", "Sasl");
+
+    awaitReadyText("shop", "late", "CredentialsInvalid", "no space for more SASL passwords");
+    awaitReadyText("zoo", "other", "True UserReady");
+    assertThat(fixture.userReadyText("shop", "orders")).startsWith("True");
+  }
+
+  @Test
+  void entryOfAnEarlierReleaseKeepsItsPassword() {
+    var password = createOrders();
+    fixture.stopOperator();
+    var earlier =
+        Map.of(SaslLogin.keyOf("orders.shop"), entry("orders.shop").replaceFirst("uid .*\n", ""));
+    fixture
+        .client()
+        .secrets()
+        .inNamespace("zoo")
+        .withName("zk-sasl-users")
+        .accept(secret -> secret.getData().putAll(SecretData.encode(earlier)));
+
+    fixture.startOperator();
+
+    fixture.await(() -> assertThat(entry("orders.shop")).contains("uid "));
+    assertThat(acceptedPasswords("orders.shop")).containsExactly(password);
   }
 }

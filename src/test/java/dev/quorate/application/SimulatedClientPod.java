@@ -30,11 +30,10 @@ final class SimulatedClientPod {
 
   private final Map<String, String> secretData;
 
-  SimulatedClientPod(
-      UserZnodeFixture fixture, String namespace, String user, Map<String, String> secret)
+  SimulatedClientPod(UserZnodeFixture fixture, String user, Map<String, String> secret)
       throws IOException {
     this.user = user;
-    this.client = ApplicationClient.of(fixture.server(), user + "." + namespace, secret);
+    this.client = ApplicationClient.of(fixture.server(), secret);
     this.secretData = SecretData.decodeAll(secret);
     this.loginLastCurrentAt = fixture.now();
   }

@@ -14,6 +14,8 @@ import dev.quorate.ensemble.lookup.SaslState;
 import dev.quorate.ensemble.state.CertificateFacts;
 import dev.quorate.local.api.ApiServer;
 import dev.quorate.local.api.rest.RequestLog;
+import dev.quorate.model.AuthSettings;
+import dev.quorate.model.KerberosSettings;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.SaslLogin;
@@ -44,6 +46,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
@@ -63,6 +66,12 @@ import org.awaitility.core.ThrowingRunnable;
 final class UserZnodeFixture implements AutoCloseable {
   /** The revision of the SASL logins that every member reports. */
   final AtomicLong memberRevision = new AtomicLong(Long.MAX_VALUE);
+
+  /** The state of the ensembles when they are next cached. */
+  boolean isFormed = true;
+
+  boolean requiresTls;
+  Optional<KerberosSettings> kerberos = Optional.empty();
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -130,6 +139,9 @@ final class UserZnodeFixture implements AutoCloseable {
     createNamespace("zoo");
     Eventually.passes(() -> assertThatNoException().isThrownBy(() -> apply(CLUSTER)));
     writeSecret("zk-ca", cas.toSecretData());
+    // The cached ensemble has no real owner, so a Secret that refers to it would be garbage
+    // collected.
+    writeSecret("zk-revoked-users", Map.of());
     startOperator();
   }
 
@@ -234,16 +246,23 @@ final class UserZnodeFixture implements AutoCloseable {
             .inNamespace("zoo")
             .allowingNamespaces(admitted)
             .config("enforceQuota", "true")
-            .tls(false);
+            .tls(requiresTls);
     if (hasSasl) {
-      builder.sasl(false);
+      builder.auth(
+          new AuthSettings(
+              Optional.of(new AuthSettings.Sasl(false, kerberos)),
+              false,
+              List.of(),
+              Optional.empty(),
+              OptionalInt.empty(),
+              List.of()));
     }
     var ensemble = (active ? builder : builder.paused()).build();
     ensembles.put(
         new ResourceID(name, "zoo"),
         new CachedEnsemble(
             ensemble,
-            Topologies.formed(ensemble),
+            isFormed ? Topologies.formed(ensemble) : Topologies.forming(ensemble),
             Optional.of(cas.toFacts()),
             memberCertificate,
             List.of(server.address()),
@@ -251,8 +270,16 @@ final class UserZnodeFixture implements AutoCloseable {
             true,
             hasSasl
                 ? new SaslState(
-                    true, loginOwners(), new TreeMap<>(Map.of("zk-0", server.address())))
+                    true,
+                    loginOwners(),
+                    new TreeMap<>(Map.of("zk-0", server.address())),
+                    List.of("zk-0"))
                 : SaslState.OFF));
+  }
+
+  /** Reports the end of a ZookeeperRestore, as its controller does. */
+  void finishSubtreeRestore(String path) {
+    ensembles.onSubtreeRestored(new ResourceID("zk", "zoo"), path);
   }
 
   void stopOperator() {
@@ -399,7 +426,7 @@ final class UserZnodeFixture implements AutoCloseable {
 
   /** Connects a client with the current content of the user's Secret. */
   ApplicationClient connectAs(String namespace, String user) throws IOException {
-    return ApplicationClient.of(server, user + "." + namespace, secret(namespace, user).getData());
+    return ApplicationClient.of(server, secret(namespace, user).getData());
   }
 
   @Override

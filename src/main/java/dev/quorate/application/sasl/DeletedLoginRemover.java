@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the SASL logins of deleted ZookeeperUsers. It also runs periodically, because a user may
- * be deleted while the operator is down.
+ * Removes the SASL logins of deleted ZookeeperUsers, also from a paused ensemble. It runs
+ * periodically, because a user may be deleted while the operator is down.
  */
 public final class DeletedLoginRemover implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DeletedLoginRemover.class);
@@ -47,9 +47,8 @@ public final class DeletedLoginRemover implements AutoCloseable {
     try {
       ensembles
           .find(cluster)
-          .filter(cached -> !cached.ensemble().paused())
           .ifPresent(
-              cached -> logins.removeUnused(cached, (owner, _) -> isDeleted.test(cluster, owner)));
+              cached -> logins.removeDeleted(cached, owner -> isDeleted.test(cluster, owner)));
     } catch (RuntimeException e) {
       LOG.warn(
           "cannot remove the SASL logins of deleted users from {}: {}",

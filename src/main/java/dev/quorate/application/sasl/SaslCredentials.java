@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param aclName the name in ACLs
  * @param login the DIGEST-MD5 login, or the Kerberos principal
  * @param password empty with Kerberos, where the application has its own keytab
- * @param needsCertificate whether the ensemble also requires a client certificate
+ * @param needsCertificate whether the ensemble has TLS, so that it may require a client certificate
  * @param condition the Ready condition while the members do not have the newest password yet
  * @param previousValidUntil when the last replaced password expires
  */

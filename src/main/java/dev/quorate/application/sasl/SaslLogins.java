@@ -1,36 +1,39 @@
 package dev.quorate.application.sasl;
 
 import dev.quorate.api.ZookeeperUser;
-import dev.quorate.application.tree.SubtreeOwnership;
+import dev.quorate.application.sasl.SaslUserSpec.RejectedException;
+import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
-import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.rule.SaslRules;
-import dev.quorate.model.Jaas;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.SaslLogin;
+import dev.quorate.model.SaslLogin.State;
 import dev.quorate.model.SecretData;
 import dev.quorate.runtime.resource.ConditionValue;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Registers the logins of the Sasl users with the members, and rotates their passwords. A client
  * fails permanently on a member that does not know its password, so the user's Secret gets a
  * password only after all serving members have it. A replaced password stays valid for one day.
+ * Writes are serialized, because concurrent ones would conflict.
  *
  * @param memberRevision returns the revision of the logins that the member at an address has
  */
@@ -43,67 +46,69 @@ public record SaslLogins(
   /**
    * Returns the credentials for the user's Secret.
    *
-   * @param published the current data of that Secret
-   * @throws SaslUserSpec.RejectedException if the user cannot have a login, or not yet
+   * @param userSecret the current state of that Secret
+   * @throws RejectedException if the user cannot have a login, or not yet
    */
   public SaslCredentials provide(
-      ZookeeperUser user, CachedEnsemble ensemble, Map<String, String> published)
-      throws SaslUserSpec.RejectedException {
-    var spec = SaslUserSpec.of(user, ensemble.ensemble());
-    // A user that changes from the type Password keeps its password, which running pods still use.
-    var publishedPassword =
-        SecretData.decode(published, ResourceKeys.PASSWORD).map(SecretData::withoutLineEnd);
-    var login = register(user, spec, ensemble, publishedPassword);
-    boolean isPublished =
-        published.containsKey(SaslCredentials.JAAS_KEY)
-            && SecretData.decode(published, ResourceKeys.USERNAME)
-                .equals(Optional.of(spec.login()));
+      ZookeeperUser user, CachedEnsemble ensemble, PublishedSecret userSecret)
+      throws RejectedException {
+    var update = newUpdate(user, ensemble, userSecret);
+    var login = register(update, ensemble);
+    BiFunction<Optional<String>, Optional<ConditionValue>, SaslCredentials> credentials =
+        (password, condition) ->
+            new SaslCredentials(
+                update.spec().aclName(),
+                update.spec().login(),
+                password,
+                ensemble.acceptsTlsClients(),
+                condition,
+                login.previous().values().stream().max(Instant::compareTo));
     // The JAAS file counts, because a user may have edited only the password key.
-    boolean isCurrent =
-        isPublished
-            && credentials(spec, login.password(), ensemble, Optional.empty(), login)
+    Predicate<Optional<String>> isPublished =
+        password ->
+            credentials
+                .apply(password, Optional.empty())
                 .toSecretData()
                 .get(SaslCredentials.JAAS_KEY)
-                .equals(published.get(SaslCredentials.JAAS_KEY));
-    var delay = isCurrent ? Optional.<String>empty() : findDelay(login, ensemble);
+                .equals(update.published().get(SaslCredentials.JAAS_KEY));
+    boolean isCurrent = isPublished.test(login.password());
+    boolean isPending = login.lifecycle().state() == State.PENDING;
+    var delay = isCurrent && !isPending ? Optional.<String>empty() : findDelay(login, ensemble);
     if (delay.isEmpty()) {
-      return credentials(spec, login.password(), ensemble, Optional.empty(), login);
+      if (isCurrent && isPending) {
+        change(ensemble, login::equals, pending -> pending.withState(State.ACTIVE));
+      }
+      return credentials.apply(login.password(), Optional.empty());
     }
-    var previous =
+    var waiting = ConditionValue.ofFalse(Reason.WAITING_FOR_CLUSTER, delay.get());
+    if (isCurrent) {
+      return credentials.apply(login.password(), Optional.of(waiting));
+    }
+    return credentials.apply(
         login.previous().keySet().stream()
-            .filter(password ->
-                credentials(spec, Optional.of(password), ensemble, Optional.empty(), login)
-                    .toSecretData()
-                    .get(SaslCredentials.JAAS_KEY)
-                    .equals(published.get(SaslCredentials.JAAS_KEY)))
-            .findFirst();
-    if (previous.isEmpty()) {
-      throw new SaslUserSpec.RejectedException(
-          ConditionValue.ofFalse(Reason.WAITING_FOR_CLUSTER, delay.get()));
-    }
-    return credentials(
-        spec,
-        previous,
-        ensemble,
+            .map(Optional::of)
+            .filter(isPublished)
+            .findFirst()
+            .orElseThrow(() -> new RejectedException(waiting)),
         Optional.of(
             ConditionValue.ofFalse(
-                Reason.CHANGING_PASSWORD, "the password is being rotated; " + delay.get())),
-        login);
+                Reason.CHANGING_PASSWORD, "the password is being rotated; " + delay.get())));
   }
 
-  private static SaslCredentials credentials(
-      SaslUserSpec spec,
-      Optional<String> password,
-      CachedEnsemble ensemble,
-      Optional<ConditionValue> condition,
-      SaslLogin login) {
-    return new SaslCredentials(
-        spec.aclName(),
-        spec.login(),
-        password,
-        ensemble.requiresClientCertificate(),
-        condition,
-        login.previous().values().stream().max(Instant::compareTo));
+  /** Gives the members the user's login, without waiting for them. */
+  public void register(ZookeeperUser user, CachedEnsemble ensemble, PublishedSecret userSecret)
+      throws RejectedException {
+    register(newUpdate(user, ensemble, userSecret), ensemble);
+  }
+
+  private LoginUpdate newUpdate(
+      ZookeeperUser user, CachedEnsemble ensemble, PublishedSecret userSecret)
+      throws RejectedException {
+    var spec = SaslUserSpec.of(user, ensemble.ensemble());
+    var secretName = SaslUserSpec.text(user.getSpec().passwordSecretName());
+    var provided =
+        secretName.isEmpty() ? secretName : Optional.of(readPassword(user, secretName.get()));
+    return new LoginUpdate(user, spec, ensemble.ensemble(), userSecret, provided, clock.instant());
   }
 
   private Optional<String> findDelay(SaslLogin login, CachedEnsemble ensemble) {
@@ -131,88 +136,25 @@ public record SaslLogins(
    * The members' Secret is written first, so that a rotation continues with the same password after
    * a crash.
    */
-  private SaslLogin register(
-      ZookeeperUser user,
-      SaslUserSpec spec,
-      CachedEnsemble ensemble,
-      Optional<String> publishedPassword)
-      throws SaslUserSpec.RejectedException {
+  private synchronized SaslLogin register(LoginUpdate update, CachedEnsemble ensemble)
+      throws RejectedException {
     var secret = SaslUsersSecret.read(client, ensemble);
-    var owner = EnsembleLookup.format(ResourceID.fromResource(user));
-    var existing = Optional.ofNullable(secret.logins().get(spec.aclName()));
-    if (existing.filter(login -> !login.owner().equals(owner)).isPresent()) {
-      throw new SaslUserSpec.RejectedException(
-          ConditionValue.ofFalse(
-              Reason.NAME_CONFLICT,
-              "spec.login: ZookeeperUser %s already has the identity sasl:%s; use a different login, or share that user"
-                  .formatted(existing.get().owner(), spec.aclName())));
+    long revision = secret.nextRevision(update.now());
+    var login = update.apply(secret.logins(), revision, passwordGenerator);
+    var namespace = update.user().getMetadata().getNamespace();
+    if (login.revision() == revision && update.isTenant() && !secret.hasRoomFor(login, namespace)) {
+      throw RejectedException.invalidCredentials(
+          ("ZookeeperCluster %s has no space for more SASL passwords of the namespace %s; delete"
+                  + " unused users, or wait until replaced passwords have expired")
+              .formatted(ensemble.ensemble().names().qualifiedName(), namespace));
     }
-    var now = clock.instant();
-    var rotationId = OwnedObjectMetadata.annotation(user, Labels.ROTATE_AT);
-    var password =
-        ensemble.ensemble().auth().kerberos().isPresent()
-            ? Optional.<String>empty()
-            : Optional.of(choosePassword(user, existing, publishedPassword, rotationId));
-    var previous = new TreeMap<>(existing.map(SaslLogin::previous).orElseGet(TreeMap::new));
-    existing
-        .flatMap(SaslLogin::password)
-        .or(() -> publishedPassword)
-        .ifPresent(replaced -> previous.put(replaced, now.plus(SubtreeOwnership.GRACE_PERIOD)));
-    previous
-        .entrySet()
-        .removeIf(entry ->
-            password.isEmpty()
-                || entry.getKey().equals(password.get())
-                || !entry.getValue().isAfter(now));
-    long revision = secret.nextRevision(now);
-    var login =
-        new SaslLogin(
-            spec.aclName(),
-            owner,
-            existing
-                .filter(old -> old.password().equals(password))
-                .map(SaslLogin::revision)
-                .orElse(revision),
-            rotationId,
-            password,
-            previous);
-    if (!existing.equals(Optional.of(login))) {
-      secret.put(login, revision);
-    }
+    secret.put(List.of(login), revision);
     return login;
   }
 
-  private String choosePassword(
-      ZookeeperUser user,
-      Optional<SaslLogin> existing,
-      Optional<String> published,
-      String rotationId)
-      throws SaslUserSpec.RejectedException {
-    var secretName = SaslUserSpec.text(user.getSpec().passwordSecretName());
-    if (secretName.isPresent()) {
-      return checked(
-          readPassword(user, secretName.get()),
-          "spec.passwordSecretName: the password in Secret " + secretName.get());
-    }
-    var current = existing.flatMap(SaslLogin::password);
-    var edited =
-        published.filter(password ->
-            !current.equals(published)
-                && existing.filter(login -> login.previous().containsKey(password)).isEmpty());
-    if (edited.isPresent()) {
-      return checked(edited.get(), "the password in Secret " + OwnedObjectMetadata.name(user));
-    }
-    boolean isRotationRequested =
-        existing
-            .filter(login -> !rotationId.isEmpty() && !rotationId.equals(login.rotationId()))
-            .isPresent();
-    return current.filter(_ -> !isRotationRequested).orElseGet(passwordGenerator);
-  }
-
-  private String readPassword(ZookeeperUser user, String secretName)
-      throws SaslUserSpec.RejectedException {
+  private String readPassword(ZookeeperUser user, String secretName) throws RejectedException {
     if (secretName.equals(OwnedObjectMetadata.name(user))) {
-      throw SaslUserSpec.RejectedException.invalidSpec(
+      throw RejectedException.invalidSpec(
           "spec.passwordSecretName: the operator writes the Secret with the name of this user; use a Secret with a different name");
     }
     return SaslRules.secretName(secretName)
@@ -222,47 +164,86 @@ public record SaslLogins(
         .flatMap(data -> SecretData.decode(data, ResourceKeys.PASSWORD))
         .map(SecretData::withoutLineEnd)
         .orElseThrow(() ->
-            invalidCredentials(
+            RejectedException.invalidCredentials(
                 "spec.passwordSecretName: Secret %s does not exist or has no key password; create it in the namespace of this user"
                     .formatted(MessageValues.quote(secretName))));
   }
 
-  private static String checked(String password, String subject)
-      throws SaslUserSpec.RejectedException {
-    var problem = Jaas.findPasswordProblem(password);
-    if (problem.isPresent()) {
-      throw invalidCredentials("%s %s; use a different password".formatted(subject, problem.get()));
-    }
-    return password;
+  /**
+   * Returns a test for the SASL logins, as {@code sasl:name}, that the user has according to the
+   * members' Secret. It reads that Secret when it is first used.
+   */
+  public Predicate<String> loginsOf(ZookeeperUser user, CachedEnsemble ensemble) {
+    var logins = new AtomicReference<List<String>>();
+    return candidate -> {
+      if (logins.get() == null) {
+        logins.set(
+            SaslUsersSecret.find(client, ensemble).stream()
+                .flatMap(secret -> secret.logins().values().stream())
+                .filter(login -> login.isValid() && login.owner().equals(LoginUpdate.ownerOf(user)))
+                .map(login -> UserIdentity.saslLogin(login.name()))
+                .toList());
+      }
+      return logins.get().contains(candidate);
+    };
   }
 
-  private static SaslUserSpec.RejectedException invalidCredentials(String message) {
-    return new SaslUserSpec.RejectedException(
-        ConditionValue.ofFalse(Reason.CREDENTIALS_INVALID, message));
+  /** Ends all logins of the user, once for each value of its annotation {@code revoke-at}. */
+  public void revoke(ZookeeperUser user, CachedEnsemble ensemble) {
+    var id = LoginUpdate.requestId(user, Labels.REVOKE_AT);
+    change(
+        ensemble,
+        login ->
+            login.owner().equals(LoginUpdate.ownerOf(user))
+                && !login.lifecycle().revocationId().equals(id),
+        login -> login.revoke(id));
   }
 
   /**
-   * Removes the logins that are no longer in use. Sends no request unless the cached state has one.
+   * Ends the logins that the user no longer uses. Sends no request unless the cached state has one.
    *
-   * @param isUnused receives the owner and the name of a login
+   * @param isUsed receives the name of a login
    */
-  public void removeUnused(CachedEnsemble ensemble, BiPredicate<String, String> isUnused) {
+  public void retireUnused(ZookeeperUser user, CachedEnsemble ensemble, Predicate<String> isUsed) {
+    BiPredicate<String, String> isUnused =
+        (name, owner) -> owner.equals(LoginUpdate.ownerOf(user)) && !isUsed.test(name);
     if (ensemble.sasl().loginOwners().entrySet().stream()
-        .noneMatch(login -> isUnused.test(login.getValue(), login.getKey()))) {
+        .anyMatch(login -> isUnused.test(login.getKey(), login.getValue()))) {
+      change(
+          ensemble,
+          login -> login.isValid() && isUnused.test(login.name(), login.owner()),
+          login -> login.withState(State.RETIRED));
+    }
+  }
+
+  private synchronized void change(
+      CachedEnsemble ensemble, Predicate<SaslLogin> filter, UnaryOperator<SaslLogin> change) {
+    SaslUsersSecret.find(client, ensemble)
+        .ifPresent(secret ->
+            secret.put(
+                secret.logins().values().stream().filter(filter).map(change).toList(),
+                secret.nextRevision(clock.instant())));
+  }
+
+  /**
+   * Removes the logins of deleted users. Sends no request unless the cached state has one.
+   *
+   * @param isDeleted receives the owner of a login
+   */
+  synchronized void removeDeleted(CachedEnsemble ensemble, Predicate<String> isDeleted) {
+    if (ensemble.sasl().loginOwners().values().stream().noneMatch(isDeleted)) {
       return;
     }
-    try {
-      var secret = SaslUsersSecret.read(client, ensemble);
-      var unused =
-          secret.logins().values().stream()
-              .filter(login -> isUnused.test(login.owner(), login.name()))
-              .map(SaslLogin::name)
-              .toList();
-      if (!unused.isEmpty()) {
-        secret.remove(unused, secret.nextRevision(clock.instant()));
-      }
-    } catch (SaslUserSpec.RejectedException _) {
-      // The members do not mount a Secret that the ensemble does not own.
-    }
+    SaslUsersSecret.find(client, ensemble)
+        .ifPresent(secret -> {
+          var names =
+              secret.logins().values().stream()
+                  .filter(login -> isDeleted.test(login.owner()))
+                  .map(SaslLogin::name)
+                  .toList();
+          if (!names.isEmpty()) {
+            secret.remove(names, secret.nextRevision(clock.instant()));
+          }
+        });
   }
 }

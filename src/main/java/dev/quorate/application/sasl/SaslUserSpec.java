@@ -7,6 +7,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Jaas;
 import dev.quorate.model.KerberosPrincipal;
 import dev.quorate.model.KerberosSettings;
+import dev.quorate.model.Reason;
 import dev.quorate.runtime.resource.ConditionValue;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.Optional;
@@ -28,6 +29,10 @@ public record SaslUserSpec(String aclName, String login) {
 
     static RejectedException invalidSpec(String message) {
       return new RejectedException(ConditionValue.invalidSpec(message));
+    }
+
+    static RejectedException invalidCredentials(String message) {
+      return new RejectedException(ConditionValue.ofFalse(Reason.CREDENTIALS_INVALID, message));
     }
 
     public ConditionValue condition() {
@@ -68,6 +73,12 @@ public record SaslUserSpec(String aclName, String login) {
       throw RejectedException.invalidSpec(
           "spec.login: %s %s; use a different login"
               .formatted(MessageValues.quote(login), problem.get()));
+    }
+    if (ensemble.auth().previousLogins().contains(login)
+        && !user.getMetadata().getNamespace().equals(names.namespace())) {
+      throw RejectedException.invalidSpec(
+          "metadata.name: the login %s belongs to a client of the adopted ensemble; use a different name"
+              .formatted(login));
     }
     return new SaslUserSpec(login, login);
   }

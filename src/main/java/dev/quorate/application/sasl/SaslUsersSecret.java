@@ -17,13 +17,28 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Reads and writes the Secret from which the members of one ensemble get the SASL logins. A write
  * fails if the Secret has changed since it was read, so two users cannot claim the same login.
  */
 record SaslUsersSecret(KubernetesClient client, CachedEnsemble ensemble, Secret secret) {
+  private static final int MAX_BYTES_PER_TENANT = 64 * 1024;
+
+  /** Leaves the rest of the 1 MiB that a Secret can have to the ensemble's namespace. */
+  private static final int MAX_BYTES_FOR_TENANTS = 768 * 1024;
+
+  /** Returns empty if the Secret does not exist, or does not belong to the ensemble. */
+  static Optional<SaslUsersSecret> find(KubernetesClient client, CachedEnsemble ensemble) {
+    var selector = Labels.clusterSelector(ensemble.ensemble().names().cluster());
+    return Optional.ofNullable(client.resource(AuthSecrets.emptyUsers(ensemble.ensemble())).get())
+        .filter(
+            secret -> secret.getMetadata().getLabels().entrySet().containsAll(selector.entrySet()))
+        .map(secret -> new SaslUsersSecret(client, ensemble, secret));
+  }
 
   /**
    * Creates the Secret if necessary, because an adoption waits for the logins before it creates any
@@ -31,23 +46,33 @@ record SaslUsersSecret(KubernetesClient client, CachedEnsemble ensemble, Secret 
    */
   static SaslUsersSecret read(KubernetesClient client, CachedEnsemble ensemble)
       throws SaslUserSpec.RejectedException {
-    var empty = AuthSecrets.emptyUsers(ensemble.ensemble());
-    var secret = client.resource(empty).get();
-    if (secret == null) {
-      new ObjectWriter(client).createIfAbsent(empty);
-      secret = client.resource(empty).require();
-    }
-    if (!secret
-        .getMetadata()
-        .getLabels()
-        .entrySet()
-        .containsAll(Labels.clusterSelector(ensemble.ensemble().names().cluster()).entrySet())) {
-      throw new SaslUserSpec.RejectedException(
-          ConditionValue.ofFalse(
-              Reason.WAITING_FOR_CLUSTER,
-              "the ZookeeperCluster does not own its Secret for SASL logins; check its conditions"));
-    }
-    return new SaslUsersSecret(client, ensemble, secret);
+    return find(client, ensemble)
+        .or(() -> {
+          new ObjectWriter(client).createIfAbsent(AuthSecrets.emptyUsers(ensemble.ensemble()));
+          return find(client, ensemble);
+        })
+        .orElseThrow(() ->
+            new SaslUserSpec.RejectedException(
+                ConditionValue.ofFalse(
+                    Reason.WAITING_FOR_CLUSTER,
+                    "the ZookeeperCluster does not own its Secret for SASL logins; check its conditions")));
+  }
+
+  /**
+   * Returns whether the entry of a user outside the ensemble's namespace stays within the limits.
+   */
+  boolean hasRoomFor(SaslLogin login, String namespace) {
+    var all = new TreeMap<>(logins());
+    var old = all.put(login.name(), login);
+    var own = all.values().stream().filter(other -> other.owner().startsWith(namespace + "/"));
+    return (old != null && size(login) <= size(old))
+        || (own.mapToInt(SaslUsersSecret::size).sum() <= MAX_BYTES_PER_TENANT
+            && all.values().stream().mapToInt(SaslUsersSecret::size).sum()
+                <= MAX_BYTES_FOR_TENANTS);
+  }
+
+  private static int size(SaslLogin login) {
+    return SaslLogin.keyOf(login.name()).length() + login.toText().length();
   }
 
   SortedMap<String, SaslLogin> logins() {
@@ -71,16 +96,31 @@ record SaslUsersSecret(KubernetesClient client, CachedEnsemble ensemble, Secret 
     return Math.max(current + 1, now.toEpochMilli());
   }
 
-  void put(SaslLogin login, long revision) {
-    write(
-        new HashMap<>(SecretData.encode(Map.of(SaslLogin.keyOf(login.name()), login.toText()))),
-        revision);
+  /** Writes the entries that differ from the stored ones. */
+  void put(Collection<SaslLogin> entries, long revision) {
+    var stored = logins();
+    var changes = new HashMap<String, String>();
+    boolean affectsMembers = false;
+    for (var login : entries) {
+      var old = stored.get(login.name());
+      if (!login.equals(old)) {
+        changes.put(SaslLogin.keyOf(login.name()), login.toText());
+        affectsMembers |= old == null || !old.password().equals(login.password());
+      }
+    }
+    if (!changes.isEmpty()) {
+      write(new HashMap<>(SecretData.encode(changes)), revision);
+    }
+    if (affectsMembers) {
+      promptKubelets(revision);
+    }
   }
 
   void remove(Collection<String> names, long revision) {
     var changes = new HashMap<String, String>();
     names.forEach(name -> changes.put(SaslLogin.keyOf(name), null));
     write(changes, revision);
+    promptKubelets(revision);
   }
 
   private void write(Map<String, String> changes, long revision) {
@@ -93,7 +133,10 @@ record SaslUsersSecret(KubernetesClient client, CachedEnsemble ensemble, Secret 
                 Map.of("resourceVersion", secret.getMetadata().getResourceVersion()),
                 "data",
                 changes));
-    ensemble.sasl().servingMembers().keySet().forEach(pod -> promptKubelet(pod, revision));
+  }
+
+  private void promptKubelets(long revision) {
+    ensemble.sasl().pods().forEach(pod -> promptKubelet(pod, revision));
   }
 
   /**

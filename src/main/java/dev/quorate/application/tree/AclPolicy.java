@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  *     period
  * @param expiredOwners the previous owners whose grace period has expired and who must be removed
  * @param protectsAll whether the grants apply to all znodes, so that none stays open to everybody
+ * @param otherUsers what happens to the entries of users without a grant
  */
 public record AclPolicy(
     String owner,
@@ -36,8 +37,26 @@ public record AclPolicy(
     SortedSet<String> revoked,
     SortedSet<String> previousOwners,
     SortedSet<String> expiredOwners,
-    boolean protectsAll) {
+    boolean protectsAll,
+    OtherUsers otherUsers) {
   private static final Set<Permission> NONE = Set.of();
+
+  /**
+   * The ZookeeperUsers to which a policy grants nothing.
+   *
+   * @param areRemoved whether their entries are removed, however they got into an ACL
+   * @param exempt the users that keep their entries while the spec is rejected
+   * @param former the names and chosen SASL logins of users that once had a grant, by which their
+   *     entries are recognized after they have been deleted
+   */
+  public record OtherUsers(boolean areRemoved, Set<String> exempt, Set<String> former) {
+    static final OtherUsers KEPT = new OtherUsers(false, Set.of(), Set.of());
+
+    public OtherUsers {
+      exempt = Set.copyOf(exempt);
+      former = Set.copyOf(former);
+    }
+  }
 
   public AclPolicy {
     access = Collections.unmodifiableSortedMap(new TreeMap<>(access));
@@ -49,15 +68,17 @@ public record AclPolicy(
     }
   }
 
-  /** Returns a policy that grants and revokes nothing, and only updates the logins of users. */
-  public static AclPolicy preserving(SubtreeOwnership subtreeOwnership, Instant now) {
+  /** Returns a policy that changes no grant, and updates the logins of users. */
+  public static AclPolicy preserving(
+      SubtreeOwnership subtreeOwnership, OtherUsers otherUsers, Instant now) {
     return new AclPolicy(
         subtreeOwnership.owner(),
         Collections.emptySortedMap(),
         Collections.emptySortedSet(),
         subtreeOwnership.unexpiredPreviousOwners(now),
         Collections.emptySortedSet(),
-        false);
+        false,
+        otherUsers);
   }
 
   /** Returns a copy with a different current owner or different previous owners. */
@@ -73,13 +94,52 @@ public record AclPolicy(
         stillRevoked,
         subtreeOwnership.unexpiredPreviousOwners(now),
         expired,
-        protectsAll);
+        protectsAll,
+        otherUsers);
   }
 
   /** Returns the names of all users to whom this policy grants permissions. */
   Stream<String> grantedUsers() {
     return Stream.concat(
         Stream.of(owner).filter(SubtreeOwnership::isUser), access.keySet().stream());
+  }
+
+  /** Returns whether the named user may have entries in the ACLs. */
+  public boolean admits(String name) {
+    return name.equals(owner)
+        || access.containsKey(name)
+        || previousOwners.contains(name)
+        || otherUsers.exempt().contains(name);
+  }
+
+  /** Returns whether both policies allow the same access. */
+  boolean hasSameGrantsAs(AclPolicy other) {
+    return owner.equals(other.owner)
+        && access.equals(other.access)
+        && previousOwners.equals(other.previousOwners)
+        && otherUsers.areRemoved() == other.otherUsers.areRemoved();
+  }
+
+  /** Returns whether the entry belongs to a ZookeeperUser that exists or once had a grant. */
+  boolean isUserEntry(AclEntry entry, UserIdentities userIdentities) {
+    return otherUsers.former().contains(entry.identity())
+        || userIdentities
+            .findUserName(entry)
+            .filter(name ->
+                userIdentities.existing().contains(name) || otherUsers.former().contains(name))
+            .isPresent();
+  }
+
+  /**
+   * Returns whether an entry is for a specific identity that has no grant and is not losing one.
+   */
+  boolean isUnexpected(AclEntry entry, UserIdentities userIdentities) {
+    return SubtreeOwnership.isUser(owner)
+        && !entry.isForAnyone()
+        && userIdentities
+            .findUserName(entry)
+            .filter(name -> admits(name) || revoked.contains(name) || expiredOwners.contains(name))
+            .isEmpty();
   }
 
   List<AclEntry> aclForNewRoot(UserIdentities userIdentities) {
@@ -119,7 +179,7 @@ public record AclPolicy(
         // A SASL login with a dot may belong to a client that is not a ZookeeperUser.
         .filter(entry ->
             UserIdentity.isSasl(entry.identity())
-                || UserIdentity.findUserName(entry).filter(isDeletedUser).isEmpty())
+                || userIdentities.findUserName(entry).filter(isDeletedUser).isEmpty())
         .forEach(entry -> builder.retain(entry, entry.permissions()));
     builder.grant(owner, permissions);
     return builder.build();
@@ -151,6 +211,13 @@ public record AclPolicy(
       if (shouldBeOpen(current, builder)) {
         builder.add(AclEntry.forAnyone(Permission.ALL));
       }
+    }
+    return builder.isEmpty() ? aclInsteadOfEmpty(current, builder) : builder.build();
+  }
+
+  private List<AclEntry> aclInsteadOfEmpty(List<AclEntry> current, AclBuilder builder) {
+    if (otherUsers.areRemoved()) {
+      builder.grant(owner, Permission.ALL);
     }
     return builder.isEmpty() ? current : builder.build();
   }
@@ -198,13 +265,18 @@ public record AclPolicy(
           : entry.permissions();
     }
     var name = userIdentities.findUserName(entry).orElse("");
-    if (expiredOwners.contains(name)) {
+    if (mustBeRemoved(entry, name, userIdentities)) {
       return NONE;
     }
     if (appliesGrants && access.containsKey(name)) {
       return access.get(name);
     }
     return appliesGrants && revoked.contains(name) ? NONE : entry.permissions();
+  }
+
+  private boolean mustBeRemoved(AclEntry entry, String name, UserIdentities userIdentities) {
+    return expiredOwners.contains(name)
+        || (otherUsers.areRemoved() && !admits(name) && isUserEntry(entry, userIdentities));
   }
 
   /** Returns whether two ACLs grant the same permissions. */
@@ -214,13 +286,18 @@ public record AclPolicy(
 
   /** Builds an ACL by merging the permissions of each identity. */
   private record AclBuilder(
-      UserIdentities userIdentities, Map<String, Set<Permission>> permissions) {
+      UserIdentities userIdentities,
+      Map<String, Set<Permission>> permissions,
+      Map<String, Integer> unlistedLogins) {
+    /** Otherwise a user could fill the ACLs of others by changing its password repeatedly. */
+    private static final int MAX_UNLISTED_LOGINS = 10;
+
     AclBuilder(UserIdentities userIdentities) {
-      this(userIdentities, new LinkedHashMap<>());
+      this(userIdentities, new LinkedHashMap<>(), new TreeMap<>());
     }
 
     static Map<String, Set<Permission>> permissionsById(List<AclEntry> acl) {
-      var builder = new AclBuilder(new UserIdentities(Collections.emptySortedMap()));
+      var builder = new AclBuilder(UserIdentities.of(Collections.emptySortedMap()));
       acl.forEach(builder::add);
       return builder.permissions();
     }
@@ -243,10 +320,16 @@ public record AclPolicy(
     /** Keeps an existing entry and grants the same permissions to all valid logins of its user. */
     void retain(AclEntry entry, Set<Permission> granted) {
       var user = userIdentities.findUserName(entry).flatMap(userIdentities::find);
-      if (user.filter(UserIdentity::isSettled).isEmpty()) {
+      if (user.map(identity -> keepsLogin(identity, entry.identity())).orElse(true)) {
         add(entry.identity(), granted);
       }
       user.ifPresent(identity -> grant(identity.name(), granted));
+    }
+
+    private boolean keepsLogin(UserIdentity user, String login) {
+      return user.logins().contains(login)
+          || (!user.isSettled()
+              && unlistedLogins.merge(user.name(), 1, Integer::sum) <= MAX_UNLISTED_LOGINS);
     }
 
     boolean isEmpty() {

@@ -55,6 +55,15 @@ public record SubtreeProvisioner(
     record Rejected(ConditionValue condition) implements Result {}
   }
 
+  /** Returns the entries of the root's ACL that the spec does not grant, before any is removed. */
+  public UngrantedEntries findUngrantedEntries(DesiredSubtree tree) throws RequestFailedException {
+    return session
+        .readAcl(tree.path())
+        .map(root ->
+            UngrantedEntries.find(tree.path(), root.acl(), tree.aclPolicy(), userIdentities))
+        .orElse(UngrantedEntries.NONE);
+  }
+
   /** Provisions a subtree for the first time. */
   public Result provision(DesiredSubtree tree) throws RequestFailedException {
     return provision(tree, Optional.empty());
@@ -72,7 +81,7 @@ public record SubtreeProvisioner(
 
   private Result provision(DesiredSubtree tree, Optional<RootZnodeOrigin> knownOrigin)
       throws RequestFailedException {
-    if (tree.isCrossNamespace() && isUnmanaged(tree.ancestors().getFirst())) {
+    if (tree.isCrossNamespace() && hasUnmanagedRoot(session, tree.path())) {
       return rejected(
           Reason.PATH_TAKEN,
           ("znode %s contains data that the operator does not manage; create the ZookeeperZnode"
@@ -186,9 +195,13 @@ public record SubtreeProvisioner(
     }
   }
 
-  /** A znode with the name of a namespace may have existed before the operator needed it. */
-  private boolean isUnmanaged(String path) throws RequestFailedException {
-    var data = session.read(path);
+  /**
+   * Returns whether the top znode of a tenant's path exists, but was not created for its namespace.
+   * Unrelated data can have a path that equals the name of a namespace.
+   */
+  public static boolean hasUnmanagedRoot(TreeSession session, String path)
+      throws RequestFailedException {
+    var data = session.read(path.substring(0, path.indexOf('/', 1)));
     return data.isPresent() && !data.get().equals(MANAGED_ANCESTOR_MARKER);
   }
 

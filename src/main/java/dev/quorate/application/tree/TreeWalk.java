@@ -35,6 +35,8 @@ final class TreeWalk {
   private final SortedMap<String, UserIdentity> aclUsers = new TreeMap<>();
   private TreeWalkResult.OpenZnodes worldWritable = TreeWalkResult.OpenZnodes.NONE;
   private TreeWalkResult.OpenZnodes worldReadable = TreeWalkResult.OpenZnodes.NONE;
+  private UngrantedEntries found = UngrantedEntries.NONE;
+  private UngrantedEntries remaining = UngrantedEntries.NONE;
   private int descendants;
   private boolean hasMixedLogins;
   private boolean complete = true;
@@ -62,6 +64,7 @@ final class TreeWalk {
         walk.descendants,
         walk.worldWritable,
         walk.worldReadable,
+        new TreeWalkResult.Ungranted(walk.found, walk.remaining),
         walk.hasMixedLogins,
         walk.complete,
         clock.instant(),
@@ -133,15 +136,17 @@ final class TreeWalk {
   /** Applies the function to the ACLs and records the resulting users and open znodes. */
   private void updateAcls(Map<String, ZnodeWithAcl> nodes, AclFunction rule)
       throws RequestFailedException {
-    var remaining = nodes;
-    for (int attempt = 0; attempt < MAX_ATTEMPTS && !remaining.isEmpty(); attempt++) {
+    var pending = nodes;
+    for (int attempt = 0; attempt < MAX_ATTEMPTS && !pending.isEmpty(); attempt++) {
       var changes = new HashMap<String, TreeSession.AclChange>();
-      for (var node : remaining.entrySet()) {
+      for (var node : pending.entrySet()) {
         var current = node.getValue().acl();
         var desired = rule.apply(current, userIdentities);
         desired.forEach(this::recordUser);
         if (attempt == 0) {
           countIfOpen(node.getKey(), desired);
+          found = found.plus(findUngranted(node.getKey(), current));
+          remaining = remaining.plus(findUngranted(node.getKey(), desired));
         }
         if (!AclPolicy.isEquivalent(desired, current)) {
           changes.put(node.getKey(), new TreeSession.AclChange(node.getValue(), desired));
@@ -150,9 +155,13 @@ final class TreeWalk {
       if (!changes.isEmpty()) {
         changes.keySet().removeAll(session.setAcl(changes));
       }
-      remaining = changes.isEmpty() ? Map.of() : session.readAcl(changes.keySet());
+      pending = changes.isEmpty() ? Map.of() : session.readAcl(changes.keySet());
     }
-    complete &= remaining.isEmpty();
+    complete &= pending.isEmpty();
+  }
+
+  private UngrantedEntries findUngranted(String path, List<AclEntry> acl) {
+    return UngrantedEntries.find(path, acl, tree.aclPolicy(), userIdentities);
   }
 
   private void countIfOpen(String path, List<AclEntry> acl) {

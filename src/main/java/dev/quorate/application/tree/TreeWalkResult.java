@@ -28,6 +28,7 @@ public record TreeWalkResult(
     int descendants,
     OpenZnodes worldWritable,
     OpenZnodes worldReadable,
+    Ungranted ungranted,
     boolean hasMixedLogins,
     boolean complete,
     Instant finishedAt,
@@ -50,6 +51,9 @@ public record TreeWalkResult(
   public TreeWalkResult {
     aclUsers = Collections.unmodifiableSortedMap(new TreeMap<>(aclUsers));
   }
+
+  /** The entries that the spec does not grant, before and after the walk. */
+  public record Ungranted(UngrantedEntries found, UngrantedEntries remaining) {}
 
   /**
    * A number of znodes that are open to every client.
@@ -99,6 +103,7 @@ public record TreeWalkResult(
         descendants,
         worldWritable,
         worldReadable,
+        ungranted,
         hasMixedLogins,
         false,
         finishedAt,
@@ -136,7 +141,30 @@ public record TreeWalkResult(
     return finishedAt.plus(proportional.compareTo(minimum) > 0 ? proportional : minimum);
   }
 
+  /** Returns whether entries that the desired state removes may exist despite this walk. */
+  public boolean isOutdatedFor(DesiredSubtree desired) {
+    return desired.aclPolicy().otherUsers().areRemoved()
+        && !(complete
+            && tree.history().equals(desired.history())
+            && tree.aclPolicy().hasSameGrantsAs(desired.aclPolicy()));
+  }
+
   public ConditionValue protectedCondition() {
+    var condition = openZnodesCondition();
+    var remaining = ungranted.remaining();
+    if (remaining.isEmpty()) {
+      return condition;
+    }
+    var text = "ACLs contain identities that the spec does not name: " + remaining.describe();
+    return condition.isTrue()
+            && tree.aclPolicy().otherUsers().areRemoved()
+            && remaining.containsUser()
+        ? ConditionValue.ofFalse(Reason.UNGRANTED_ACCESS, text)
+        : new ConditionValue(
+            condition.isTrue(), condition.reason(), condition.message() + "; " + text);
+  }
+
+  private ConditionValue openZnodesCondition() {
     if (worldWritable.count() > 0) {
       return ConditionValue.ofFalse(
           Reason.OPEN_NODES,

@@ -187,6 +187,11 @@ public final class TreeWalkScheduler implements AutoCloseable {
     }
   }
 
+  /** Forces a new walk because the data is known to have been replaced. */
+  public void forceWalk(ResourceID znode) {
+    invalidated.add(znode);
+  }
+
   public void stop(ResourceID znode) {
     results.remove(znode);
     firstWalks.remove(znode);

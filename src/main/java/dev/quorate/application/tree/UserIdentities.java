@@ -2,14 +2,36 @@ package dev.quorate.application.tree;
 
 import dev.quorate.zookeeper.AclEntry;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** The identities of all ZookeeperUsers of one ensemble, by the name that appears in ACLs. */
-public record UserIdentities(SortedMap<String, UserIdentity> byName) {
+/**
+ * The ZookeeperUsers of one ensemble, by the name that appears in ACLs.
+ *
+ * @param byName the users that have credentials
+ * @param existing the names of all users in the admitted namespaces, with or without credentials
+ * @param saslOwners the user of each SASL name in the members' Secret, also if the login has ended
+ * @param hasDefaultSaslNames whether any other SASL name is the name of a user; the name of a
+ *     Kerberos principal only looks like one
+ */
+public record UserIdentities(
+    SortedMap<String, UserIdentity> byName,
+    Set<String> existing,
+    Map<String, String> saslOwners,
+    boolean hasDefaultSaslNames) {
   public UserIdentities {
     byName = Collections.unmodifiableSortedMap(new TreeMap<>(byName));
+    existing = Set.copyOf(existing);
+    saslOwners = Map.copyOf(saslOwners);
+  }
+
+  /** Returns the users of an ensemble without SASL in which every user has credentials. */
+  static UserIdentities of(SortedMap<String, UserIdentity> byName) {
+    return new UserIdentities(byName, byName.keySet(), Map.of(), false);
   }
 
   Optional<UserIdentity> find(String name) {
@@ -21,15 +43,23 @@ public record UserIdentities(SortedMap<String, UserIdentity> byName) {
    * that name.
    */
   Optional<String> findUserName(AclEntry entry) {
-    var chosen =
-        UserIdentity.isSasl(entry.identity())
-            ? byName.values().stream()
-                .filter(user ->
-                    user.logins().contains(entry.identity())
-                        || user.currentLogin().equals(entry.identity()))
-                .map(UserIdentity::name)
-                .findFirst()
-            : Optional.<String>empty();
-    return chosen.or(() -> UserIdentity.findUserName(entry));
+    if (!UserIdentity.isSasl(entry.identity())) {
+      return UserIdentity.findUserName(entry).map(this::expand);
+    }
+    return byName.values().stream()
+        .filter(user -> user.logins().contains(entry.identity()))
+        .map(UserIdentity::name)
+        .findFirst()
+        .or(() -> Optional.ofNullable(saslOwners.get(entry.id())))
+        .or(() -> Optional.of(entry.id()).filter(_ -> hasDefaultSaslNames));
+  }
+
+  private String expand(String name) {
+    return name.contains("~")
+        ? Stream.concat(byName.keySet().stream(), existing.stream())
+            .filter(candidate -> UserIdentity.abbreviate(candidate).equals(name))
+            .findFirst()
+            .orElse(name)
+        : name;
   }
 }

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Builds the Secrets that members mount for SASL and for the credentials that the user provides.
+ * Builds the Secrets for the ZookeeperUsers of an ensemble, and for the credentials that the user
+ * provides for its members.
  */
 public final class AuthSecrets {
   private AuthSecrets() {}
@@ -33,6 +34,15 @@ public final class AuthSecrets {
    */
   public static Secret emptyUsers(Ensemble ensemble) {
     return TextSecret.of(ensemble, ensemble.names().saslUsersSecret(), TextSecret.OPAQUE, Map.of());
+  }
+
+  /**
+   * Builds the Secret with the names of the revoked ZookeeperUsers, without any. Their controller
+   * creates and writes it.
+   */
+  public static Secret emptyRevokedUsers(Ensemble ensemble) {
+    return TextSecret.of(
+        ensemble, ensemble.names().cluster() + "-revoked-users", TextSecret.OPAQUE, Map.of());
   }
 
   /** Returns the Secrets that new pods mount, without data. */

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -26,12 +27,25 @@ public final class EnsembleCache {
   private final Map<ResourceID, Fingerprint> fingerprints = new ConcurrentHashMap<>();
   private final List<Consumer<ResourceID>> listeners = new CopyOnWriteArrayList<>();
 
+  private final List<BiConsumer<ResourceID, String>> restoreListeners =
+      new CopyOnWriteArrayList<>();
+
   /** The values that are compared to skip a reconciliation that has found nothing new. */
   private record Fingerprint(Plan plan, Ensemble ensemble, boolean hasPods, SaslState sasl) {}
 
   /** Registers a listener that is called with the ID of each ensemble that changes. */
   public void addListener(Consumer<ResourceID> listener) {
     listeners.add(listener);
+  }
+
+  /** Registers a listener that is called with the ensemble and the path of a restored subtree. */
+  public void addRestoreListener(BiConsumer<ResourceID, String> listener) {
+    restoreListeners.add(listener);
+  }
+
+  /** Reports that a ZookeeperRestore may have written older ACLs at and below a path. */
+  public void onSubtreeRestored(ResourceID cluster, String path) {
+    restoreListeners.forEach(listener -> listener.accept(cluster, path));
   }
 
   private void notifyListeners(ResourceID cluster) {

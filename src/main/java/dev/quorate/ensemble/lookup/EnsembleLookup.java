@@ -146,6 +146,14 @@ public record EnsembleLookup(
         && ensembles.find(clusterId(resource, reference)).isPresent();
   }
 
+  /** Reports that a ZookeeperRestore may have written older ACLs, so that they are checked now. */
+  public void reportRestoredSubtree(
+      HasMetadata restore, ClusterReferenceSpec reference, String path) {
+    if (findCached(restore, reference).isPresent()) {
+      ensembles.onSubtreeRestored(clusterId(restore, reference), path);
+    }
+  }
+
   private static Result toResult(ResourceID id, CachedEnsemble cached) {
     if (cached.ensemble().paused() || cached.ensemble().stopped()) {
       var state = cached.ensemble().paused() ? "paused" : "stopped";

@@ -1,9 +1,11 @@
 package dev.quorate.ensemble.lookup;
 
 import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.AuthSettings;
 import dev.quorate.model.Ensemble;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,13 +16,15 @@ import java.util.TreeMap;
  * @param isAccepted whether every member has SASL, so that clients may be given a login
  * @param loginOwners the ZookeeperUser of each login in the members' Secret, by login
  * @param servingMembers the client address of each serving member, by pod name
+ * @param pods the names of all pods with SASL, serving or not
  */
 public record SaslState(
     boolean isAccepted,
     SortedMap<String, String> loginOwners,
-    SortedMap<String, String> servingMembers) {
+    SortedMap<String, String> servingMembers,
+    List<String> pods) {
   public static final SaslState OFF =
-      new SaslState(false, Collections.emptySortedMap(), Collections.emptySortedMap());
+      new SaslState(false, Collections.emptySortedMap(), Collections.emptySortedMap(), List.of());
 
   static SaslState of(Ensemble ensemble, ObservedState state) {
     var serving = new TreeMap<String, String>();
@@ -34,7 +38,9 @@ public record SaslState(
         !state.authStages().isEmpty()
             && state.authStages().stream()
                 .allMatch(stage -> mechanism.equals(Optional.of(stage.mechanism())));
-    return new SaslState(isAccepted, state.auth().loginOwners(), serving);
+    var pods =
+        state.pods().filter(pod -> pod.auth().servesSasl()).map(PodFacts::name).sorted().toList();
+    return new SaslState(isAccepted, state.auth().loginOwners(), serving, pods);
   }
 
   boolean hasSameLoginsAs(SaslState other) {

@@ -45,7 +45,7 @@ class AclPolicyTest {
   }
 
   private static UserIdentities userIdentities(UserIdentity... identities) {
-    return new UserIdentities(
+    return UserIdentities.of(
         Arrays.stream(identities)
             .collect(
                 Collectors.toMap(UserIdentity::name, user -> user, (a, _) -> a, TreeMap::new)));
@@ -77,7 +77,8 @@ class AclPolicyTest {
             new TreeSet<>(revoked),
             Collections.emptySortedSet(),
             Collections.emptySortedSet(),
-            protectsAll)
+            protectsAll,
+            new AclPolicy.OtherUsers(protectsAll, Set.of(), Set.of("gone.bi", "sasl:gone")))
         .withOwnership(subtreeOwnership, now);
   }
 
@@ -120,6 +121,32 @@ class AclPolicyTest {
   }
 
   @Test
+  void protectEverythingRemovesTheEntriesOfExistingAndFormerUsersWithoutAGrant() {
+    var acl =
+        List.of(
+            certificate("next.shop", READ),
+            certificate("gone.bi_0123abcd", READ),
+            new AclEntry("sasl", "gone", READ),
+            UNMANAGED);
+
+    assertThat(policy(OWNER, true).aclForDescendant(acl, CERTIFICATES))
+        .containsExactly(UNMANAGED, CERTIFICATE);
+    assertThat(policy(OWNER, false).aclForDescendant(acl, CERTIFICATES)).isEqualTo(acl);
+  }
+
+  /** A chosen login or the name of a Kerberos principal can look like the name of a user. */
+  @Test
+  void saslEntryBelongsToTheUserThatHasRegisteredIt() {
+    var acl = List.of(new AclEntry("sasl", "next.shop", Permission.ALL));
+    var byName = CERTIFICATES.byName();
+    var kerberos = new UserIdentities(byName, byName.keySet(), Map.of(), false);
+    var chosen = new UserIdentities(byName, byName.keySet(), Map.of("next.shop", OWNER), true);
+
+    assertThat(policy(OWNER, false).aclForDescendant(acl, kerberos)).isEqualTo(acl);
+    assertThat(policy(OWNER, false).aclForDescendant(acl, chosen)).containsExactly(CERTIFICATE);
+  }
+
+  @Test
   void protectEverythingWithoutAnOwnerIsRejected() {
     assertThatThrownBy(() -> policy(SubtreeOwnership.EVERYBODY, true))
         .isInstanceOf(IllegalArgumentException.class);
@@ -155,6 +182,16 @@ class AclPolicyTest {
     assertThat(
             policy(OWNER, false).aclForDescendant(List.of(digest("old")), passwords(false, "new")))
         .containsExactly(digest("old"), digest("new"));
+  }
+
+  /** A reader could otherwise fill the ACLs of others by changing its password again and again. */
+  @Test
+  void aclKeepsOnlyAFewLoginsThatTheUserNoLongerLists() {
+    var acl = IntStream.range(0, 50).mapToObj(i -> digest("old" + i)).toList();
+
+    assertThat(policy(OWNER, false).aclForDescendant(acl, passwords(false, "new", "old49")))
+        .hasSize(12)
+        .contains(digest("new"), digest("old49"));
   }
 
   /** Another namespace may have a user with a similar name. */
@@ -222,7 +259,7 @@ class AclPolicyTest {
   @Test
   void nothingIsRevokedWhileTheOwnerIsUnknown() {
     var subtreeOwnership = SubtreeOwnership.of(SubtreeOwnership.EVERYBODY).withOwner(OWNER, NOW);
-    var noUsers = new UserIdentities(Collections.emptySortedMap());
+    var noUsers = UserIdentities.of(Collections.emptySortedMap());
 
     assertThat(
             policy(subtreeOwnership, Map.of(), Set.of("reports.bi"), true, TOMORROW)

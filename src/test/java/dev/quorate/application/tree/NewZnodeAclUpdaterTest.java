@@ -22,7 +22,7 @@ class NewZnodeAclUpdaterTest {
   private static final String TREE = "/orders";
 
   private static final UserIdentities TWO_PASSWORDS =
-      new UserIdentities(
+      UserIdentities.of(
           new TreeMap<>(
               Collections.singletonMap(
                   OWNER,
@@ -42,7 +42,7 @@ class NewZnodeAclUpdaterTest {
     return new DesiredSubtree(
         TREE,
         subtreeOwnership,
-        AclPolicy.preserving(subtreeOwnership, Instant.EPOCH),
+        AclPolicy.preserving(subtreeOwnership, AclPolicy.OtherUsers.KEPT, Instant.EPOCH),
         new DesiredQuota.None(),
         false,
         false,

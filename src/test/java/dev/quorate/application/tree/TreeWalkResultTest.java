@@ -47,6 +47,7 @@ class TreeWalkResultTest {
         descendants,
         TreeWalkResult.OpenZnodes.NONE,
         TreeWalkResult.OpenZnodes.NONE,
+        new TreeWalkResult.Ungranted(UngrantedEntries.NONE, UngrantedEntries.NONE),
         false,
         true,
         END,

@@ -1,0 +1,206 @@
+package dev.quorate.application.sasl;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.quorate.api.ZookeeperUser;
+import dev.quorate.application.sasl.SaslUserSpec.RejectedException;
+import dev.quorate.application.tree.SubtreeOwnership;
+import dev.quorate.application.tree.UserIdentity;
+import dev.quorate.ensemble.lookup.EnsembleLookup;
+import dev.quorate.model.Ensemble;
+import dev.quorate.model.Jaas;
+import dev.quorate.model.Labels;
+import dev.quorate.model.Reason;
+import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.SaslLogin;
+import dev.quorate.model.SaslLogin.State;
+import dev.quorate.model.SecretData;
+import dev.quorate.runtime.resource.ConditionValue;
+import dev.quorate.runtime.resource.OwnedObjectMetadata;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Computes the entry of a Sasl user in the members' Secret from its current entry.
+ *
+ * @param provided the password from {@code spec.passwordSecretName}
+ */
+record LoginUpdate(
+    ZookeeperUser user,
+    SaslUserSpec spec,
+    Ensemble ensemble,
+    PublishedSecret userSecret,
+    Optional<String> provided,
+    Instant now) {
+  private static final int MAX_TENANT_PASSWORD_BYTES = 256;
+
+  static String ownerOf(ZookeeperUser user) {
+    return EnsembleLookup.format(ResourceID.fromResource(user));
+  }
+
+  static String requestId(ZookeeperUser user, String annotation) {
+    return SaslLogin.requestId(OwnedObjectMetadata.annotation(user, annotation));
+  }
+
+  boolean isTenant() {
+    return !user.getMetadata().getNamespace().equals(ensemble.names().namespace());
+  }
+
+  Map<String, String> published() {
+    return userSecret.data();
+  }
+
+  /** A user that changes from the type Password keeps its password, which running pods use. */
+  private Optional<String> publishedPassword() {
+    return SecretData.decode(published(), ResourceKeys.PASSWORD).map(SecretData::withoutLineEnd);
+  }
+
+  /**
+   * Returns the desired entry.
+   *
+   * @param logins the current entries, by name
+   * @param revision the revision for an entry with a new password
+   */
+  SaslLogin apply(Map<String, SaslLogin> logins, long revision, Supplier<String> passwordGenerator)
+      throws RejectedException {
+    var old = findOwnEntry(logins).orElseGet(() -> newEntry(logins));
+    var password = Optional.<String>empty();
+    if (ensemble.auth().kerberos().isEmpty()) {
+      old = isRecreated(old) ? withoutPasswordsOfPredecessor(old) : old;
+      password = Optional.of(choosePassword(old, passwordGenerator));
+    } else if (old.lifecycle().state() == State.REVOKED && !isRotationRequested(old)) {
+      throw RejectedException.invalidCredentials(
+          ("the principal %s is revoked; set spec.login to a different principal, or change its"
+                  + " key, wait until its tickets have expired, and set the annotation %s")
+              .formatted(spec.login(), Labels.ROTATE_AT));
+    }
+    boolean isUnchanged = old.isValid() && old.password().equals(password);
+    return new SaslLogin(
+        spec.aclName(),
+        old.owner(),
+        isUnchanged ? old.revision() : revision,
+        requestId(user, Labels.ROTATE_AT),
+        password,
+        password.isEmpty() ? Collections.emptySortedMap() : previous(old, password.get()),
+        new SaslLogin.Lifecycle(
+            user.getMetadata().getUid(),
+            isUnchanged ? old.lifecycle().state() : State.PENDING,
+            old.lifecycle().revocationId(),
+            old.lifecycle().revoked()));
+  }
+
+  private Optional<SaslLogin> findOwnEntry(Map<String, SaslLogin> logins) throws RejectedException {
+    var entry = Optional.ofNullable(logins.get(spec.aclName()));
+    var foreign = entry.filter(login -> !login.owner().equals(ownerOf(user)));
+    if (foreign
+        .filter(login -> isTenant() || login.lifecycle().state() != State.RETIRED)
+        .isPresent()) {
+      throw new RejectedException(
+          ConditionValue.ofFalse(
+              Reason.NAME_CONFLICT,
+              "spec.login: ZookeeperUser %s already has the identity sasl:%s; use a different login, or share that user"
+                  .formatted(foreign.get().owner(), spec.aclName())));
+    }
+    return entry.filter(_ -> foreign.isEmpty());
+  }
+
+  /** A revoked principal stays revoked if its entry was lost, for example with the ensemble. */
+  private SaslLogin newEntry(Map<String, SaslLogin> logins) {
+    var revocationId = requestId(user, Labels.REVOKE_AT);
+    boolean isRevoked =
+        !revocationId.isEmpty()
+            && !published().containsKey(SaslCredentials.JAAS_KEY)
+            && logins.values().stream().noneMatch(login -> login.owner().equals(ownerOf(user)));
+    return new SaslLogin(
+        spec.aclName(),
+        ownerOf(user),
+        0,
+        requestId(user, Labels.ROTATE_AT),
+        Optional.empty(),
+        Collections.emptySortedMap(),
+        new SaslLogin.Lifecycle(
+            "", isRevoked ? State.REVOKED : State.RETIRED, revocationId, List.of()));
+  }
+
+  /**
+   * Returns whether the entry belongs to a user that was deleted together with its Secret. After a
+   * restore of Kubernetes objects, the Secret exists and has no owner.
+   */
+  private boolean isRecreated(SaslLogin old) {
+    var uid = old.lifecycle().ownerUid();
+    return !uid.isEmpty()
+        && !uid.equals(user.getMetadata().getUid())
+        && (published().isEmpty() || userSecret.ownerUids().contains(uid));
+  }
+
+  private SaslLogin withoutPasswordsOfPredecessor(SaslLogin old) {
+    return provided.isPresent()
+        ? old.withState(State.RETIRED)
+        : old.revoke(old.lifecycle().revocationId());
+  }
+
+  private boolean isRotationRequested(SaslLogin old) {
+    var id = requestId(user, Labels.ROTATE_AT);
+    return !id.isEmpty() && !id.equals(SaslLogin.requestId(old.rotationId()));
+  }
+
+  private String choosePassword(SaslLogin old, Supplier<String> passwordGenerator)
+      throws RejectedException {
+    if (provided.isPresent()) {
+      return checked(
+          provided.get(),
+          old,
+          "spec.passwordSecretName: the password in Secret "
+              + user.getSpec().passwordSecretName().strip());
+    }
+    var edited =
+        publishedPassword()
+            .filter(password -> !old.password().equals(Optional.of(password)))
+            .filter(password -> !old.previous().containsKey(password) && !old.wasRevoked(password));
+    if (edited.isPresent()) {
+      return checked(edited.get(), old, "the password in Secret " + OwnedObjectMetadata.name(user));
+    }
+    boolean isLost = old.lifecycle().state() == State.ACTIVE && publishedPassword().isEmpty();
+    return old.password()
+        .filter(_ -> !isLost && !isRotationRequested(old))
+        .orElseGet(passwordGenerator);
+  }
+
+  private String checked(String password, SaslLogin old, String subject) throws RejectedException {
+    var problem = findProblem(password, old);
+    if (problem.isPresent()) {
+      throw RejectedException.invalidCredentials(
+          "%s %s; use a different password".formatted(subject, problem.get()));
+    }
+    return password;
+  }
+
+  private Optional<String> findProblem(String password, SaslLogin old) {
+    if (old.password().equals(Optional.of(password))) {
+      return Optional.empty();
+    }
+    if (old.wasRevoked(password)) {
+      return Optional.of("is revoked");
+    }
+    return isTenant() && password.getBytes(UTF_8).length > MAX_TENANT_PASSWORD_BYTES
+        ? Optional.of("is longer than " + MAX_TENANT_PASSWORD_BYTES + " bytes")
+        : Jaas.findPasswordProblem(password);
+  }
+
+  private SortedMap<String, Instant> previous(SaslLogin old, String password) {
+    var previous = new TreeMap<>(old.previous());
+    old.password()
+        .or(() -> publishedPassword().filter(published -> findProblem(published, old).isEmpty()))
+        .ifPresent(replaced -> previous.put(replaced, now.plus(SubtreeOwnership.GRACE_PERIOD)));
+    previous.remove(password);
+    previous.values().removeIf(end -> !end.isAfter(now));
+    return UserIdentity.newest(previous);
+  }
+}

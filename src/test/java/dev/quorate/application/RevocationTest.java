@@ -1,0 +1,140 @@
+package dev.quorate.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.model.Labels;
+import dev.quorate.runtime.resource.OwnedObjectMetadata;
+import dev.quorate.zookeeper.AclEntry;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that revoked credentials and permissions stay revoked. */
+@Tag("slow")
+class RevocationTest extends UserZnodeTestBase {
+  private List<AclEntry> acl(String path) throws Exception {
+    try (var session = fixture.server().superuserSession()) {
+      return session.readAcl(path).orElseThrow().acl();
+    }
+  }
+
+  private void restoreAcl(String path, List<AclEntry> acl) throws Exception {
+    try (var session = fixture.server().superuserSession()) {
+      assertThat(session.setAcl(path, session.readAcl(path).orElseThrow(), acl)).isTrue();
+    }
+  }
+
+  private void revoke(String user, String id) {
+    fixture.annotate(fixture.user("shop", user), Labels.REVOKE_AT, id);
+    fixture.await(() ->
+        assertThat(OwnedObjectMetadata.annotation(fixture.secret("shop", user), Labels.REVOKE_AT))
+            .isEqualTo(id));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "password, Password",
+    "certificate-with-a-name-that-has-the-maximum-length-of-63-chars, Certificate"
+  })
+  void revokedCredentialsStayInvalidAfterARecreationAndARestore(String name, String type)
+      throws Exception {
+    var child = "/shop/" + name + "/own";
+    try (var leaked = startApplication(name, type, "")) {
+      var backup = acl(child);
+
+      revoke(name, "1");
+
+      assertThat(leaked.mayRead(child)).isFalse();
+      assertThat(leaked.mayRead("/shop/" + name)).isFalse();
+      try (var renewed = fixture.connectAs("shop", name)) {
+        assertThat(renewed.mayWrite(child)).isTrue();
+      }
+
+      // Git applies the manifest again, without the annotation.
+      delete(fixture.user("shop", name));
+      fixture.await(() -> assertThat(fixture.secret("shop", name)).isNull());
+      fixture.stopOperator();
+      restoreAcl(child, backup);
+      fixture.user("shop", name, type);
+      fixture.startOperator();
+
+      fixture.await(() -> {
+        try (var recreated = fixture.connectAs("shop", name)) {
+          assertThat(recreated.mayWrite(child)).isTrue();
+        }
+        assertThat(leaked.mayRead(child)).isFalse();
+      });
+    }
+  }
+
+  @Test
+  void revocationEndsPasswordsInTheirGracePeriodButALaterRotationKeepsOne() throws Exception {
+    try (var first = startApplication("graced", "Password", "")) {
+      fixture.rotate("shop", "graced", "1");
+      fixture.await(() -> assertThat(fixture.userReadyText("shop", "graced")).contains("until"));
+
+      revoke("graced", "1");
+
+      assertThat(first.mayRead("/shop/graced/own")).isFalse();
+      fixture.await(() ->
+          assertThat(fixture.userReadyText("shop", "graced"))
+              .startsWith("True")
+              .doesNotContain("until"));
+      try (var second = fixture.connectAs("shop", "graced")) {
+        fixture.rotate("shop", "graced", "2");
+        fixture.await(() -> assertThat(fixture.userReadyText("shop", "graced")).contains("until"));
+        assertThat(second.mayRead("/shop/graced/own")).isTrue();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kept, false, ''", "deleted, true, ''", "invalid, false, ', access: [{user: typo}]'"})
+  void restoredEntryOfAUserWithoutAGrantIsRemoved(String name, boolean isDeleted, String mistake)
+      throws Exception {
+    var child = "/shop/" + name + "/own";
+    var everything = "owner: %s, protect: Everything".formatted(name);
+    fixture.user("bi", name, "Certificate");
+    startApplication(name, "Password", "").close();
+    fixture.znode("shop", name, everything + ", access: [{user: bi/%s}]".formatted(name));
+    fixture.await(() -> assertThat(fixture.secret("bi", name)).isNotNull());
+    try (var reader = fixture.connectAs("bi", name)) {
+      fixture.await(() -> assertThat(reader.mayRead(child)).isTrue());
+      var backup = acl(child);
+      fixture.znode("shop", name, everything);
+      var configMap =
+          fixture.client().configMaps().inNamespace("shop").withName(name + "-zookeeper");
+      fixture.await(() ->
+          assertThat(OwnedObjectMetadata.annotation(configMap.get(), Labels.GROUP + "/granted"))
+              .isEqualTo(name + ".shop"));
+      if (isDeleted) {
+        delete(fixture.user("bi", name));
+      }
+      fixture.stopOperator();
+      fixture.znode("shop", name, everything + mistake);
+
+      restoreAcl(child, backup);
+      fixture.startOperator();
+      fixture.advanceClock(Duration.ofMinutes(2));
+
+      fixture.await(() -> assertThat(reader.mayRead(child)).isFalse());
+    }
+  }
+
+  /** The next periodic scan of this subtree is due in five minutes. */
+  @Test
+  void endOfASubtreeRestoreStartsAScan() throws Exception {
+    try (var leaked = startApplication("prompt", "Password", "")) {
+      var backup = acl("/shop/prompt/own");
+      revoke("prompt", "1");
+      restoreAcl("/shop/prompt/own", backup);
+
+      fixture.finishSubtreeRestore("/shop/prompt/own");
+
+      fixture.await(() -> assertThat(leaked.mayRead("/shop/prompt/own")).isFalse());
+    }
+  }
+}
