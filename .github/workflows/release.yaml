@@ -9,17 +9,20 @@ permissions:
   contents: read
 jobs:
   resolve:
-    name: Resolve the base image and the previous release
+    name: Resolve the base images and the previous release
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     outputs:
       image: ${{ steps.base.outputs.image }}
+      member-image: ${{ steps.base.outputs.member-image }}
       previous: ${{ steps.previous.outputs.tag }}
     steps:
       - id: base
         run: |
           digest=$(docker buildx imagetools inspect docker.io/library/debian:trixie-slim --format '{{.Manifest.Digest}}')
           echo "image=docker.io/library/debian@$digest" >>"$GITHUB_OUTPUT"
+          digest=$(docker buildx imagetools inspect docker.io/library/eclipse-temurin:17-jre --format '{{.Manifest.Digest}}')
+          echo "member-image=docker.io/library/eclipse-temurin@$digest" >>"$GITHUB_OUTPUT"
       # The release that was published last has the most complete chart index, even if it is a prerelease or a backport.
       - id: previous
         run: |
@@ -56,10 +59,11 @@ jobs:
           previous_index=()
           [[ -z $PREVIOUS ]] || previous_index=(--previous-index "$RUNNER_TEMP/index.yaml")
           dev/release "${GITHUB_REF_NAME#v}" --image "ghcr.io/${GITHUB_REPOSITORY,,}" --base "$BASE" "${previous_index[@]}" \
-            --charts "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts" \
+            --member-base "$MEMBER_BASE" --charts "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts" \
             --url "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME"
         env:
           BASE: ${{ needs.resolve.outputs.image }}
+          MEMBER_BASE: ${{ needs.resolve.outputs.member-image }}
           PREVIOUS: ${{ needs.resolve.outputs.previous }}
       - name: Install the emulator that starts the arm64 image
         run: sudo apt-get -qq update && sudo apt-get -qq install -y qemu-user-static
@@ -131,10 +135,11 @@ jobs:
         id: push
         run: |
           crane auth login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
-          image=$(dev/release.d/push target/first)
+          dev/release.d/push target/first >"$RUNNER_TEMP/images"
+          image=$(head -n 1 "$RUNNER_TEMP/images")
           echo "name=${image%@*}" >>"$GITHUB_OUTPUT"
           echo "digest=${image#*@}" >>"$GITHUB_OUTPUT"
-          cosign sign --yes --recursive "$image"
+          xargs -n 1 cosign sign --yes --recursive <"$RUNNER_TEMP/images"
           helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
           charts=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts
           version=${GITHUB_REF_NAME#v}

@@ -1,0 +1,44 @@
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>dev.quorate</groupId>
+  <artifactId>member-image</artifactId>
+  <version>1</version>
+  <!-- Adds a ZooKeeper distribution to a base image, at the path of the official image. dev/member-image sets the properties. -->
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>com.google.cloud.tools</groupId>
+        <artifactId>jib-maven-plugin</artifactId>
+        <version>${jib-maven-plugin.version}</version>
+        <configuration>
+          <from>
+            <image>${image.base}</image>
+            <platforms>
+              <platform><architecture>${image.architecture}</architecture><os>linux</os></platform>
+            </platforms>
+          </from>
+          <to><image>${image.name}</image></to>
+          <extraDirectories>
+            <paths><path>${project.basedir}/root</path></paths>
+            <permissions>
+              <permission><file>/*/bin/*.sh</file><mode>755</mode></permission>
+            </permissions>
+          </extraDirectories>
+          <container>
+            <user>${image.user}</user>
+            <workingDirectory>/apache-zookeeper-${zookeeper}-bin</workingDirectory>
+            <entrypoint>INHERIT</entrypoint>
+            <args><arg>zkServer.sh</arg><arg>start-foreground</arg></args>
+            <environment>
+              <PATH>/opt/java/openjdk/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/apache-zookeeper-${zookeeper}-bin/bin</PATH>
+            </environment>
+            <labels>
+              <org.opencontainers.image.title>Apache ZooKeeper for Quorate</org.opencontainers.image.title>
+              <org.opencontainers.image.version>${zookeeper}</org.opencontainers.image.version>
+            </labels>
+          </container>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
