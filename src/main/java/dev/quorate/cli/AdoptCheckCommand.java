@@ -53,7 +53,7 @@ final class AdoptCheckCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try (var apiConnection = ApiConnection.open(options, context)) {
-      var check = source.check(apiConnection, context);
+      var check = source.check(apiConnection, context, source.image());
       var blockers = check.blockers();
       context
           .out()

@@ -39,6 +39,7 @@ final class AdoptStartCommand implements Callable<Integer> {
                 .run(
                     source.name(),
                     source.target(steps.api()),
-                    () -> source.check(steps.api(), context)));
+                    source.image(),
+                    image -> source.check(steps.api(), context, image)));
   }
 }

@@ -8,6 +8,7 @@ import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.model.ResourceNames;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -39,6 +40,12 @@ final class SourceOptions {
               + " Kubernetes cluster. Your machine must be able to connect to them.")
   private List<String> servers = List.of();
 
+  @Option(
+      names = "--image",
+      paramLabel = "IMAGE",
+      description = "Image of the members, for spec.image. Required for a source with Kerberos.")
+  private String image;
+
   String name() {
     return name;
   }
@@ -48,7 +55,12 @@ final class SourceOptions {
     return AdoptionMode.parseTarget(to == null ? name : to, apiConnection.namespace());
   }
 
-  AdoptionCheck check(ApiConnection apiConnection, CommandContext context) {
+  Optional<String> image() {
+    return Optional.ofNullable(image);
+  }
+
+  AdoptionCheck check(
+      ApiConnection apiConnection, CommandContext context, Optional<String> memberImage) {
     var reader =
         new SourceEnsembleReader(
             apiConnection, new SourcePods(apiConnection.client(), context.routes()));
@@ -60,6 +72,7 @@ final class SourceOptions {
     return AdoptionCheck.of(
         source,
         mode,
+        memberImage,
         apiConnection.client().getKubernetesSerialization(),
         context.clock().instant());
   }

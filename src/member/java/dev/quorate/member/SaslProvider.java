@@ -21,4 +21,10 @@ public final class SaslProvider extends SASLAuthenticationProvider {
         .getRootContext()
         .registerGauge("sasl_users_revision", Passwords::revision);
   }
+
+  /** ZooKeeper lets the name {@code super} pass every ACL, and a KDC can issue that name. */
+  @Override
+  public boolean matches(String id, String aclExpression) {
+    return id.equals(aclExpression);
+  }
 }

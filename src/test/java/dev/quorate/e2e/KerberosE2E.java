@@ -94,14 +94,14 @@ class KerberosE2E extends NodeTestBase {
     load = ClientLoad.start(zk::addresses, ServerLine.CLIENT_PORT, orders);
     var pods = zk.podFingerprints();
     var start = Instant.now();
-    storeKeytab(kdc.withFutureKey(serviceKeytab, PRINCIPAL, 3, NEXT_PASSWORD));
+    storeKeytab(kdc.futureKeys(PRINCIPAL, 3, NEXT_PASSWORD, Kdc.KEY_TYPES, serviceKeytab));
     env.operator().failOver();
     await(() -> assertThat(status().keyVersions()).containsExactly(2L, 3L));
     assertNewClientLogsInAtEveryMember();
     awaitKeytabAtEveryMember();
     reporter.publishEntry("the new keytab is at every member", load.formatTimings(start));
 
-    kdc.admin("change_password", "-pw", NEXT_PASSWORD, PRINCIPAL);
+    kdc.changePassword(PRINCIPAL, NEXT_PASSWORD);
 
     assertNewClientLogsInAtEveryMember();
     assertThat(zk.podFingerprints()).isEqualTo(pods);

@@ -71,6 +71,10 @@ final class SaslApplication {
         .formatted(clients, principal, Kdc.SECRET);
   }
 
+  Path path(String file) {
+    return folder.resolve(file);
+  }
+
   String read(String file) throws IOException {
     return Files.readString(folder.resolve(file));
   }

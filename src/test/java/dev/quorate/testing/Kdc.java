@@ -22,6 +22,10 @@ public final class Kdc implements AutoCloseable {
   /** The name of the Secret that {@link #secret} returns. */
   public static final String SECRET = "zk-kerberos";
 
+  /** The key types of the realm, in the order of RHEL 9. Tickets have the first one. */
+  public static final List<String> KEY_TYPES =
+      List.of("aes256-cts-hmac-sha384-192", "aes256-cts-hmac-sha1-96");
+
   private static final InetAddress ADDRESS = InetAddress.ofLiteral("127.0.0.1");
 
   private final Path programs = GoPrograms.ensureBuilt("sasl-test-programs", "kdc");
@@ -65,11 +69,12 @@ public final class Kdc implements AutoCloseable {
             kdc_tcp_listen = 127.0.0.1:%2$d
             database_name = "%3$s/principals"
             key_stash_file = "%3$s/stash"
+            supported_enctypes = %4$s aes128-cts-hmac-sha1-96
           }
         [logging]
           kdc = STDERR
         """
-            .formatted(REALM, kdc.port, kdc.folder));
+            .formatted(REALM, kdc.port, kdc.folder, String.join(" ", KEY_TYPES)));
     kdc.run("", "sbin/kdb5_util", "create", "-s", "-P", "master password");
     return kdc;
   }
@@ -105,27 +110,32 @@ public final class Kdc implements AutoCloseable {
   }
 
   /**
-   * Returns a copy of a keytab that also has the key of a password, without changing the KDC. These
-   * are the commands of docs/how-to/kerberos.md.
+   * Returns a keytab with the keys of a password, without changing the KDC. These are the commands
+   * of docs/how-to/kerberos.md.
+   *
+   * @param others keytabs whose keys it also gets
    */
-  public Path withFutureKey(Path current, String principal, int version, String password)
+  public Path futureKeys(
+      String principal, int version, String password, List<String> types, Path... others)
       throws IOException, InterruptedException {
     var keytab = newKeytabPath();
-    run(
-        """
-        read_kt %s
-        add_entry -password -p %s -k %d -e aes256-cts-hmac-sha1-96
-        %s
-        write_kt %s
-        """
-            .formatted(
-                folder.relativize(current),
-                principal,
-                version,
-                password,
-                folder.relativize(keytab)),
-        "bin/ktutil");
+    var commands = new StringBuilder();
+    for (var other : others) {
+      commands.append("read_kt %s\n".formatted(folder.relativize(other)));
+    }
+    for (var type : types) {
+      commands.append(
+          "add_entry -password -p %s -k %d -e %s\n%s\n"
+              .formatted(principal, version, type, password));
+    }
+    run(commands + "write_kt " + folder.relativize(keytab) + "\n", "bin/ktutil");
     return keytab;
+  }
+
+  /** Makes the KDC use the keys that {@link #futureKeys} derives with {@link #KEY_TYPES}. */
+  public void changePassword(String principal, String password)
+      throws IOException, InterruptedException {
+    admin("change_password", "-e", String.join(",", KEY_TYPES), "-pw", password, principal);
   }
 
   /** Returns the Secret for {@code spec.sasl.kerberos.secretName}. */

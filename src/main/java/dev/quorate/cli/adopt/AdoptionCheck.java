@@ -30,11 +30,19 @@ public record AdoptionCheck(
     String policiesToAdd,
     List<String> warnings) {
 
-  /** Evaluates a source without any further request. */
+  /**
+   * Evaluates a source without any further request.
+   *
+   * @param image the image of the members; empty for the operator's default
+   */
   public static AdoptionCheck of(
-      SourceEnsemble source, AdoptionMode mode, KubernetesSerialization json, Instant now) {
+      SourceEnsemble source,
+      AdoptionMode mode,
+      Optional<String> image,
+      KubernetesSerialization json,
+      Instant now) {
     var tables = BundledTables.read();
-    var manifest = AdoptionManifest.of(source, mode, tables, json);
+    var manifest = AdoptionManifest.of(source, mode, image, tables, json);
     var blockers = new ArrayList<>(AdoptionBlockers.of(source, mode));
     // With blockers, the manifest is incomplete for a reason that is already listed.
     if (blockers.isEmpty()) {
@@ -43,6 +51,7 @@ public record AdoptionCheck(
           .forEach(violation ->
               blockers.add("The operator would reject the manifest: " + violation.message() + "."));
       blockers.addAll(SecurityBlockers.ofSecrets(source, manifest, now));
+      SecurityBlockers.findMissingImage(source, manifest).ifPresent(blockers::add);
     }
     List<String> warnings = new ArrayList<>();
     findBlockedRelease(source.versions(), tables.versions())

@@ -8,7 +8,6 @@ import dev.quorate.cli.adopt.source.SourceInstaller;
 import dev.quorate.ensemble.certificate.ExternalServerCertificate;
 import dev.quorate.ensemble.certificate.MemberCredentials;
 import dev.quorate.ensemble.validation.AuthMapper;
-import dev.quorate.model.ResourceNames;
 import dev.quorate.model.SecretData;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
@@ -100,17 +99,27 @@ final class SecurityBlockers {
         .filter(_ -> !withSasl.isEmpty());
   }
 
+  /** The first restarted member could not pull the default image. */
+  static Optional<String> findMissingImage(SourceEnsemble source, AdoptionManifest manifest) {
+    var spec = manifest.resource().getSpec();
+    return source
+        .credentials()
+        .kerberos()
+        .filter(_ -> spec.image() == null)
+        .map(_ ->
+            ("Kerberos needs ZooKeeper %s, which may have no official image. Name an image of that version with --image, or"
+                    + " in spec.image if you have applied the manifest (docs/how-to/upgrade-zookeeper.md#build-a-member-image).")
+                .formatted(spec.version()));
+  }
+
   /** Applies the operator's checks to the Secrets that {@code adopt start} would create. */
   static List<String> ofSecrets(SourceEnsemble source, AdoptionManifest manifest, Instant now) {
     ZookeeperCluster cluster = manifest.resource();
     var problems =
-        MemberCredentials.collect(
-                new ResourceNames(source.namespace(), source.name(), ""),
-                AuthMapper.toAuth(cluster.getSpec(), cluster.getMetadata()),
-                name -> Optional.ofNullable(manifest.credentials().secrets().get(name)),
-                List.of(),
-                now)
-            .problems();
+        MemberCredentials.findRejections(
+            AuthMapper.toAuth(cluster.getSpec(), cluster.getMetadata()),
+            name -> Optional.ofNullable(manifest.credentials().secrets().get(name)),
+            now);
     return Stream.concat(problems.stream(), checkServerCertificate(source, now).stream())
         .map(problem ->
             "The operator would reject the copy of the source's credentials: %s. Correct that on the source first."

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Checks the user's keytab and krb5.conf, and builds the copies that members mount. A member would
@@ -25,9 +26,6 @@ final class KerberosCredentials {
    * permanently if the member lacks that key.
    */
   private static final Duration REPLACED_KEY_LIFETIME = Duration.ofDays(1);
-
-  private static final Pattern DEFAULT_REALM =
-      Pattern.compile("(?m)^\\s*default_realm\\s*=\\s*\"?([^\\s\"]+)");
 
   private KerberosCredentials() {}
 
@@ -59,8 +57,44 @@ final class KerberosCredentials {
     var data =
         new TreeMap<>(
             SecretData.encode(Map.of(ResourceKeys.KRB5_CONF, configuration(settings, source))));
-    data.put(ResourceKeys.KEYTAB, Base64.getEncoder().encodeToString(new Keytab(keys).toBytes()));
+    data.put(ResourceKeys.KEYTAB, encode(keys));
     return data;
+  }
+
+  /**
+   * Returns the keytab entry of the members' Secret without the keys that the user has replaced.
+   */
+  static Map<String, String> withoutReplacedKeys(Map<String, String> copy) {
+    return read(copy)
+        .map(keytab -> keytab.entries().stream().filter(key -> key.time() == 0).toList())
+        .map(keys -> Map.of(ResourceKeys.KEYTAB, encode(keys)))
+        .orElse(Map.of());
+  }
+
+  private static String encode(List<Keytab.Entry> keys) {
+    return Base64.getEncoder().encodeToString(new Keytab(keys).toBytes());
+  }
+
+  /**
+   * Describes a key type that the user's keytab has for the previous version, but lacks for the
+   * newest. Only the first type matters: a KDC encrypts tickets with it, and exports it first.
+   */
+  static Optional<String> findMissingType(KerberosPrincipal principal, Map<String, String> copy) {
+    var versions =
+        read(copy).stream()
+            .flatMap(keytab -> keytab.entries().stream())
+            .filter(key -> key.principal().equals(principal.toString()))
+            .filter(key -> key.time() == 0 && key.isSupported())
+            .collect(
+                Collectors.groupingBy(Keytab.Entry::version, TreeMap::new, Collectors.toList()));
+    var newest = versions.pollLastEntry();
+    return Optional.ofNullable(versions.lastEntry())
+        .map(previous -> previous.getValue().getFirst())
+        .filter(first -> newest.getValue().stream().noneMatch(key -> key.type() == first.type()))
+        .map(first ->
+            ("has a keytab whose key version %d lacks the type %s of version %d, so logins fail if the KDC"
+                    + " uses that type again; add a key of that type, or remove the old version if the KDC already uses the new one")
+                .formatted(newest.getKey(), first.typeName(), first.version()));
   }
 
   /** Returns the versions of a principal's keys in the data of a Secret. */
@@ -106,23 +140,32 @@ final class KerberosCredentials {
   }
 
   /**
-   * Java fails on an include whose path does not exist, and a pod has none of the files of the
-   * user's machine.
+   * Members never contact the KDC, so they need only the realm and the settings that decide which
+   * tickets are accepted. Java misreads or rejects much else that MIT Kerberos accepts.
    */
   private static String configuration(KerberosSettings settings, Map<String, String> source)
       throws GeneralSecurityException {
-    var text =
-        SecretData.decode(source, ResourceKeys.KRB5_CONF)
-            .orElse("")
-            .replace("\uFEFF", "")
-            .replace("\r\n", "\n")
-            .replaceAll("(?m)^\\s*include(dir)?\\s.*$", "");
-    var realm = DEFAULT_REALM.matcher(text);
-    if (!realm.find() || !realm.group(1).equals(settings.principal().realm())) {
+    var provided = SecretData.decode(source, ResourceKeys.KRB5_CONF).orElse("");
+    var realm = settings.principal().realm();
+    // The default realm decides which principals have a short name in ACLs.
+    if (!setting(provided, "default_realm", "[^\\s\"]+").orElse(realm).equals(realm)) {
       throw new GeneralSecurityException(
-          "has no krb5.conf with the realm of the principal as its default; add the key krb5.conf with default_realm = %s under [libdefaults]"
-              .formatted(settings.principal().realm()));
+          "has a krb5.conf whose default realm is not the realm of the principal; set default_realm = %s, or remove the key krb5.conf"
+              .formatted(realm));
     }
-    return text;
+    var text = new StringBuilder("[libdefaults]\n  default_realm = " + realm + "\n");
+    setting(provided, "clockskew", "[0-9]{1,9}")
+        .ifPresent(seconds -> text.append("  clockskew = " + seconds + "\n"));
+    setting(provided, "allow_weak_crypto", "true|yes")
+        .ifPresent(_ -> text.append("  allow_weak_crypto = true\n"));
+    return text.toString();
+  }
+
+  private static Optional<String> setting(String krb5Conf, String name, String valuePattern) {
+    return Pattern.compile("(?m)^\\h*" + name + "\\h*=\\h*\"?(" + valuePattern + ")(?![^\\s\"])")
+        .matcher(krb5Conf)
+        .results()
+        .map(match -> match.group(1))
+        .findFirst();
   }
 }

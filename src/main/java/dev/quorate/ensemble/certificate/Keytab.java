@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +21,12 @@ record Keytab(List<Keytab.Entry> entries) {
   private static final short VERSION = 0x0502;
 
   /** The AES encryption types. Java rejects the older ones by default. */
-  private static final Set<Integer> SUPPORTED_TYPES = Set.of(17, 18, 19, 20);
+  private static final Map<Integer, String> SUPPORTED_TYPES =
+      Map.of(
+          17, "aes128-cts-hmac-sha1-96",
+          18, "aes256-cts-hmac-sha1-96",
+          19, "aes128-cts-hmac-sha256-128",
+          20, "aes256-cts-hmac-sha384-192");
 
   /**
    * One key.
@@ -31,7 +36,11 @@ record Keytab(List<Keytab.Entry> entries) {
    */
   record Entry(String principal, long time, long version, int type, String key) {
     boolean isSupported() {
-      return SUPPORTED_TYPES.contains(type);
+      return SUPPORTED_TYPES.containsKey(type);
+    }
+
+    String typeName() {
+      return SUPPORTED_TYPES.getOrDefault(type, Integer.toString(type));
     }
 
     Entry withTime(long newTime) {

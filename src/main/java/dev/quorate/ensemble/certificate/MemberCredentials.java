@@ -4,6 +4,7 @@ import dev.quorate.ensemble.state.AuthFacts;
 import dev.quorate.model.AuthSettings;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Jaas;
+import dev.quorate.model.KerberosSettings;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.SecretData;
@@ -23,6 +24,11 @@ import java.util.stream.Collectors;
  * Members mount only this copy, so a Secret that is wrong or deleted never reaches them.
  */
 public final class MemberCredentials {
+  private static final String KERBEROS_FIELD = "spec.sasl.kerberos.secretName";
+
+  /** The entry with the last value of the revocation annotation that was processed. */
+  private static final String REVOKED_AT = "revoked-at";
+
   private final Function<String, Optional<Map<String, String>>> secrets;
   private final Map<String, String> current;
   private final SortedMap<String, String> data;
@@ -46,42 +52,21 @@ public final class MemberCredentials {
    * @param secrets returns the data of a Secret by its name
    * @param stages the stages of all pods and pod templates; an entry stays while one of them needs
    *     it
+   * @param revokeAt the value of the annotation that revokes replaced Kerberos keys
    */
   public static AuthFacts.Credentials collect(
       ResourceNames names,
       AuthSettings settings,
       Function<String, Optional<Map<String, String>>> secrets,
       List<AuthStage> stages,
+      Optional<String> revokeAt,
       Instant now) {
     var copy =
         new MemberCredentials(secrets, secrets.apply(names.credentialsSecret()).orElse(Map.of()));
     copy.data.keySet().removeIf(key -> !isNeeded(key, settings, stages));
-    settings
-        .kerberos()
-        .ifPresent(kerberos ->
-            copy.add(
-                "spec.sasl.kerberos.secretName",
-                kerberos.secret(),
-                source -> KerberosCredentials.copy(kerberos, source, copy.current, now)));
-    settings
-        .clientCaSecrets()
-        .forEach(
-            secret -> copy.add("spec.tls.trustedCAs", secret, source -> clientCa(secret, source)));
-    settings
-        .previousServers()
-        .flatMap(AuthSettings.PreviousServers::tlsSecret)
-        .ifPresent(secret ->
-            copy.add(
-                "spec.adopt.members.tlsSecretName",
-                secret,
-                source -> previousCertificate(source, now)));
-    settings
-        .previousServers()
-        .flatMap(AuthSettings.PreviousServers::saslSecret)
-        .ifPresent(secret ->
-            copy.add(
-                "spec.adopt.members.saslSecretName", secret, MemberCredentials::previousLogin));
+    copy.addAll(settings, now);
     copy.addAllMemberCas(secrets.apply(names.tlsSecret()).orElse(Map.of()));
+    settings.kerberos().ifPresent(kerberos -> copy.reviewKeys(kerberos, revokeAt));
     return new AuthFacts.Credentials(
         copy.data,
         copy.data.equals(copy.current),
@@ -92,10 +77,61 @@ public final class MemberCredentials {
         copy.problems);
   }
 
+  /** Returns why the operator would not pass the user's Secrets on to the members. */
+  public static List<String> findRejections(
+      AuthSettings settings, Function<String, Optional<Map<String, String>>> secrets, Instant now) {
+    var copy = new MemberCredentials(secrets, Map.of());
+    copy.addAll(settings, now);
+    return copy.problems;
+  }
+
+  /**
+   * A revocation stays pending while the user's keytab is unusable, so that it also ends the keys
+   * that the corrected keytab replaces.
+   */
+  private void reviewKeys(KerberosSettings kerberos, Optional<String> revokeAt) {
+    boolean isUsable = problems.stream().noneMatch(problem -> problem.startsWith(KERBEROS_FIELD));
+    if (revokeAt.isPresent() && !revokeAt.equals(SecretData.decode(data, REVOKED_AT))) {
+      data.putAll(KerberosCredentials.withoutReplacedKeys(data));
+      if (isUsable) {
+        data.putAll(SecretData.encode(Map.of(REVOKED_AT, revokeAt.get())));
+      }
+    }
+    KerberosCredentials.findMissingType(kerberos.principal(), data)
+        .filter(_ -> isUsable)
+        .ifPresent(cause -> addProblem(KERBEROS_FIELD, kerberos.secret(), cause));
+  }
+
+  private void addAll(AuthSettings settings, Instant now) {
+    settings
+        .kerberos()
+        .ifPresent(kerberos ->
+            add(
+                KERBEROS_FIELD,
+                kerberos.secret(),
+                source -> KerberosCredentials.copy(kerberos, source, current, now)));
+    settings
+        .clientCaSecrets()
+        .forEach(secret -> add("spec.tls.trustedCAs", secret, source -> clientCa(secret, source)));
+    settings
+        .previousServers()
+        .flatMap(AuthSettings.PreviousServers::tlsSecret)
+        .ifPresent(secret ->
+            add(
+                "spec.adopt.members.tlsSecretName",
+                secret,
+                source -> previousCertificate(source, now)));
+    settings
+        .previousServers()
+        .flatMap(AuthSettings.PreviousServers::saslSecret)
+        .ifPresent(secret ->
+            add("spec.adopt.members.saslSecretName", secret, MemberCredentials::previousLogin));
+  }
+
   private static boolean isNeeded(String key, AuthSettings settings, List<AuthStage> stages) {
     var previous = settings.previousServers();
     return switch (key) {
-      case ResourceKeys.KEYTAB, ResourceKeys.KRB5_CONF ->
+      case ResourceKeys.KEYTAB, ResourceKeys.KRB5_CONF, REVOKED_AT ->
           settings.kerberos().isPresent() || stages.stream().anyMatch(AuthStage::servesSasl);
       case ResourceKeys.PREVIOUS_MEMBER_PEM, ResourceKeys.PREVIOUS_CA ->
           previous.isPresent() || stages.stream().anyMatch(AuthStage::trustsPreviousCa);
@@ -117,8 +153,12 @@ public final class MemberCredentials {
                       new GeneralSecurityException(
                           "does not exist; create it in the namespace of the ZookeeperCluster"))));
     } catch (GeneralSecurityException e) {
-      problems.add("%s: Secret %s %s".formatted(field, secret, e.getMessage()));
+      addProblem(field, secret, e.getMessage());
     }
+  }
+
+  private void addProblem(String field, String secret, String cause) {
+    problems.add("%s: Secret %s %s".formatted(field, secret, cause));
   }
 
   private void addAllMemberCas(Map<String, String> tlsSecret) {

@@ -8,9 +8,11 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.AuthSettings;
 import dev.quorate.model.AuthStage;
+import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.SaslLogin;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,9 +54,14 @@ public final class AuthReader {
 
   /**
    * @param live the ensemble's objects, including the user's Secrets that the settings name
+   * @param cluster the metadata of the ZookeeperCluster
    */
   AuthFacts read(
-      ResourceNames resourceNames, AuthSettings settings, LiveObjects live, ObservedState state) {
+      ResourceNames resourceNames,
+      ObjectMeta cluster,
+      AuthSettings settings,
+      LiveObjects live,
+      ObservedState state) {
     Function<String, Optional<Map<String, String>>> secrets =
         name -> live.get(Secret.class, name).map(SuperuserReader::secretData);
     var owners = new TreeMap<String, String>();
@@ -72,9 +79,12 @@ public final class AuthReader {
                       sessions.put(
                           member.id(), sessionsOf(resourceNames.namespace(), pod, state.now()))));
     }
+    var revokeAt =
+        Optional.ofNullable(NullSafe.annotations(cluster).get(Labels.REVOKE_AT))
+            .filter(value -> !value.isBlank());
     return new AuthFacts(
         MemberCredentials.collect(
-            resourceNames, settings, secrets, state.authStages(), state.now()),
+            resourceNames, settings, secrets, state.authStages(), revokeAt, state.now()),
         owners,
         sessions);
   }

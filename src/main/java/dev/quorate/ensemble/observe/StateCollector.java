@@ -93,7 +93,12 @@ public final class StateCollector {
             resourceNames, request.auth().sourceSecrets(), context.getClient());
     return new Observation(
         state.withAuth(
-            authReader.read(resourceNames, request.auth(), live.withObjects(userSecrets), state)),
+            authReader.read(
+                resourceNames,
+                context.getPrimaryResource().getMetadata(),
+                request.auth(),
+                live.withObjects(userSecrets),
+                state)),
         live.withObjects(certificateLookup.objects()));
   }
 

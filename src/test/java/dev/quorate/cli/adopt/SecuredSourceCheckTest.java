@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,14 +128,21 @@ class SecuredSourceCheckTest {
 
   @Test
   void kerberosForClientsIsCarriedOver() throws IOException {
-    var check = withKerberos("zookeeper/zk").check();
+    var check = withKerberos("zookeeper/zk").checkWithImage(Optional.of("example.com/zk:3.9.7"));
 
     assertThat(check.blockers()).isEmpty();
     assertThat(check.manifest().yaml())
         .contains("zookeeper/zk@EXAMPLE.COM", "WithoutRealm", "RULE:[1:$1]", "3.9.7");
+    assertThat(check.manifest().resource().getSpec().image()).isEqualTo("example.com/zk:3.9.7");
     assertThat(check.manifest().credentials().secrets().get("zk-previous-kerberos"))
         .containsOnlyKeys("keytab", "krb5.conf");
-    assertBlocked(withKerberos("zookeeper/other"), "keytab without the principal");
+    assertThat(withKerberos("zookeeper/other").check().blockers())
+        .anyMatch(blocker -> blocker.contains("keytab without the principal"));
+  }
+
+  @Test
+  void kerberosSourceNeedsAnImage() throws IOException {
+    assertBlocked(withKerberos("zookeeper/zk"), "--image");
   }
 
   @Test

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what reaches the members from the user's Kerberos Secret. */
 class MemberCredentialsTest {
@@ -57,6 +58,7 @@ class MemberCredentialsTest {
 
   private final Map<String, Map<String, String>> secrets = new HashMap<>();
   private Instant now = ObservedStates.NOW;
+  private Optional<String> revokeAt = Optional.empty();
 
   private static byte[] keytab(String principal, long version, int type) {
     return new Keytab(
@@ -73,7 +75,12 @@ class MemberCredentialsTest {
     secrets.put("keys", data);
     var credentials =
         MemberCredentials.collect(
-            NAMES, SETTINGS, name -> Optional.ofNullable(secrets.get(name)), List.of(), now);
+            NAMES,
+            SETTINGS,
+            name -> Optional.ofNullable(secrets.get(name)),
+            List.of(),
+            revokeAt,
+            now);
     secrets.put(NAMES.credentialsSecret(), credentials.data());
     return credentials;
   }
@@ -97,6 +104,59 @@ class MemberCredentialsTest {
     assertThat(provide(keytab(PRINCIPAL, 256, 18), KRB5_CONF).keyVersions()).containsExactly(256L);
   }
 
+  private List<Long> versionsAfterProviding(long version) {
+    return provide(keytab(PRINCIPAL, version, 18), KRB5_CONF).keyVersions();
+  }
+
+  @Test
+  void eachNewRevocationEndsTheReplacedKeysOnce() {
+    versionsAfterProviding(2);
+    assertThat(versionsAfterProviding(3)).containsExactly(2L, 3L);
+
+    revokeAt = Optional.of("first");
+    assertThat(versionsAfterProviding(3)).containsExactly(3L);
+    assertThat(provide(keytab(PRINCIPAL, 3, 18), KRB5_CONF).isWritten()).isTrue();
+    assertThat(versionsAfterProviding(4)).containsExactly(3L, 4L);
+
+    revokeAt = Optional.empty();
+    assertThat(versionsAfterProviding(4)).containsExactly(3L, 4L);
+    revokeAt = Optional.of("second");
+    assertThat(versionsAfterProviding(5)).containsExactly(5L);
+  }
+
+  @Test
+  void revocationWithAnUnusableKeytabAlsoCoversTheCorrectedOne() {
+    versionsAfterProviding(2);
+    versionsAfterProviding(3);
+    revokeAt = Optional.of("now");
+
+    assertThat(provide(new byte[1], KRB5_CONF).keyVersions()).containsExactly(3L);
+    assertThat(versionsAfterProviding(4)).containsExactly(4L);
+  }
+
+  private static byte[] concat(byte[]... keytabs) {
+    return new Keytab(
+            Stream.of(keytabs)
+                .flatMap(bytes -> Keytab.parse(bytes).orElseThrow().entries().stream())
+                .toList())
+        .toBytes();
+  }
+
+  @Test
+  void newestVersionWithoutTheTypeOfTheTicketsIsCopiedAndReported() {
+    var previous = concat(keytab(PRINCIPAL, 2, 20), keytab(PRINCIPAL, 2, 18));
+
+    var lacking = provide(concat(previous, keytab(PRINCIPAL, 3, 18)), KRB5_CONF);
+
+    assertThat(lacking.keyVersions()).containsExactly(2L, 3L);
+    assertThat(lacking.problems())
+        .singleElement()
+        .asString()
+        .contains("version 3", "lacks the type aes256-cts-hmac-sha384-192");
+    assertThat(provide(concat(previous, keytab(PRINCIPAL, 3, 20)), KRB5_CONF).problems()).isEmpty();
+    assertThat(provide(keytab(PRINCIPAL, 3, 18), KRB5_CONF).problems()).isEmpty();
+  }
+
   static Stream<Arguments> unusableSecrets() {
     var good = keytab(PRINCIPAL, 3, 18);
     return Stream.of(
@@ -105,7 +165,7 @@ class MemberCredentialsTest {
         Arguments.of(keytab(PRINCIPAL, 3, 23), KRB5_CONF, "no AES key"),
         Arguments.of(Base64.getEncoder().encode(good), KRB5_CONF, "do not encode the file"),
         Arguments.of(Arrays.copyOf(good, good.length - 9), KRB5_CONF, "no keytab file"),
-        Arguments.of(good, "", "default_realm = A.COM"));
+        Arguments.of(good, KRB5_CONF.replace("A.COM", "B.COM"), "default_realm = A.COM"));
   }
 
   @ParameterizedTest
@@ -124,15 +184,28 @@ class MemberCredentialsTest {
         .contains(cause);
   }
 
-  @Test
-  void krb5ConfFromWindowsOrWithIncludesIsUsable() {
-    var copied =
-        provide(
-            keytab(PRINCIPAL, 2, 18),
-            "\uFEFFincludedir /etc/krb5.conf.d/\r\n" + KRB5_CONF.replace("\n", "\r\n"));
+  /** MIT Kerberos accepts these files, but Java does not. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "\uFEFFincludedir /etc/krb5.conf.d/\r\n[libdefaults]\r\n default_realm = A.COM\r\n",
+        KRB5_CONF + "permitted_enctypes = DEFAULT -des3 -rc4\n# clockskew = 5\n",
+        KRB5_CONF + "[realms]\nA.COM = {\n kdc = kdc\n} # the only realm\n"
+      })
+  void membersGetAMinimalKrb5Conf(String provided) {
+    var copied = provide(keytab(PRINCIPAL, 2, 18), provided);
 
-    assertThat(SecretData.decode(copied.data(), "krb5.conf").orElseThrow().stripLeading())
-        .isEqualTo(KRB5_CONF);
+    assertThat(SecretData.decode(copied.data(), "krb5.conf")).contains(KRB5_CONF);
+  }
+
+  @Test
+  void settingsThatDecideWhichTicketsAreAcceptedAreKept() {
+    var settings = "  clockskew = 600\n  allow_weak_crypto = true\n";
+
+    var copied = provide(keytab(PRINCIPAL, 2, 18), KRB5_CONF + "rdns = false\n" + settings);
+
+    assertThat(SecretData.decode(copied.data(), "krb5.conf")).contains(KRB5_CONF + settings);
   }
 
   @Test

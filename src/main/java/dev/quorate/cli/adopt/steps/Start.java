@@ -7,7 +7,7 @@ import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** Creates the ZookeeperCluster for a source, and waits until it is adopted or followed. */
 public record Start(Steps steps) {
@@ -16,11 +16,16 @@ public record Start(Steps steps) {
    * Continues with the cluster if it exists, which lets users apply an edited manifest first.
    *
    * @param source the name that the user has given
-   * @param check examines the source
+   * @param image the image that the user has named for the members of a new cluster
+   * @param check examines the source, given the image of the members
    */
-  public void run(String source, ResourceNames target, Supplier<AdoptionCheck> check) {
+  public void run(
+      String source,
+      ResourceNames target,
+      Optional<String> image,
+      Function<Optional<String>, AdoptionCheck> check) {
     var existing = Takeover.find(steps, target.namespace(), target.cluster());
-    var takeover = existing.orElseGet(() -> create(check.get()));
+    var takeover = existing.orElseGet(() -> create(check.apply(image)));
     if (!takeover.names().cluster().equals(source)
         && takeover.source().filter(place -> place.name().equals(source)).isEmpty()) {
       throw new CommandException(
@@ -40,10 +45,12 @@ public record Start(Steps steps) {
   }
 
   /** A manifest that the user or a GitOps tool has applied names Secrets that it cannot contain. */
-  private void completeCredentials(Takeover takeover, Supplier<AdoptionCheck> check) {
+  private void completeCredentials(
+      Takeover takeover, Function<Optional<String>, AdoptionCheck> check) {
     var copies = new CopiedCredentials(steps, takeover.names());
-    if (copies.areMissing(takeover.resource().require())) {
-      var result = check.get();
+    var cluster = takeover.resource().require();
+    if (copies.areMissing(cluster)) {
+      var result = check.apply(Optional.ofNullable(cluster.getSpec().image()));
       requireNoBlockers(result);
       copies.createSecrets(result.manifest().credentials());
       copies.createUsers(result.manifest().credentials());

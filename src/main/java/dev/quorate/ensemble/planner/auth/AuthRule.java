@@ -22,7 +22,7 @@ public final class AuthRule implements PlanningRule {
             .map(problem ->
                 Blocker.of(
                     Reason.CREDENTIALS_INVALID,
-                    problem + ". Until then, members keep the previous content"))
+                    problem + ". Until then, members keep the last usable content"))
             .toList();
     boolean waitsToRequire =
         input.ensemble().auth().sasl().filter(AuthSettings.Sasl::required).isPresent()

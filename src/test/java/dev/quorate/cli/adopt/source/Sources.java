@@ -194,13 +194,18 @@ public final class Sources {
   }
 
   public AdoptionCheck check() {
+    return checkWithImage(Optional.empty());
+  }
+
+  public AdoptionCheck checkWithImage(Optional<String> image) {
     var source = build();
-    return AdoptionCheck.of(source, AdoptionMode.of(source), JSON, Instant.now());
+    return AdoptionCheck.of(source, AdoptionMode.of(source), image, JSON, Instant.now());
   }
 
   public AdoptionCheck checkMigrationTo(String target) {
     var source = build();
-    return AdoptionCheck.of(source, AdoptionMode.migrateTo(source, target), JSON, Instant.now());
+    return AdoptionCheck.of(
+        source, AdoptionMode.migrateTo(source, target), Optional.empty(), JSON, Instant.now());
   }
 
   private SourceEnsemble build() {
