@@ -204,7 +204,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-669dpzx2v8"
+          name: "pets-config-wzgf45vhgr"
         name: "config"
       - configMap:
           name: "pets-membership"

@@ -205,7 +205,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-snm4qpncrw"
+          name: "pets-config-dzzsjgzmqr"
         name: "config"
       - configMap:
           name: "pets-membership"

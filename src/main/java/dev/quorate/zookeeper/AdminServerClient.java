@@ -11,8 +11,9 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * An HTTP client for a member's AdminServer, which lists the member's client connections. The
@@ -25,29 +26,37 @@ public final class AdminServerClient {
   public static final int PORT = 8080;
 
   private static final String PLAINTEXT_CONNECTIONS = "connections";
+  private static final String SECURE_CONNECTIONS = "secure_connections";
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   /** Returns the client connections that have a session. */
   public ParsedResponse<List<ClientConnection>> connections(
       String host, int port, Duration timeout) {
-    return fetchConnections(
-        host, port, timeout, List.of(PLAINTEXT_CONNECTIONS, "secure_connections"));
+    return fetchConnections(host, port, timeout, _ -> true);
   }
 
-  /** Returns the client connections that have a session on the plaintext port. */
+  /**
+   * Returns the sessions without mutual TLS: those on the plaintext port, and those on a TLS port
+   * that have no certificate. Only a member with the extension reports certificates, so every
+   * session of any other member is included.
+   */
   public ParsedResponse<List<ClientConnection>> plaintextConnections(
       String host, int port, Duration timeout) {
-    return fetchConnections(host, port, timeout, List.of(PLAINTEXT_CONNECTIONS));
+    return fetchConnections(host, port, timeout, AdminServerClient::mayLackCertificate);
+  }
+
+  static boolean mayLackCertificate(JsonNode connection) {
+    return connection.path("tls").asText("anonymous").equals("anonymous");
   }
 
   private static ParsedResponse<List<ClientConnection>> fetchConnections(
-      String host, int port, Duration timeout, List<String> fieldNames) {
+      String host, int port, Duration timeout, Predicate<JsonNode> secureFilter) {
     var uri = URI.create("http://%s/commands/connections".formatted(HostName.withPort(host, port)));
     try (var client = HttpClient.newBuilder().connectTimeout(timeout).build()) {
       var request = HttpRequest.newBuilder(uri).timeout(timeout).build();
       var response = client.send(request, BodyHandlers.ofString());
       return response.statusCode() == HttpURLConnection.HTTP_OK
-          ? parse(response.body(), fieldNames)
+          ? parse(response.body(), secureFilter)
           : new ParsedResponse.Unreadable<>(
               "the member's AdminServer returned HTTP status " + response.statusCode());
     } catch (IOException e) {
@@ -58,22 +67,23 @@ public final class AdminServerClient {
     }
   }
 
-  static ParsedResponse<List<ClientConnection>> parse(String body, List<String> fieldNames) {
+  /**
+   * @param secureFilter selects among the connections of the TLS ports
+   */
+  static ParsedResponse<List<ClientConnection>> parse(
+      String body, Predicate<JsonNode> secureFilter) {
     try {
       var json = MAPPER.readTree(body);
-      List<ClientConnection> connections = new ArrayList<>();
-      for (var fieldName : fieldNames) {
-        json.path(fieldName)
-            .forEach(c -> {
-              // A connection that only sends a command, or has not requested a session yet, has
-              // session ID 0.
-              if (c.path("session_id").asLong() != 0) {
-                connections.add(toConnection(c));
-              }
-            });
-      }
+      // A connection that only sends a command, or has not requested a session yet, has ID 0.
+      var connections =
+          Stream.concat(
+                  json.path(PLAINTEXT_CONNECTIONS).valueStream(),
+                  json.path(SECURE_CONNECTIONS).valueStream().filter(secureFilter))
+              .filter(connection -> connection.path("session_id").asLong() != 0)
+              .map(AdminServerClient::toConnection)
+              .toList();
       return json.has(PLAINTEXT_CONNECTIONS)
-          ? new ParsedResponse.Report<>(List.copyOf(connections))
+          ? new ParsedResponse.Report<>(connections)
           : new ParsedResponse.Unreadable<>(
               "the response of the member's AdminServer has no connection list");
     } catch (JsonProcessingException _) {

@@ -36,28 +36,45 @@ poll_certificates() {
   trap - ERR TERM INT
   while sleep 10; do
     copy_certificates || true
-    log_plaintext_clients || true
+    log_sessions_at_risk || true
   done
 }
 
-# Before members start to reject plaintext, the operator needs to know whether clients still use it. Only the admin server
-# knows, and it is reachable only from this pod, so the operator reads the count from the log. A connection that has no
-# session yet has the session id 0.
-log_plaintext_clients() {
-  local clients
-  [[ $(first_word "$QUORATE_MEMBERSHIP_DIR/count-plaintext") == true ]] || return 0
-  ! refuses_plaintext || return 0
-  { exec 5<>"/dev/tcp/${QUORATE_ADMIN_ADDRESS:-${address:-$own_name}}/8080"; } 2>/dev/null || return 0
+# The extension needs Java 11.
+can_load_extension() {
+  ! grep -qs '^JAVA_VERSION="1\.' "${JAVA_HOME:-}/release"
+}
+
+# Prints the field "tls", which the extension gives each session, and the names of the two lists. Fails while the server does not
+# serve clients.
+list_session_security() {
+  { exec 5<>"/dev/tcp/${QUORATE_ADMIN_ADDRESS:-${address:-$own_name}}/8080"; } 2>/dev/null || return 1
   printf 'GET /commands/connections HTTP/1.0\r\n\r\n' >&5
-  clients=$(timeout 5 sed '/"secure_connections"/q' <&5) || true
-  exec 5>&-
-  [[ $clients != *'"connections"'*'"secure_connections"'* ]] ||
-    say "clients with a session in plaintext: $(grep -c '"session_id" : [^0]' <<<"$clients")"
+  timeout 5 grep -E '^ *"(tls|connections|secure_connections)" :' <&5
+}
+
+# Before members require TLS or stop offering it, the operator needs to know how many sessions that would close. Only the admin
+# server knows, and it is reachable only from this pod, so the operator reads the count from the log. The first count after an
+# interruption is skipped, because clients may not have reconnected yet. CN=quorate is the operator.
+log_sessions_at_risk() {
+  local sessions skip=${was_interrupted-yes}
+  was_interrupted=
+  [[ $(first_word "$QUORATE_MEMBERSHIP_DIR/count-plaintext") == true ]] || return 0
+  can_load_extension && ! refuses_plaintext || return 0
+  sessions=$(list_session_security) || was_interrupted=yes
+  [[ -z $skip$was_interrupted ]] || return 0
+  if grep -q '^sslQuorum=false$' "$QUORATE_CONFIG_DIR/zoo.cfg"; then # the last stage before TLS is off
+    say "sessions with TLS: $(grep '"tls" :' <<<"$sessions" | grep -cvE '"(none|CN=quorate)"')"
+  else
+    say "sessions without mutual TLS: $(sed -n '1,/"secure_connections"/{/"tls" :/p;d;}; /"anonymous"/p' <<<"$sessions" | grep -c .)"
+  fi
 }
 
 prepare_certificates() {
   copy_certificates || refuse "$BAD_CONFIGURATION" "the certificates in $QUORATE_TLS_DIR are missing." \
     "Check that the Secret <cluster>-tls exists and is complete."
+  [[ -z ${QUORATE_SECOND_TLS_PORT:-} ]] || can_load_extension ||
+    refuse "$BAD_ENVIRONMENT" "the image has Java 8, but spec.adopt.tlsClientPort needs Java 11." "Use an image with a newer Java."
   poll_certificates &
 }
 
@@ -66,6 +83,7 @@ tls_configuration() {
   local server=$tls_copy_dir/server.pem member=$tls_copy_dir/member.pem
   ! presents_previous_certificate || member=$tls_copy_dir/previous-member.pem
   [[ -e $server ]] || server=$tls_copy_dir/member.pem
+  ! can_load_extension || printf '%s\n' serverCnxnFactory=org.apache.zookeeper.server.QuorateCnxnFactory
   [[ -z $address ]] || printf '%s\n' "secureClientPortAddress=$address"
   printf '%s\n' "ssl.keyStore.location=$server" "ssl.trustStore.location=$tls_copy_dir/clients-ca.pem" \
     "ssl.quorum.keyStore.location=$member" "ssl.quorum.trustStore.location=$tls_copy_dir/ca.pem"

@@ -1,17 +1,14 @@
-# Usage: perl relay.pl ADDRESS PORT|FROM:TO...
+# Usage: perl relay.pl ADDRESS PORT...
 #
-# Accepts connections to each port on the loopback addresses, and relays them to the same port of ADDRESS. For FROM:TO, it
-# accepts connections on port FROM of ADDRESS, and relays them to port TO. The script uses only modules of perl-base, which
-# every image that is based on Debian or Ubuntu contains.
+# Accepts connections to each port on the loopback addresses, and relays them to the same port of ADDRESS. The script uses only
+# modules of perl-base, which every image that is based on Debian or Ubuntu contains.
 use strict;
 use warnings;
 use IO::Select;
 use IO::Socket::IP;
 use Socket qw(IPPROTO_TCP SHUT_WR SOMAXCONN TCP_NODELAY);
 
-my ($address, @arguments) = @ARGV;
-my @ports = grep { !/:/ } @arguments;
-my %targets = map { split /:/ } grep { /:/ } @arguments;
+my ($address, @ports) = @ARGV;
 
 # Copies until the sender has finished or one side has failed.
 sub copy {
@@ -29,7 +26,7 @@ sub relay {
     my $server = IO::Socket::IP->new(
         LocalHost => $address =~ /:/ ? '::1' : '127.0.0.1',
         PeerHost  => $address,
-        PeerPort  => $targets{ $client->sockport } // $client->sockport,
+        PeerPort  => $client->sockport,
     ) or return;
     setsockopt $_, IPPROTO_TCP, TCP_NODELAY, 1 for $client, $server;
     my $sender = fork // return;
@@ -46,7 +43,7 @@ sub relay {
 sub listen_on {
     my ($host, $port) = @_;
     my $listener = IO::Socket::IP->new(LocalHost => $host, LocalPort => $port, Listen => SOMAXCONN, ReuseAddr => 1);
-    print "quorate: port $port is not relayed from ${\($host eq $address ? $host : 'localhost')}: $@\n" if !$listener && $host ne '::1';
+    print "quorate: port $port is not relayed from localhost: $@\n" if !$listener && $host ne '::1';
     return $listener // ();
 }
 
@@ -54,7 +51,6 @@ STDOUT->autoflush;
 $SIG{PIPE} = 'IGNORE';
 $SIG{CHLD} = 'IGNORE'; # The kernel removes the processes of finished connections.
 my $listeners = IO::Select->new(map { (listen_on('127.0.0.1', $_), listen_on('::1', $_)) } @ports);
-$listeners->add(map { listen_on($address, $_) } keys %targets);
 while ($listeners->count) {
     for my $listener ($listeners->can_read) {
         my $client = $listener->accept or next;

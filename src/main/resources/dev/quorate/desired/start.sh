@@ -506,7 +506,6 @@ main() {
   if [[ -n ${QUORATE_ADMIN_ADDRESS:-} ]]; then tell_clients & fi
   prepare_tool_configuration || say "zkServer.sh status will not work, because $QUORATE_RUN_DIR cannot be written"
   relay_from_localhost
-  relay_from_previous_tls_port
   say "starting ZooKeeper as server.$id"
   export ZOOCFGDIR=$conf
   run_server

@@ -39,11 +39,3 @@ relay_from_localhost() {
   [[ " ${ports[*]} " != *" $QUORATE_CLIENT_PORT "* ]] || : >"$marker" || true # for probe.sh
   LC_ALL=C perl "${BASH_SOURCE[0]%/*}/relay.pl" "$address" "${ports[@]}" &
 }
-
-# ZooKeeper has one TLS port. The clients of an adopted ensemble may connect to a different port of the pod.
-relay_from_previous_tls_port() {
-  [[ -n ${QUORATE_PREVIOUS_TLS_PORT:-} ]] || return 0
-  command -v perl >/dev/null || refuse "$BAD_ENVIRONMENT" "the image has no perl, which spec.adopt.tlsClientPort needs." \
-    "Use an image that is based on Debian or Ubuntu."
-  LC_ALL=C perl "${BASH_SOURCE[0]%/*}/relay.pl" "${address:-$own_name}" "$QUORATE_PREVIOUS_TLS_PORT:2281" &
-}

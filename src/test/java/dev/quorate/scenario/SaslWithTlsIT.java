@@ -2,6 +2,7 @@ package dev.quorate.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.model.ServerLine;
 import dev.quorate.scenario.login.SaslScenario;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.SaslClientConfig;
@@ -10,8 +11,12 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.zookeeper.ClientCnxnSocketNetty;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,5 +71,88 @@ class SaslWithTlsIT {
           .as("a login in plaintext is admitted")
           .isEqualTo(tlsClients.equals("Accepted"));
     }
+  }
+
+  /** The client has a login and uses the TLS port, but has no certificate. */
+  @Test
+  void requiringTlsWaitsForAClientWithoutACertificate(@TempDir Path mount) throws Exception {
+    try (var cluster = RunningCluster.withOperator("sasl-tls-changes");
+        var scenario = new SaslScenario(cluster.local().client(), "default", Map::of, () -> {})) {
+      var client = connect(cluster, createEnsembleAndUser(cluster, scenario, mount));
+      try {
+        var members = cluster.liveMembers("zk");
+        var pods = members.uids();
+
+        cluster.user().apply(withSasl("tls: {clients: Required}"));
+
+        cluster.await(
+            "the operator waits or restarts the member",
+            () -> blockers(cluster).contains("1 on zk-0") || !pods.equals(members.uids()));
+        assertThat(members.uids()).as("the member has not restarted").isEqualTo(pods);
+        assertThat(blockers(cluster)).contains("ClientsInPlaintext", "client certificate");
+      } finally {
+        client.close();
+      }
+
+      // The operator's own sessions have a certificate, and do not hold the change.
+      cluster.await(() -> assertThat(cluster.user().message("zk", "Encrypted")).contains("(mTLS)"));
+    }
+  }
+
+  @Test
+  @Tag("tls")
+  void disablingTlsWaitsForAClientThatUsesIt(@TempDir Path mount) throws Exception {
+    try (var cluster = RunningCluster.withOperator("sasl-tls-removal");
+        var scenario = new SaslScenario(cluster.local().client(), "default", Map::of, () -> {})) {
+      var config = createEnsembleAndUser(cluster, scenario, mount);
+      cluster.user().apply(withSasl(""));
+      // The only member is down during each restart, so a session might not last until this stage.
+      cluster.await(() ->
+          assertThat(cluster.user().status("zk").orElseThrow().tls().stage())
+              .isEqualTo("Accepting"));
+      cluster.await(() -> assertThat(blockers(cluster)).contains("disabling TLS would disconnect"));
+      var client = connect(cluster, config);
+      try {
+        cluster.await(() -> assertThat(blockers(cluster)).contains("1 on zk-0"));
+        assertThat(client.exists("/zookeeper", false)).isNotNull();
+      } finally {
+        client.close();
+      }
+
+      cluster.await(() -> assertThat(cluster.user().condition("zk", "Encrypted")).isEmpty());
+    }
+  }
+
+  /** Creates an ensemble that accepts TLS, and returns the TLS settings of a Sasl user. */
+  private static ZKClientConfig createEnsembleAndUser(
+      RunningCluster cluster, SaslScenario scenario, Path mount) throws Exception {
+    cluster.user().apply(withSasl("tls: {clients: Accepted}"));
+    scenario.apply("ZookeeperUser", "orders", "type: Sasl");
+    scenario.apply("ZookeeperZnode", "orders", "path: /orders, owner: orders");
+    cluster.await(() -> assertThat(scenario.secret("orders")).containsKeys("jaas.conf", "ca.pem"));
+    var secret = scenario.secret("orders");
+    var config = SaslClientConfig.ofJaas(secret.get("jaas.conf"));
+    var trusted = Files.writeString(mount.resolve("ca.pem"), secret.get("ca.pem"));
+    config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
+    config.setProperty(
+        ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, ClientCnxnSocketNetty.class.getName());
+    config.setProperty("zookeeper.ssl.trustStore.location", trusted.toString());
+    config.setProperty("zookeeper.ssl.hostnameVerification", "false");
+    return config;
+  }
+
+  private static ZooKeeper connect(RunningCluster cluster, ZKClientConfig config) throws Exception {
+    var address = cluster.liveMembers("zk").addresses().get("zk-0");
+    var client = new ZooKeeper(address + ":" + ServerLine.TLS_CLIENT_PORT, 30_000, _ -> {}, config);
+    assertThat(client.exists("/zookeeper", false)).isNotNull();
+    return client;
+  }
+
+  private static String withSasl(String tls) {
+    return Manifests.ensemble("zk", 1, "sasl: {clients: Accepted}\n  " + tls);
+  }
+
+  private static String blockers(RunningCluster cluster) {
+    return String.valueOf(cluster.user().status("zk").orElseThrow().blocked());
   }
 }

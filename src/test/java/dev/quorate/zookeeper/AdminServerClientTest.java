@@ -41,7 +41,7 @@ class AdminServerClientTest {
 
   @Test
   void onlyConnectionsWithASessionAreReturned() {
-    assertThat(AdminServerClient.parse(RESPONSE, List.of("connections")))
+    assertThat(AdminServerClient.parse(RESPONSE, _ -> true))
         .isEqualTo(
             new ParsedResponse.Report<>(
                 List.of(
@@ -49,10 +49,24 @@ class AdminServerClientTest {
                         "10.1.2.3:41234", "0x100002ff4620000", "GETD", 907, 2, 0.25, 12, 30_000))));
   }
 
+  @Test
+  void sessionOnTheTlsPortCountsAsWithoutCertificateUnlessTheMemberReportsOne() {
+    var response =
+        """
+        {"connections": [], "secure_connections": [
+          {"session_id": 1, "tls": "anonymous"}, {"session_id": 2, "tls": "CN=a"}, {"session_id": 3}]}
+        """;
+
+    assertThat(AdminServerClient.parse(response, AdminServerClient::mayLackCertificate))
+        .isInstanceOfSatisfying(
+            ParsedResponse.Report.class,
+            report -> assertThat(report.toString()).contains("0x1", "0x3").doesNotContain("0x2"));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "<html>", "{}", "[]"})
   void unexpectedResponseBodyIsUnreadable(String body) {
-    assertThat(AdminServerClient.parse(body, List.of("connections")))
+    assertThat(AdminServerClient.parse(body, _ -> true))
         .isInstanceOf(ParsedResponse.Unreadable.class);
   }
 

@@ -34,8 +34,8 @@ final class MembershipConfigMap {
     }
     if (ensemble
         .tls()
-        .filter(tlsSettings -> tlsSettings.required() && !tlsSettings.forceRejectPlaintext())
-        .isPresent()) {
+        .map(tlsSettings -> tlsSettings.required() && !tlsSettings.forceRejectPlaintext())
+        .orElse(topology.tls().servesTls())) {
       data.put(ResourceKeys.COUNT_PLAINTEXT, "true");
     }
     if (ensemble.pod().securityContext().filter(PodSecurityDefaults::isUserAssigned).isPresent()) {

@@ -8,10 +8,9 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /**
- * Reads the number of plaintext client sessions from a member's log, for members whose AdminServer
- * listens only on the loopback interface. During a switch to TLS, the operator waits for these
- * sessions to end before it closes the plaintext port. The start script logs the number
- * periodically while the operator needs it.
+ * Reads from a member's log how many sessions the next change of TLS would close. A member at the
+ * stage Accepting counts the sessions with TLS, and a member at a later stage those without mutual
+ * TLS. The start script logs the number periodically while the operator needs it.
  */
 public final class PlaintextSessionCounter {
   /**
@@ -21,7 +20,10 @@ public final class PlaintextSessionCounter {
   static final Duration CACHE_TTL = Duration.ofSeconds(10);
 
   private static final Pattern COUNT_LINE =
-      Pattern.compile("(?m)^quorate: clients with a session in plaintext: ([0-9]{1,9})$");
+      Pattern.compile("(?m)^quorate: sessions (?:with|without mutual) TLS: ([0-9]{1,9})$");
+
+  /** A member that logs this line does not know which of its TLS sessions have a certificate. */
+  private static final String INCOMPLETE_COUNT = "quorate: clients with a session in plaintext: ";
 
   private final MemberLogs logs;
   private final LongSupplier nanoTime;
@@ -59,7 +61,9 @@ public final class PlaintextSessionCounter {
               .reduce((_, last) -> last)
               .orElseGet(() ->
                   Probed.unknown(
-                      "the member has not logged its session count yet, which can take two minutes"));
+                      lines.contains(INCOMPLETE_COUNT)
+                          ? "the member was started by an earlier operator release, and does not report client certificates; set spec.tls.clients to Accepted, and run kubectl zk restart first"
+                          : "the member has not logged its session count yet, which can take two minutes"));
     };
   }
 }

@@ -18,7 +18,6 @@ import dev.quorate.model.TlsStage;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -30,7 +29,8 @@ import java.util.concurrent.ExecutorService;
 
 /**
  * Collects the {@link TlsFacts} of an ensemble. It reads the certificate Secrets, checks which
- * members have loaded the current certificates, and counts the remaining plaintext sessions.
+ * members have loaded the current certificates, and counts the sessions that a change of TLS would
+ * close.
  */
 public final class TlsReader {
 
@@ -43,12 +43,12 @@ public final class TlsReader {
      */
     boolean hasLoadedCertificates(String address, Map<String, String> secretData);
 
-    /** The number of plaintext client sessions. */
+    /** The number of client sessions without mutual TLS. */
     Probed<Integer> plaintextSessions(String address);
 
     /**
-     * The number of plaintext client sessions, read from the log of a pod whose AdminServer listens
-     * only on the loopback interface.
+     * The number of sessions that the next change of TLS would close, read from the pod's log; see
+     * {@link PlaintextSessionCounter}.
      */
     Probed<Integer> plaintextSessions(String namespace, String pod);
   }
@@ -96,12 +96,7 @@ public final class TlsReader {
         secret
             .map(s -> findOutdatedMembers(resourceNames, s, secretData, cas, tlsPods))
             .orElseGet(TreeSet::new),
-        desired
-                .filter(
-                    tlsSettings -> tlsSettings.required() && !tlsSettings.forceRejectPlaintext())
-                .isPresent()
-            ? countPlaintextSessions(resourceNames, tlsPods)
-            : Collections.emptySortedMap());
+        countSessionsAtRisk(resourceNames, desired, tlsPods));
   }
 
   private static Map<String, String> decodeData(Optional<Secret> secret) {
@@ -165,14 +160,23 @@ public final class TlsReader {
     return outdated;
   }
 
-  private SortedMap<MemberId, Probed<Integer>> countPlaintextSessions(
-      ResourceNames resourceNames, SortedMap<MemberId, PodFacts> tlsPods) {
+  private static boolean isAboutToCloseSessions(Optional<TlsSettings> desired, PodFacts pod) {
+    return pod.tls() == TlsStage.ACCEPTING
+        ? desired.isEmpty()
+        : !pod.rejectsPlaintext()
+            && desired.filter(tls -> tls.required() && !tls.forceRejectPlaintext()).isPresent();
+  }
+
+  private SortedMap<MemberId, Probed<Integer>> countSessionsAtRisk(
+      ResourceNames resourceNames,
+      Optional<TlsSettings> desired,
+      SortedMap<MemberId, PodFacts> tlsPods) {
     var futures = new TreeMap<MemberId, CompletableFuture<Probed<Integer>>>();
     tlsPods.forEach((id, pod) -> {
-      if (!pod.rejectsPlaintext() && pod.tls() != TlsStage.ACCEPTING) {
+      if (isAboutToCloseSessions(desired, pod)) {
         futures.put(
             id,
-            CompletableFuture.supplyAsync(() -> plaintextSessionsOf(resourceNames, pod), executor));
+            CompletableFuture.supplyAsync(() -> sessionsAtRiskOf(resourceNames, pod), executor));
       }
     });
     var sessions = new TreeMap<MemberId, Probed<Integer>>();
@@ -180,8 +184,8 @@ public final class TlsReader {
     return sessions;
   }
 
-  private Probed<Integer> plaintextSessionsOf(ResourceNames resourceNames, PodFacts pod) {
-    if (pod.adminOnLoopback()) {
+  private Probed<Integer> sessionsAtRiskOf(ResourceNames resourceNames, PodFacts pod) {
+    if (pod.adminOnLoopback() || pod.tls() == TlsStage.ACCEPTING) {
       return probes.plaintextSessions(resourceNames.namespace(), pod.name());
     }
     return pod.ip()

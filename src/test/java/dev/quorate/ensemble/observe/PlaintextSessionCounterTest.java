@@ -20,10 +20,10 @@ class PlaintextSessionCounterTest {
             count(
                 Probed.known(
                     """
-                    quorate: clients with a session in plaintext: 12
+                    quorate: sessions without mutual TLS: 12
                     INFO something else
-                    quorate: clients with a session in plaintext: 0
-                    INFO quorate: clients with a session in plaintext: 7
+                    quorate: sessions without mutual TLS: 0
+                    INFO quorate: sessions without mutual TLS: 7
                     """)))
         .isEqualTo(Probed.known(0));
   }
@@ -36,6 +36,14 @@ class PlaintextSessionCounterTest {
         .isEqualTo(Probed.unknown("the operator has no RBAC permission to read pod logs"));
   }
 
+  @Test
+  void countOfAnEarlierReleaseOmitsTheTlsPortAndIsUnknown() {
+    assertThat(count(Probed.known("quorate: clients with a session in plaintext: 0\n")))
+        .isInstanceOf(Probed.Unknown.class)
+        .asString()
+        .contains("kubectl zk restart");
+  }
+
   /** Clients may take days to disconnect, while a reconciliation runs every second. */
   @Test
   void countIsCachedPerPodUntilTheTtlExpires() {
@@ -44,7 +52,7 @@ class PlaintextSessionCounterTest {
         new PlaintextSessionCounter(
             (_, pod) ->
                 Probed.known(
-                    "quorate: clients with a session in plaintext: %d\n"
+                    "quorate: sessions without mutual TLS: %d\n"
                         .formatted(pod.equals("zk-0") ? reads.incrementAndGet() : 0)),
             time::get);
 

@@ -22,7 +22,8 @@ import java.util.zip.ZipOutputStream;
  * @param revisionInputs a frozen copy of the first release's scripts, which enters the revision
  *     (the hash whose change restarts members) instead of the current ones. Any change to this copy
  *     restarts every member when the operator is upgraded
- * @param extension the jar that members with SASL load, as Base64; it does not enter the revision
+ * @param extension the jar that members with TLS or SASL load, as Base64; it does not enter the
+ *     revision
  */
 public record MemberScripts(
     SortedMap<String, String> files, SortedMap<String, String> revisionInputs, String extension) {
@@ -32,16 +33,17 @@ public record MemberScripts(
   private static final String RESOURCE_DIRECTORY = "/dev/quorate/desired/";
   private static final List<String> EXTENSION_CLASSES =
       List.of(
-          "DigestMd5Provider",
-          "DigestMd5Server",
-          "DigestResponse",
-          "KerberosProvider",
-          "LoginFailures",
-          "OperatorAdmission",
-          "Passwords",
-          "SaslProvider",
-          "ServiceTicket",
-          "SessionsCommand");
+          "dev/quorate/member/DigestMd5Provider",
+          "dev/quorate/member/DigestMd5Server",
+          "dev/quorate/member/DigestResponse",
+          "dev/quorate/member/KerberosProvider",
+          "dev/quorate/member/LoginFailures",
+          "dev/quorate/member/OperatorAdmission",
+          "dev/quorate/member/Passwords",
+          "dev/quorate/member/SaslProvider",
+          "dev/quorate/member/ServiceTicket",
+          "dev/quorate/member/SessionsCommand",
+          "org/apache/zookeeper/server/QuorateCnxnFactory");
 
   /** Loads the scripts from the operator's jar. This is the only I/O in this package. */
   public static MemberScripts fromClasspath() {
@@ -76,7 +78,7 @@ public record MemberScripts(
     var bytes = new ByteArrayOutputStream();
     try (var jar = new ZipOutputStream(bytes)) {
       for (var name : EXTENSION_CLASSES) {
-        var entry = new ZipEntry("dev/quorate/member/" + name + ".class");
+        var entry = new ZipEntry(name + ".class");
         entry.setTimeLocal(LocalDateTime.of(2000, 1, 1, 0, 0));
         jar.putNextEntry(entry);
         jar.write(read("/META-INF/member-extension/" + entry.getName()));

@@ -80,7 +80,7 @@ public final class AuthTemplate {
     }
     ensemble.auth().previousTlsPort().stream()
         .filter(port -> port != ServerLine.TLS_CLIENT_PORT)
-        .forEach(port -> variables.put("QUORATE_PREVIOUS_TLS_PORT", Integer.toString(port)));
+        .forEach(port -> variables.put("QUORATE_SECOND_TLS_PORT", Integer.toString(port)));
     return variables;
   }
 

@@ -26,6 +26,10 @@ import java.util.stream.Stream;
 public final class CertificateRule implements PlanningRule {
   @Override
   public RuleResult evaluate(PlanInput input) {
+    var tlsClients = TlsClientCheck.findBlocker(input.ensemble(), input.state());
+    if (tlsClients.isPresent()) {
+      return RuleResult.waitIfBlocked(tlsClients.stream().toList());
+    }
     var certificateState = new CertificateState(input);
     return RuleResult.reportIfAny(
         Stream.of(

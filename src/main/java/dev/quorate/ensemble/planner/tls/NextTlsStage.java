@@ -63,7 +63,9 @@ public final class NextTlsStage {
     var current = currentStages.getFirst();
     boolean isUniform = currentStages.stream().allMatch(current::equals);
     boolean mustWait =
-        target.compareTo(current) > 0 ? !state.isFullyHealthy() : isAnyMemberStarting(state);
+        target.compareTo(current) > 0
+            ? !state.isFullyHealthy()
+            : isAnyMemberStarting(state) || TlsClientCheck.findBlocker(ensemble, state).isPresent();
     return isUniform && (mustWait || isOtherChangeInProgress(ensemble, state))
         ? current
         : stepTowards(target, currentStages);

@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Blocks a restart that makes a member reject plaintext while clients still use plaintext. Sessions
- * are counted before every such restart. If clients were absent during the first count, they
- * connect to the other members, and the rolling restart stops after its first member.
+ * Blocks a restart that makes a member require mutual TLS while clients still lack it. Sessions are
+ * counted before every such restart. If clients were absent during the first count, they connect to
+ * the other members, and the rolling restart stops after its first member.
  */
 public final class PlaintextClientCheck {
   private PlaintextClientCheck() {}
@@ -56,13 +56,13 @@ public final class PlaintextClientCheck {
     return Blocker.of(
         Reason.CLIENTS_IN_PLAINTEXT,
         input.podName(member),
-        "cannot determine whether clients still use plaintext: %s. %s"
+        "cannot determine whether all clients have a certificate: %s. %s"
             .formatted(cause, remedy(input)));
   }
 
   private static String remedy(PlanInput input) {
     var resourceNames = input.ensemble().names();
-    return "To reject plaintext clients anyway: kubectl annotate zkc %s -n %s %s=true %s"
+    return "To reject clients without a certificate anyway: kubectl annotate zkc %s -n %s %s=true %s"
         .formatted(
             resourceNames.cluster(),
             resourceNames.namespace(),
@@ -84,8 +84,8 @@ public final class PlaintextClientCheck {
         : Optional.of(
             Blocker.of(
                 Reason.CLIENTS_IN_PLAINTEXT,
-                ("requiring TLS would disconnect clients that still have plaintext sessions on port %d:"
-                        + " %s. Switch them to TLS on port %d, or set spec.tls.clients to Accepted. %s")
+                ("requiring TLS would disconnect clients that use port %d or have no client certificate:"
+                        + " %s. Switch them to port %d with a certificate, or set spec.tls.clients to Accepted. %s")
                     .formatted(
                         ServerLine.CLIENT_PORT,
                         sessionsByMember,

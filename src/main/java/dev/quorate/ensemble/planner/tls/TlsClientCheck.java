@@ -1,0 +1,58 @@
+package dev.quorate.ensemble.planner.tls;
+
+import dev.quorate.ensemble.plan.Blocker;
+import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.Ensemble;
+import dev.quorate.model.Labels;
+import dev.quorate.model.Reason;
+import dev.quorate.model.ServerLine;
+import dev.quorate.model.TlsStage;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps members at the stage Accepting while clients use TLS, after {@code spec.tls} was removed.
+ * At that stage, every client can switch to plaintext. A member that does not serve has no
+ * sessions, so a failed switch to TLS can always be reverted.
+ */
+final class TlsClientCheck {
+  private TlsClientCheck() {}
+
+  static Optional<Blocker> findBlocker(Ensemble ensemble, ObservedState state) {
+    if (ensemble.tls().isPresent()
+        || ensemble.auth().forceSaslChange()
+        || !state.pods().allMatch(pod -> pod.tls() == TlsStage.ACCEPTING)
+        || !state.templateTlsStages().allMatch(TlsStage.ACCEPTING::equals)) {
+      return Optional.empty();
+    }
+    var names = ensemble.names();
+    var sessions =
+        state.tls().plaintextSessions().entrySet().stream()
+            .filter(entry -> state.member(entry.getKey()).serving().isPresent())
+            .filter(entry -> !entry.getValue().equals(Probed.known(0)))
+            .map(entry -> describe(entry.getValue(), names.pod(entry.getKey())))
+            .collect(Collectors.joining(", "));
+    return sessions.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Blocker.of(
+                Reason.SWITCHING_TLS,
+                ("disabling TLS would disconnect clients that use it: %s. Switch them to plaintext on port %d, or"
+                        + " restore spec.tls. To continue anyway: kubectl annotate zkc %s -n %s %s=true %s")
+                    .formatted(
+                        sessions,
+                        ServerLine.CLIENT_PORT,
+                        names.cluster(),
+                        names.namespace(),
+                        Labels.FORCE_SASL_CHANGE,
+                        Labels.FLUX_FIELD_MANAGER_OPTION)));
+  }
+
+  private static String describe(Probed<Integer> sessions, String pod) {
+    return switch (sessions) {
+      case Probed.Known<Integer>(Integer count) -> "%d on %s".formatted(count, pod);
+      case Probed.Unknown<Integer>(String cause) -> "unknown on %s (%s)".formatted(pod, cause);
+    };
+  }
+}
