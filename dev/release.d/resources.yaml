@@ -31,3 +31,8 @@ apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperBackupSchedule
 metadata: {name: nightly}
 spec: {clusterRef: {name: zk}, schedule: "0 1 * * *", storage: {claimName: backups}}
+---
+apiVersion: zookeeper.quorate.dev/v1alpha1
+kind: ZookeeperRestore
+metadata: {name: check}
+spec: {clusterRef: {name: zk}, mode: Check, storage: {claimName: backups}, check: {memoryMebibytes: 384}}

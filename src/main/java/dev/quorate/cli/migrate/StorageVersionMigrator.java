@@ -24,8 +24,6 @@ import java.util.stream.Stream;
  * Their spec and status do not change.
  */
 public final class StorageVersionMigrator {
-  private static final List<String> KINDS =
-      List.of("clusters", "users", "znodes", "backups", "backupschedules");
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
   private static final long PAGE_SIZE = 200;
   private static final int MAX_ATTEMPTS = 5;
@@ -44,10 +42,20 @@ public final class StorageVersionMigrator {
     client = apiConnection.client();
   }
 
-  /** Returns the operator's kinds whose CRDs are installed. */
+  /**
+   * Returns the operator's kinds whose CRDs are installed. Discovery names them, so that no
+   * permission to list all CRDs is needed.
+   */
   public List<StoredKind> installedKinds() {
-    return KINDS.stream()
-        .flatMap(kind -> readKind("zookeeper%s.%s".formatted(kind, Labels.GROUP)).stream())
+    return Stream.ofNullable(client.getApiGroup(Labels.GROUP))
+        .flatMap(group -> group.getVersions().stream())
+        .flatMap(version -> Stream.ofNullable(client.getApiResources(version.getGroupVersion())))
+        .flatMap(list -> list.getResources().stream())
+        .map(APIResource::getName)
+        .filter(plural -> !plural.contains("/"))
+        .distinct()
+        .sorted()
+        .flatMap(plural -> readKind(plural + "." + Labels.GROUP).stream())
         .toList();
   }
 
