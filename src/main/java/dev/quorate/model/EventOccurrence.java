@@ -4,7 +4,7 @@ import java.time.Instant;
 
 /**
  * One occurrence of a {@link ClusterEvent} on a custom resource of any kind, from which the
- * Kubernetes Event is written. For a {@code ZookeeperCluster}, it is also passed to the webhook
+ * Kubernetes Event is written. Except for users and znodes, it is also passed to the webhook
  * notifier. When the same event recurs, the new occurrence has the same identity.
  *
  * @param cluster the name of the resource, which need not be a {@code ZookeeperCluster}

@@ -128,8 +128,9 @@ public final class Permissions {
               CORE,
               "pods/log",
               "get",
-              "Search the last log lines of a member that has a problem for the cause, and count plaintext"
-                  + " clients before TLS becomes required. The chart omits this permission with"
+              "Search the last log lines of a member that has a problem for the cause, count plaintext"
+                  + " clients before TLS becomes required, and read the restorable times from"
+                  + " log archive pods. The chart omits this permission with"
                   + " `diagnosis.memberLogs=false`."),
           Permission.of(
               CORE,
