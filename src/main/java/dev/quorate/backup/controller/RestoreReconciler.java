@@ -150,6 +150,7 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
         && run.outcome() == null
         && run.isOf(restore)) {
       runs.save(restore, run.withOutcome(outcome.orElseThrow()));
+      requestAclCheck(restore, owned);
     }
     var result = outcome.orElseThrow().result();
     var condition =
@@ -157,6 +158,15 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
             ? ConditionValue.ofTrue(Reason.RESTORE_COMPLETED, result.message())
             : failed(result.message());
     report(restore, condition, outcome, Optional.empty(), context);
+  }
+
+  /** A pod may have written ACL entries that were revoked since, even if the restore failed. */
+  private void requestAclCheck(ZookeeperRestore restore, OwnedPods owned) {
+    if (!owned.all().isEmpty()) {
+      var spec = restore.getSpec();
+      ensembles.reportRestoredSubtree(
+          restore, spec.clusterRef(), SubtreeRestoreRules.normalizePath(spec.path()));
+    }
   }
 
   private static Optional<Outcome> findReportedOutcome(ZookeeperRestore restore) {
