@@ -8,7 +8,6 @@ import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.model.ResourceNames;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -44,7 +43,7 @@ final class SourceOptions {
       names = "--image",
       paramLabel = "IMAGE",
       description = "Image of the members, for spec.image. Required for a source with Kerberos.")
-  private String image;
+  private String image = "";
 
   String name() {
     return name;
@@ -55,12 +54,11 @@ final class SourceOptions {
     return AdoptionMode.parseTarget(to == null ? name : to, apiConnection.namespace());
   }
 
-  Optional<String> image() {
-    return Optional.ofNullable(image);
+  String image() {
+    return image.strip();
   }
 
-  AdoptionCheck check(
-      ApiConnection apiConnection, CommandContext context, Optional<String> memberImage) {
+  AdoptionCheck check(ApiConnection apiConnection, CommandContext context, String memberImage) {
     var reader =
         new SourceEnsembleReader(
             apiConnection, new SourcePods(apiConnection.client(), context.routes()));

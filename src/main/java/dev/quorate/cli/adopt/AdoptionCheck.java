@@ -38,7 +38,7 @@ public record AdoptionCheck(
   public static AdoptionCheck of(
       SourceEnsemble source,
       AdoptionMode mode,
-      Optional<String> image,
+      String image,
       KubernetesSerialization json,
       Instant now) {
     var tables = BundledTables.read();

@@ -52,14 +52,14 @@ public final class MemberCredentials {
    * @param secrets returns the data of a Secret by its name
    * @param stages the stages of all pods and pod templates; an entry stays while one of them needs
    *     it
-   * @param revokeAt the value of the annotation that revokes replaced Kerberos keys
+   * @param revokeAt the value of the annotation that revokes replaced Kerberos keys, or empty
    */
   public static AuthFacts.Credentials collect(
       ResourceNames names,
       AuthSettings settings,
       Function<String, Optional<Map<String, String>>> secrets,
       List<AuthStage> stages,
-      Optional<String> revokeAt,
+      String revokeAt,
       Instant now) {
     var copy =
         new MemberCredentials(secrets, secrets.apply(names.credentialsSecret()).orElse(Map.of()));
@@ -89,12 +89,12 @@ public final class MemberCredentials {
    * A revocation stays pending while the user's keytab is unusable, so that it also ends the keys
    * that the corrected keytab replaces.
    */
-  private void reviewKeys(KerberosSettings kerberos, Optional<String> revokeAt) {
+  private void reviewKeys(KerberosSettings kerberos, String revokeAt) {
     boolean isUsable = problems.stream().noneMatch(problem -> problem.startsWith(KERBEROS_FIELD));
-    if (revokeAt.isPresent() && !revokeAt.equals(SecretData.decode(data, REVOKED_AT))) {
+    if (!revokeAt.isBlank() && !revokeAt.equals(SecretData.decode(data, REVOKED_AT).orElse(""))) {
       data.putAll(KerberosCredentials.withoutReplacedKeys(data));
       if (isUsable) {
-        data.putAll(SecretData.encode(Map.of(REVOKED_AT, revokeAt.get())));
+        data.putAll(SecretData.encode(Map.of(REVOKED_AT, revokeAt)));
       }
     }
     KerberosCredentials.findMissingType(kerberos.principal(), data)

@@ -79,9 +79,7 @@ public final class AuthReader {
                       sessions.put(
                           member.id(), sessionsOf(resourceNames.namespace(), pod, state.now()))));
     }
-    var revokeAt =
-        Optional.ofNullable(NullSafe.annotations(cluster).get(Labels.REVOKE_AT))
-            .filter(value -> !value.isBlank());
+    var revokeAt = NullSafe.annotations(cluster).getOrDefault(Labels.REVOKE_AT, "");
     return new AuthFacts(
         MemberCredentials.collect(
             resourceNames, settings, secrets, state.authStages(), revokeAt, state.now()),

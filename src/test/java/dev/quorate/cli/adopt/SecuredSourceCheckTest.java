@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,7 +127,7 @@ class SecuredSourceCheckTest {
 
   @Test
   void kerberosForClientsIsCarriedOver() throws IOException {
-    var check = withKerberos("zookeeper/zk").checkWithImage(Optional.of("example.com/zk:3.9.7"));
+    var check = withKerberos("zookeeper/zk").checkWithImage("example.com/zk:3.9.7");
 
     assertThat(check.blockers()).isEmpty();
     assertThat(check.manifest().yaml())

@@ -58,7 +58,7 @@ class MemberCredentialsTest {
 
   private final Map<String, Map<String, String>> secrets = new HashMap<>();
   private Instant now = ObservedStates.NOW;
-  private Optional<String> revokeAt = Optional.empty();
+  private String revokeAt = "";
 
   private static byte[] keytab(String principal, long version, int type) {
     return new Keytab(
@@ -113,14 +113,14 @@ class MemberCredentialsTest {
     versionsAfterProviding(2);
     assertThat(versionsAfterProviding(3)).containsExactly(2L, 3L);
 
-    revokeAt = Optional.of("first");
+    revokeAt = "first";
     assertThat(versionsAfterProviding(3)).containsExactly(3L);
     assertThat(provide(keytab(PRINCIPAL, 3, 18), KRB5_CONF).isWritten()).isTrue();
     assertThat(versionsAfterProviding(4)).containsExactly(3L, 4L);
 
-    revokeAt = Optional.empty();
+    revokeAt = "";
     assertThat(versionsAfterProviding(4)).containsExactly(3L, 4L);
-    revokeAt = Optional.of("second");
+    revokeAt = "second";
     assertThat(versionsAfterProviding(5)).containsExactly(5L);
   }
 
@@ -128,7 +128,7 @@ class MemberCredentialsTest {
   void revocationWithAnUnusableKeytabAlsoCoversTheCorrectedOne() {
     versionsAfterProviding(2);
     versionsAfterProviding(3);
-    revokeAt = Optional.of("now");
+    revokeAt = "now";
 
     assertThat(provide(new byte[1], KRB5_CONF).keyVersions()).containsExactly(3L);
     assertThat(versionsAfterProviding(4)).containsExactly(4L);

@@ -55,7 +55,7 @@ public record AdoptionManifest(
   public static AdoptionManifest of(
       SourceEnsemble source,
       AdoptionMode mode,
-      Optional<String> image,
+      String image,
       ValidationTables tables,
       KubernetesSerialization json) {
     List<String> notes = new ArrayList<>();
@@ -64,7 +64,9 @@ public record AdoptionManifest(
     var credentials = new CredentialsCarryOver(source.credentials(), mode);
     Map<String, Object> spec =
         mode.inPlace() ? inPlaceSpec(source, credentials, tables) : migrationSpec(source);
-    image.ifPresent(reference -> spec.put("image", reference));
+    if (!image.isEmpty()) {
+      spec.put("image", image);
+    }
     spec.put("storage", storage(source, mode));
     SpecMaps.putIfNotEmpty(spec, "config", config);
     addJvmAndPod(spec, source, mode, json, notes);

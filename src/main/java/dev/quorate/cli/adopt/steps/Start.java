@@ -6,6 +6,7 @@ import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -16,14 +17,11 @@ public record Start(Steps steps) {
    * Continues with the cluster if it exists, which lets users apply an edited manifest first.
    *
    * @param source the name that the user has given
-   * @param image the image that the user has named for the members of a new cluster
+   * @param image the image that the user has named for the members of a new cluster, or empty
    * @param check examines the source, given the image of the members
    */
   public void run(
-      String source,
-      ResourceNames target,
-      Optional<String> image,
-      Function<Optional<String>, AdoptionCheck> check) {
+      String source, ResourceNames target, String image, Function<String, AdoptionCheck> check) {
     var existing = Takeover.find(steps, target.namespace(), target.cluster());
     var takeover = existing.orElseGet(() -> create(check.apply(image)));
     if (!takeover.names().cluster().equals(source)
@@ -45,12 +43,11 @@ public record Start(Steps steps) {
   }
 
   /** A manifest that the user or a GitOps tool has applied names Secrets that it cannot contain. */
-  private void completeCredentials(
-      Takeover takeover, Function<Optional<String>, AdoptionCheck> check) {
+  private void completeCredentials(Takeover takeover, Function<String, AdoptionCheck> check) {
     var copies = new CopiedCredentials(steps, takeover.names());
     var cluster = takeover.resource().require();
     if (copies.areMissing(cluster)) {
-      var result = check.apply(Optional.ofNullable(cluster.getSpec().image()));
+      var result = check.apply(Objects.requireNonNullElse(cluster.getSpec().image(), ""));
       requireNoBlockers(result);
       copies.createSecrets(result.manifest().credentials());
       copies.createUsers(result.manifest().credentials());

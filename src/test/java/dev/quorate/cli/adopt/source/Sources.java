@@ -194,10 +194,10 @@ public final class Sources {
   }
 
   public AdoptionCheck check() {
-    return checkWithImage(Optional.empty());
+    return checkWithImage("");
   }
 
-  public AdoptionCheck checkWithImage(Optional<String> image) {
+  public AdoptionCheck checkWithImage(String image) {
     var source = build();
     return AdoptionCheck.of(source, AdoptionMode.of(source), image, JSON, Instant.now());
   }
@@ -205,7 +205,7 @@ public final class Sources {
   public AdoptionCheck checkMigrationTo(String target) {
     var source = build();
     return AdoptionCheck.of(
-        source, AdoptionMode.migrateTo(source, target), Optional.empty(), JSON, Instant.now());
+        source, AdoptionMode.migrateTo(source, target), "", JSON, Instant.now());
   }
 
   private SourceEnsemble build() {
