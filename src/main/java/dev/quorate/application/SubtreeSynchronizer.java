@@ -344,6 +344,7 @@ record SubtreeSynchronizer(
     index.putSubtree(
         state.id(),
         new SubtreeEntry(
+            state.cluster(),
             tree.path(),
             Optional.of(tree.ownership())
                 .filter(SubtreeOwnership::hasUserOwner)

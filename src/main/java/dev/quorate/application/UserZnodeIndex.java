@@ -81,6 +81,7 @@ final class UserZnodeIndex {
    * @param savedState the state that is saved in the ConfigMap
    */
   record SubtreeEntry(
+      ResourceID cluster,
       String path,
       Optional<ResourceID> owner,
       SortedMap<String, UserIdentity> aclUsers,
@@ -89,6 +90,7 @@ final class UserZnodeIndex {
     /** The entry of a ZookeeperZnode whose path was never provisioned. It blocks no user. */
     static final SubtreeEntry NONE =
         new SubtreeEntry(
+            new ResourceID(""),
             "",
             Optional.empty(),
             Collections.emptySortedMap(),
@@ -268,11 +270,22 @@ final class UserZnodeIndex {
     return znode.getNamespace().orElse("") + path;
   }
 
-  /** Returns the saved state of a deleted ZookeeperZnode that had the same namespace and path. */
+  /**
+   * Returns the last state of the subtree if a resource of the same namespace has provisioned it. A
+   * resource can be recreated before its deletion has been recorded.
+   */
   Optional<SavedSubtreeState> findReleasedState(ZookeeperZnode znode) {
-    return Optional.ofNullable(
-            releasedPaths.get(releasedPathKey(ResourceID.fromResource(znode), ZnodePath.of(znode))))
-        .map(released -> released.subtree().savedState());
+    var id = ResourceID.fromResource(znode);
+    var path = ZnodePath.of(znode);
+    return Stream.concat(
+            Stream.ofNullable(subtrees.get(id)),
+            Stream.ofNullable(releasedPaths.get(releasedPathKey(id, path)))
+                .map(ReleasedPath::subtree))
+        .filter(subtree -> subtree.path().equals(path))
+        .filter(subtree ->
+            EnsembleLookup.refersTo(subtree.cluster(), znode, znode.getSpec().clusterRef()))
+        .map(SubtreeEntry::savedState)
+        .findFirst();
   }
 
   /**

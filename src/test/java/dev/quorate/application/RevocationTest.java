@@ -137,4 +137,22 @@ class RevocationTest extends UserZnodeTestBase {
       fixture.await(() -> assertThat(leaked.mayRead("/shop/prompt/own")).isFalse());
     }
   }
+
+  @Test
+  void previousOwnerKeepsItsDayWhenTheConfigMapIsDeleted() throws Exception {
+    fixture.user("shop", "heir", "Password");
+    try (var previous = startApplication("passed", "Password", "")) {
+      fixture.znode("shop", "passed", "owner: heir, protect: Everything");
+      fixture.await(() ->
+          assertThat(fixture.conditionText("shop", "passed", "Ready"))
+              .contains("passed.shop until"));
+      var configMap =
+          fixture.client().configMaps().inNamespace("shop").withName("passed-zookeeper");
+
+      configMap.delete();
+
+      fixture.await(() -> assertThat(configMap.get()).isNotNull());
+      assertThat(previous.mayWrite("/shop/passed")).isTrue();
+    }
+  }
 }
