@@ -19,8 +19,9 @@ public record KerberosSpec(
         @Change(Cost.ROLLING_RESTART)
         String principal,
     @JsonPropertyDescription(
-            "Name of a Secret with the keys keytab and krb5.conf. The operator checks the keytab"
-                + " and passes a new one to the members. Members read krb5.conf when they start.")
+            "Name of a Secret with the key keytab. The operator checks the keytab and passes a new"
+                + " one to the members. Of the optional key krb5.conf, members use only clockskew"
+                + " and allow_weak_crypto, from their next start on.")
         @Required
         @Size(max = 253)
         @Change(Cost.NOTHING)

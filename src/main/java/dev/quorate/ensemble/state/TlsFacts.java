@@ -25,8 +25,8 @@ import java.util.TreeSet;
  * @param trustStore whether the trusted CAs are also published to clients as a Java trust store
  * @param writtenAt when the members' certificates were last written
  * @param outdatedMembers the checked members that have not loaded these certificates yet
- * @param plaintextSessions the number of plaintext sessions on each member that would reject them
- *     after its next restart
+ * @param plaintextSessions the number of sessions on each member that the next change of TLS would
+ *     lock out
  */
 public record TlsFacts(
     Optional<CertificateFacts> memberCertificate,
