@@ -1,17 +1,25 @@
 package dev.quorate.ensemble.reconcile;
 
+import dev.quorate.api.Condition;
 import dev.quorate.api.TlsClients;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperUser;
+import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.validation.context.UsersByAuthMethod;
 import dev.quorate.model.AuthStage;
+import dev.quorate.model.Ensemble;
+import dev.quorate.model.Reason;
 import dev.quorate.model.TlsStage;
+import dev.quorate.runtime.resource.StatusConditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Constants;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,13 +28,58 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Finds the {@code ZookeeperUser}s that a change of the TLS or SASL settings would lock out. Users
- * are listed only while such a change is requested. They are listed from the API server, because
- * the user controller may not have started yet.
+ * Finds the {@code ZookeeperUser}s that a change of the TLS or SASL settings would lock out, or
+ * that the first members of a recreated ensemble would not know. Users are listed only in these
+ * situations. They are listed from the API server, because the user controller may not have started
+ * yet.
  *
  * @param namespaces the namespaces that the operator watches
  */
 record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
+  private static final Duration MAX_WAIT_FOR_LOGINS = Duration.ofMinutes(1);
+
+  static AffectedUserFinder of(Context<ZookeeperCluster> context) {
+    var configuration = context.getControllerConfiguration();
+    return new AffectedUserFinder(
+        context.getClient(),
+        configuration.getInformerConfig().getEffectiveNamespaces(configuration));
+  }
+
+  /**
+   * Holds back the first pods until their Secret has the passwords of the existing users. Their
+   * applications connect as soon as a member serves, and do not retry a failed login. The wait is
+   * limited, because a user may be invalid, and a tenant can write any status.
+   */
+  Optional<Blocker> findMissingLogins(
+      ZookeeperCluster cluster, Ensemble ensemble, ObservedState state) {
+    boolean hasPasswords = ensemble.auth().sasl().filter(s -> s.kerberos().isEmpty()).isPresent();
+    if (!hasPasswords
+        || ensemble.paused()
+        || !state.statefulSets().isEmpty()
+        || notReadySince(cluster, state).plus(MAX_WAIT_FOR_LOGINS).isBefore(state.now())) {
+      return Optional.empty();
+    }
+    return listUsers(cluster, false).bySasl().stream()
+        .filter(user -> ensemble.admitsNamespace(user.substring(0, user.indexOf('/'))))
+        .filter(user -> !state.auth().loginOwners().containsValue(user))
+        .findFirst()
+        .map(user ->
+            Blocker.of(
+                Reason.CREATING_ENSEMBLE,
+                "the members start when Secret %s has the login of ZookeeperUser %s, or after one minute"
+                    .formatted(ensemble.names().saslUsersSecret(), user)));
+  }
+
+  private static Instant notReadySince(ZookeeperCluster cluster, ObservedState state) {
+    return Optional.ofNullable(cluster.getStatus())
+        .flatMap(status ->
+            new StatusConditions(status.conditions(), 0, state.now())
+                .findPrevious(StatusConditions.READY))
+        .filter(ready -> !"True".equals(ready.status()))
+        .map(Condition::lastTransitionTime)
+        .map(Instant::parse)
+        .orElse(state.now());
+  }
 
   UsersByAuthMethod find(ZookeeperCluster cluster, ObservedState state) {
     var tls = Optional.ofNullable(cluster.getSpec()).map(spec -> spec.tls());

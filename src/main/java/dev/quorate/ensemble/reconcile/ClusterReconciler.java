@@ -153,6 +153,9 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
             var allowed =
                 requests
                     .recordPlan(plan)
+                    .or(() ->
+                        AffectedUserFinder.of(context)
+                            .findMissingLogins(cluster, valid.ensemble(), observation.state()))
                     .map(blocker ->
                         components
                             .planner()

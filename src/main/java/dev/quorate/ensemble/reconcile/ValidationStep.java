@@ -34,11 +34,6 @@ record ValidationStep(EnsembleValidator validator, Supplier<OperatorDefaults> de
       ResourceNames resourceNames,
       Observation observation,
       Context<ZookeeperCluster> context) {
-    var configuration = context.getControllerConfiguration();
-    var users =
-        new AffectedUserFinder(
-            context.getClient(),
-            configuration.getInformerConfig().getEffectiveNamespaces(configuration));
     var state = observation.state();
     var currentDefaults = defaults.get();
     return new ValidationContext(
@@ -48,7 +43,7 @@ record ValidationStep(EnsembleValidator validator, Supplier<OperatorDefaults> de
         state.lastKnownVersion(),
         state.pinnedVersion(resourceNames),
         state.maxJuteMaxBuffer(),
-        users.find(cluster, state),
+        AffectedUserFinder.of(context).find(cluster, state),
         new RequestedBackupCheck(context.getClient()).findViolation(cluster, state),
         name -> observation.objects().get("Service", name).map(Service.class::cast),
         AppliedConfigReader.of(resourceNames, observation.objects()).read(state));

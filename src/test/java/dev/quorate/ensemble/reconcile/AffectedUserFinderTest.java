@@ -3,6 +3,7 @@ package dev.quorate.ensemble.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.validation.context.UsersByAuthMethod;
 import dev.quorate.model.TlsStage;
 import dev.quorate.testing.Ensembles;
@@ -12,13 +13,14 @@ import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Users that the operator may not list are unknown, not absent. */
+/** Tests which users count. Those that the operator may not list are unknown, not absent. */
 @EnableKubernetesMockClient(https = false)
-class AffectedUserFinderPermissionTest {
+class AffectedUserFinderTest {
   private static final String USERS =
       "/apis/zookeeper.quorate.dev/v1alpha1/namespaces/%s/zookeeperusers";
   private static final String REQUIRED = "tls: {clients: Required}";
@@ -32,7 +34,10 @@ class AffectedUserFinderPermissionTest {
         """
         {"items": [{"apiVersion": "zookeeper.quorate.dev/v1alpha1", "kind": "ZookeeperUser",
           "metadata": {"name": "orders", "namespace": "ns"},
-          "spec": {"clusterRef": {"name": "zk"}}, "status": {"identity": "x509:CN=orders"}}]}
+          "spec": {"clusterRef": {"name": "zk"}}, "status": {"identity": "x509:CN=orders"}},
+          {"apiVersion": "zookeeper.quorate.dev/v1alpha1", "kind": "ZookeeperUser",
+          "metadata": {"name": "kafka", "namespace": "ns"},
+          "spec": {"clusterRef": {"name": "zk"}}, "status": {"identity": "sasl:kafka.ns"}}]}
         """;
     server.expect().withPath(USERS.formatted("ns")).andReturn(200, list).always();
     server.expect().withPath(USERS.formatted("shop")).andReturn(403, "{}").always();
@@ -58,6 +63,24 @@ class AffectedUserFinderPermissionTest {
     assertThat(users.byCertificate()).containsExactly("ns/orders");
     assertThat(users.incompleteReason().orElseThrow()).endsWith("the namespace shop");
     assertThat(users(REQUIRED, encrypted(), "shop").incompleteReason()).isPresent();
+  }
+
+  private Optional<Blocker> missingLogins(ObservedStates state, int secondsNotReady) {
+    var cluster =
+        Yaml.parse(
+            ZookeeperCluster.class,
+            "{metadata: {name: zk, namespace: ns}, status: {conditions: [{type: Ready, status: 'False', lastTransitionTime: '%s'}]}}",
+            ObservedStates.NOW.minusSeconds(secondsNotReady));
+    return new AffectedUserFinder(client, Set.of("shop", "ns"))
+        .findMissingLogins(cluster, Ensembles.of(3).sasl(false).build(), state.build());
+  }
+
+  @Test
+  void missingLoginDelaysOnlyTheFirstPodsAndOnlyForAMinute() {
+    assertThat(missingLogins(ObservedStates.justCreated(3), 59).orElseThrow().message())
+        .contains("ZookeeperUser ns/kafka");
+    assertThat(missingLogins(ObservedStates.justCreated(3), 61)).isEmpty();
+    assertThat(missingLogins(ObservedStates.starting(3), 0)).isEmpty();
   }
 
   @Test
