@@ -87,7 +87,7 @@ record BackupPvcPlacement(KubernetesClient client) {
   private List<Pod> listPodsUsing(Pod pod, String pvc) {
     return client.pods().inNamespace(pod.getMetadata().getNamespace()).list().getItems().stream()
         .filter(user -> findPvcName(user).filter(pvc::equals).isPresent())
-        .filter(user -> !LogArchivePods.hasTerminated(user))
+        .filter(user -> !OwnedPods.hasTerminated(user))
         .toList();
   }
 }

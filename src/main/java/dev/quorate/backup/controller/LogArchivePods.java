@@ -142,7 +142,7 @@ record LogArchivePods(
         pods.stream()
             .filter(pod ->
                 !OwnedPods.isTerminating(pod)
-                    && !hasTerminated(pod)
+                    && !OwnedPods.hasTerminated(pod)
                     && !ownedPods.isOnUnreachableNode(pod))
             .filter(pod -> matchesDesired(pod, desired))
             .sorted(Comparator.comparing(pod -> !isArchiving(pod)))
@@ -234,11 +234,5 @@ record LogArchivePods(
         .getHostAliases()
         .forEach(alias -> alias.getHostnames().forEach(name -> hosts.put(name, alias.getIp())));
     return hosts;
-  }
-
-  /** Returns whether the pod is in the Failed or Succeeded phase. */
-  static boolean hasTerminated(Pod pod) {
-    return pod.getStatus() != null
-        && List.of("Failed", "Succeeded").contains(pod.getStatus().getPhase());
   }
 }

@@ -128,4 +128,10 @@ record OwnedPods(List<Pod> all, Instant now) {
             .build(),
         context);
   }
+
+  /** Returns whether the pod is in the Failed or Succeeded phase. */
+  static boolean hasTerminated(Pod pod) {
+    return pod.getStatus() != null
+        && List.of("Failed", "Succeeded").contains(pod.getStatus().getPhase());
+  }
 }

@@ -474,11 +474,11 @@ class BackupControllersTest {
     create(
         "ZookeeperRestore",
         "drill",
-        ", mode: Check, check: {intervalMinutes: 10, maxAgeMinutes: 30}");
+        ", mode: Check, check: {intervalMinutes: 2, maxAgeMinutes: 30}");
     assertThat(awaitPod("drill-check").getSpec().getSecurityContext().getRunAsUser())
         .as("OpenShift assigns it")
         .isNull();
-    var dataTime = now().truncatedTo(ChronoUnit.SECONDS);
+    var dataTime = now().truncatedTo(ChronoUnit.SECONDS).minus(Duration.ofMinutes(28));
     var result = TaskJson.write(new RestoreCheckResult(dataTime, "loaded"));
     terminatePod("drill-check", 0, result);
     awaitReady(ZookeeperRestore.class, "drill", "True DataRestorable", Kstatus.CURRENT);
@@ -486,7 +486,7 @@ class BackupControllersTest {
     assertThat(gauge("quorate_restore_check_data_timestamp_seconds"))
         .containsExactly((double) dataTime.getEpochSecond());
 
-    clockOffset = Duration.ofMinutes(31);
+    clockOffset = Duration.ofMinutes(3); // a larger offset would make new pods look stuck
     client
         .resource(resource(ZookeeperRestore.class, "drill"))
         .patch(
