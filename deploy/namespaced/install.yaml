@@ -3470,10 +3470,11 @@ spec:
                         maxItems: 50
                         type: array
                       secretName:
-                        description: Name of a Secret with the keys keytab and krb5.conf.
-                          The operator checks the keytab and passes a new one to the
-                          members. Members read krb5.conf when they start. Changing
-                          this field does not restart members.
+                        description: Name of a Secret with the key keytab. The operator
+                          checks the keytab and passes a new one to the members. Of
+                          the optional key krb5.conf, members use only clockskew and
+                          allow_weak_crypto, from their next start on. Changing this
+                          field does not restart members.
                         maxLength: 253
                         type: string
                     required:
