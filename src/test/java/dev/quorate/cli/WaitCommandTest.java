@@ -62,14 +62,25 @@ class WaitCommandTest {
   @ParameterizedTest
   @CsvSource({
     "restart zk --wait --timeout=0s, zk-0",
-    "restart zk --member zk-2 --wait --timeout=0s, zk-2",
-    "replace zk --member zk-2 --yes --wait --timeout=0s, zk-2"
+    "restart zk --member zk-2 --wait --timeout=0s, zk-2"
   })
   void readyFromBeforeTheRequestDoesNotCount(String command, String pod) throws IOException {
     createCluster("ready");
 
     assertStillWaits(pod + " is yet to be", command.split(" ", -1));
     assertStillWaits(pod + " is yet to be", "wait", "zk", "--timeout=0s");
+  }
+
+  @Test
+  void replacementIsAwaitedUntilATimeoutWithdrawsIt() throws IOException {
+    createCluster("ready");
+    cliRunner.run("replace", "zk", "--member", "zk-2", "--yes");
+    assertStillWaits("zk-2 is yet to be", "wait", "zk", "--timeout=0s");
+
+    assertStillWaits(
+        "zk-2 is yet to be", "replace zk --member zk-2 --yes --wait --timeout=0s".split(" ", -1));
+
+    assertThat(cliRunner.run("wait", "zk", "--timeout=0s").exitCode()).isZero();
   }
 
   @Test
@@ -112,7 +123,7 @@ class WaitCommandTest {
     var output = cliRunner.run("wait", "zk", "--timeout=1m");
 
     assertThat(output.exitCode()).isEqualTo(ExitCode.PROBLEMS);
-    assertThat(output.err()).contains("still requested. " + reason, "kubectl zk doctor zk");
+    assertThat(output.err()).contains(reason + ": ", "still requested", "kubectl zk doctor zk");
   }
 
   @Test
