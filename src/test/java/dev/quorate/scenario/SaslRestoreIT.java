@@ -18,13 +18,6 @@ import org.junit.jupiter.api.Test;
 @Tag("sasl")
 class SaslRestoreIT extends EnsembleTestBase {
   private static final int USERS = 40;
-  private static final String USER =
-      """
-      apiVersion: zookeeper.quorate.dev/v1beta1
-      kind: ZookeeperUser
-      metadata: {name: app-%d, namespace: default}
-      spec: {clusterRef: {name: zk}, type: Sasl}
-      """;
 
   @Test
   void restoreInPlaceKeepsLoginsAndAcls() throws Exception {
@@ -61,7 +54,14 @@ class SaslRestoreIT extends EnsembleTestBase {
     startEnsemble("sasl-recreated", manifest);
     var orders = SaslApplication.create(cluster, "orders", "orders");
     for (int i = 1; i < USERS; i++) {
-      user.apply(USER.formatted(i));
+      user.apply(
+          """
+          apiVersion: zookeeper.quorate.dev/v1beta1
+          kind: ZookeeperUser
+          metadata: {name: app-%d, namespace: default}
+          spec: {clusterRef: {name: zk}, type: Sasl}
+          """
+              .formatted(i));
     }
     var users = kubernetes.resources(ZookeeperUser.class).inNamespace("default");
     cluster.await(() ->
