@@ -45,7 +45,8 @@ public record AclEntry(String scheme, String id, Set<Permission> permissions) {
     return scheme.equals(WORLD_SCHEME) || (scheme.equals(IP_SCHEME) && id.endsWith("/0"));
   }
 
-  static AclEntry of(ACL acl) {
+  /** Converts an entry from the form of ZooKeeper's client library. */
+  public static AclEntry of(ACL acl) {
     return new AclEntry(
         acl.getId().getScheme(), acl.getId().getId(), Permission.of(acl.getPerms()));
   }

@@ -1,16 +1,12 @@
 package dev.quorate.backup.subtree;
 
 import dev.quorate.zookeeper.AclEntry;
-import dev.quorate.zookeeper.Permission;
 import dev.quorate.zookeeper.ZnodeState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.ACL;
 
 /**
@@ -18,14 +14,6 @@ import org.apache.zookeeper.data.ACL;
  * for example those of a user whose access was revoked after the target time.
  */
 final class RegainedAccess {
-  private static final Map<Permission, Integer> PERMISSIONS =
-      Map.of(
-          Permission.READ, Perms.READ,
-          Permission.WRITE, Perms.WRITE,
-          Permission.CREATE, Perms.CREATE,
-          Permission.DELETE, Perms.DELETE,
-          Permission.ADMIN, Perms.ADMIN);
-
   private RegainedAccess() {}
 
   /**
@@ -54,16 +42,7 @@ final class RegainedAccess {
   }
 
   private static List<AclEntry> toEntries(List<ACL> acl) {
-    return acl.stream()
-        .map(entry ->
-            new AclEntry(entry.getId().getScheme(), entry.getId().getId(), permissions(entry)))
-        .toList();
-  }
-
-  private static Set<Permission> permissions(ACL entry) {
-    return PERMISSIONS.keySet().stream()
-        .filter(permission -> (entry.getPerms() & PERMISSIONS.get(permission)) != 0)
-        .collect(Collectors.toSet());
+    return acl.stream().map(AclEntry::of).toList();
   }
 
   private static boolean isGranted(AclEntry entry, List<AclEntry> acl) {
