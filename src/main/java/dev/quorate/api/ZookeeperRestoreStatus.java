@@ -61,21 +61,6 @@ public record ZookeeperRestoreStatus(
         null);
   }
 
-  /** Returns a copy with the zxid of the last restored transaction. */
-  public ZookeeperRestoreStatus withLastZxid(String zxid) {
-    return new ZookeeperRestoreStatus(
-        observedGeneration,
-        pod,
-        backup,
-        created,
-        deleted,
-        conflicts,
-        conflictPaths,
-        dataTime,
-        conditions,
-        zxid);
-  }
-
   /** Treats a status that cannot be read as absent. */
   static final class Reader extends StatusReader<ZookeeperRestoreStatus> {
     Reader() {

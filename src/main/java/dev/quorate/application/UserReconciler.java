@@ -19,7 +19,6 @@ import dev.quorate.runtime.resource.SpecTypeErrors;
 import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.runtime.resource.StatusReporter;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -34,6 +33,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -307,26 +307,25 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
     var conditions =
         new StatusConditions(previous, user.getMetadata().getGeneration(), clock.instant());
     var secret = identity.map(_ -> OwnedObjectMetadata.name(user));
-    var status =
-        new ZookeeperUserStatus(
-            user.getMetadata().getGeneration(),
-            identity.map(UserIdentity::toDisplayString).orElse(null),
-            secret.orElse(null),
-            secret.map(BindingStatus::new).orElse(null),
-            Stream.concat(
-                    Stream.of(conditions.toCondition(StatusConditions.READY, condition)),
-                    conditions.stalled(condition).stream())
-                .toList(),
-            notAfter.orElse(null));
-    try {
-      statusReporter.updateStatus(user, new ZookeeperUser(), status, context);
-      statusReporter.publishEventIfChanged(user, previous, condition);
-    } catch (KubernetesClientException e) {
-      if (notAfter.isEmpty() || !StatusReporter.isMissingFromCrd("notAfter", e)) {
-        throw e;
-      }
-      updateStatus(user, identity, Optional.empty(), condition, context);
-    }
+    Function<String, ZookeeperUserStatus> statusWith =
+        expiry ->
+            new ZookeeperUserStatus(
+                user.getMetadata().getGeneration(),
+                identity.map(UserIdentity::toDisplayString).orElse(null),
+                secret.orElse(null),
+                secret.map(BindingStatus::new).orElse(null),
+                Stream.concat(
+                        Stream.of(conditions.toCondition(StatusConditions.READY, condition)),
+                        conditions.stalled(condition).stream())
+                    .toList(),
+                expiry);
+    StatusReporter.writeWithNewField(
+        "notAfter",
+        notAfter.orElse(null),
+        expiry ->
+            statusReporter.updateStatus(
+                user, new ZookeeperUser(), statusWith.apply(expiry), context));
+    statusReporter.publishEventIfChanged(user, previous, condition);
   }
 
   /** Watches the Secrets, so that a deleted or edited Secret is rewritten immediately. */

@@ -306,12 +306,12 @@ final class BackupScheduleReconciler implements Reconciler<ZookeeperBackupSchedu
                 conditions,
                 ranges);
     var newGap = restorable.findNewGap(schedule);
-    OlderCrd.writeStatus(
-        status ->
-            statusReporter.updateStatus(schedule, new ZookeeperBackupSchedule(), status, context),
-        statusWith.apply(restorable.ranges()),
+    StatusReporter.writeWithNewField(
         "restorable",
-        statusWith.apply(null));
+        restorable.ranges(),
+        ranges ->
+            statusReporter.updateStatus(
+                schedule, new ZookeeperBackupSchedule(), statusWith.apply(ranges), context));
     statusReporter.publishEventIfChanged(schedule, previous, condition);
     statusReporter.events().publish(schedule, newGap.stream().toList());
   }

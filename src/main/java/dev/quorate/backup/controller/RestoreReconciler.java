@@ -40,6 +40,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -378,26 +379,29 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
     var previous = restore.getStatus() == null ? null : restore.getStatus().conditions();
     long generation = restore.getMetadata().getGeneration();
     var result = outcome.map(Outcome::result).filter(SubtreeResult::succeeded);
-    var status =
-        new ZookeeperRestoreStatus(
-            generation,
-            outcome.map(Outcome::pod).orElse(null),
-            outcome.map(Outcome::backup).orElse(null),
-            result.map(SubtreeResult::created).orElse(null),
-            result.map(SubtreeResult::deleted).orElse(null),
-            result.map(SubtreeResult::conflicts).orElse(null),
-            result.map(SubtreeResult::conflictPaths).orElse(null),
-            dataTime
-                .or(() -> result.map(SubtreeResult::dataTime))
-                .map(Instant::toString)
-                .orElse(null),
-            BackupConditions.ofBackup(
-                new StatusConditions(previous, generation, clock.instant()), condition));
-    OlderCrd.writeStatus(
-        value -> statusReporter.updateStatus(restore, new ZookeeperRestore(), value, context),
-        status.withLastZxid(result.map(SubtreeResult::lastZxid).orElse(null)),
+    Function<String, ZookeeperRestoreStatus> statusWith =
+        lastZxid ->
+            new ZookeeperRestoreStatus(
+                generation,
+                outcome.map(Outcome::pod).orElse(null),
+                outcome.map(Outcome::backup).orElse(null),
+                result.map(SubtreeResult::created).orElse(null),
+                result.map(SubtreeResult::deleted).orElse(null),
+                result.map(SubtreeResult::conflicts).orElse(null),
+                result.map(SubtreeResult::conflictPaths).orElse(null),
+                dataTime
+                    .or(() -> result.map(SubtreeResult::dataTime))
+                    .map(Instant::toString)
+                    .orElse(null),
+                BackupConditions.ofBackup(
+                    new StatusConditions(previous, generation, clock.instant()), condition),
+                lastZxid);
+    StatusReporter.writeWithNewField(
         "lastZxid",
-        status);
+        result.map(SubtreeResult::lastZxid).orElse(null),
+        lastZxid ->
+            statusReporter.updateStatus(
+                restore, new ZookeeperRestore(), statusWith.apply(lastZxid), context));
     statusReporter.publishEventIfChanged(restore, previous, condition);
   }
 

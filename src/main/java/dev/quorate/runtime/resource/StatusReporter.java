@@ -11,6 +11,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ResourceOperations;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.List;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +43,23 @@ public record StatusReporter(EventPublisher events) {
     context
         .resourceOperations()
         .serverSideApplyPrimaryStatus(patch, ResourceOperations.Options.cacheOnly());
+  }
+
+  /**
+   * Writes a status with a field that the CRD of an earlier release lacks. If the CRD rejects the
+   * field, writes the status again with null as its value.
+   *
+   * @param writeWith writes the status with the given value of the field
+   */
+  public static <V> void writeWithNewField(String field, V value, Consumer<V> writeWith) {
+    try {
+      writeWith.accept(value);
+    } catch (KubernetesClientException e) {
+      if (value == null || !isMissingFromCrd(field, e)) {
+        throw e;
+      }
+      writeWith.accept(null);
+    }
   }
 
   /**
