@@ -13,6 +13,7 @@ import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.Lines;
 import dev.quorate.cli.text.Table;
+import dev.quorate.model.CancelCommands;
 import dev.quorate.model.Labels;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.ByteArrayOutputStream;
@@ -144,8 +145,7 @@ final class RecoverCommand implements Callable<Integer> {
           return "The recovery request was withdrawn.";
         };
     var cancel =
-        "kubectl annotate zkc %s -n %s %s-"
-            .formatted(name, apiConnection.namespace(), Labels.RECOVER_FROM);
+        CancelCommands.removeAnnotation(apiConnection.namespace(), name, Labels.RECOVER_FROM);
     try (var guard = new RequestGuard(context, withdraw, cancel)) {
       guard.send(() -> writer.annotateCluster(name, Labels.RECOVER_FROM, value, Labels.RESTORE));
       guard.keepIfOk(ExitCode.OK);

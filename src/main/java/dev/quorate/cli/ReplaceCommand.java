@@ -11,6 +11,7 @@ import dev.quorate.cli.screen.ExpectedImpact;
 import dev.quorate.cli.screen.MemberResolver;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.Lines;
+import dev.quorate.model.CancelCommands;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import java.util.List;
@@ -91,9 +92,7 @@ final class ReplaceCommand implements Callable<Integer> {
               ? Optional.of(
                   new ChangeWaiter(apiConnection, context, name).expectingNewPodAndVolume(pod))
               : Optional.<ChangeWaiter>empty();
-      var cancel =
-          "kubectl annotate pod %s -n %s --overwrite %s=false"
-              .formatted(pod, facts.namespace(), Labels.REPLACE);
+      var cancel = CancelCommands.keepMember(facts.namespace(), pod);
       try (var guard = new RequestGuard(context, () -> withdraw(apiConnection, pod), cancel)) {
         guard.send(
             () -> new AnnotationWriter(apiConnection).annotatePod(pod, Labels.REPLACE, "true"));

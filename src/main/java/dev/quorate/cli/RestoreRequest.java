@@ -11,6 +11,7 @@ import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.ProgressPrinter;
 import dev.quorate.ensemble.validation.rule.RecoveryRules;
+import dev.quorate.model.CancelCommands;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RequestExpiry;
@@ -73,8 +74,7 @@ final class RestoreRequest {
   }
 
   private String cancelCommand() {
-    return "kubectl annotate zkc %s -n %s %s-"
-        .formatted(before.name(), before.namespace(), Labels.RESTORE);
+    return CancelCommands.removeAnnotation(before.namespace(), before.name(), Labels.RESTORE);
   }
 
   /** Returns the message for a request that the command does not wait for. */

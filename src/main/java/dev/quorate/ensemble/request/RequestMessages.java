@@ -3,6 +3,7 @@ package dev.quorate.ensemble.request;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.request.Request.Kind;
 import dev.quorate.ensemble.request.Request.State;
+import dev.quorate.model.CancelCommands;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RequestExpiry;
 import dev.quorate.model.ResourceNames;
@@ -80,9 +81,8 @@ public record RequestMessages(ResourceNames names) {
 
   private String cancelCommand(Request request) {
     return request.kind() == Kind.REPLACEMENT
-        ? "kubectl annotate pod %s -n %s --overwrite %s=false"
-            .formatted(request.value(), names.namespace(), request.kind().annotation())
-        : "kubectl annotate zkc %s -n %s %s-"
-            .formatted(names.cluster(), names.namespace(), request.kind().annotation());
+        ? CancelCommands.keepMember(names.namespace(), request.value())
+        : CancelCommands.removeAnnotation(
+            names.namespace(), names.cluster(), request.kind().annotation());
   }
 }
