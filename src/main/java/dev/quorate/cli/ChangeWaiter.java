@@ -37,7 +37,7 @@ final class ChangeWaiter {
       _ -> Stream.empty();
   private List<String> previousUids = List.of();
   private Optional<Condition> previousStall = Optional.empty();
-  private String onFailure = " It is still requested.";
+  private boolean staysRequested = true;
 
   /** Creates a waiter for the changes that have already been requested. */
   ChangeWaiter(ApiConnection apiConnection, CommandContext context, String name) {
@@ -58,7 +58,7 @@ final class ChangeWaiter {
 
   /** The command withdraws a replacement that fails, and reports that itself. */
   ChangeWaiter expectingNewPodAndVolume(String pod) {
-    onFailure = "";
+    staysRequested = false;
     var pvcs =
         apiConnection.client().persistentVolumeClaims().inNamespace(apiConnection.namespace());
     return expectingNew(progress ->
@@ -110,7 +110,9 @@ final class ChangeWaiter {
           return exitCode.get();
         }
         if (deadline - System.nanoTime() <= 0) {
-          return fail("The timeout has expired, and the change is not finished." + onFailure);
+          return fail(
+              "The timeout has expired, and the change is not finished."
+                  + (staysRequested ? " It is still requested." : ""));
         }
         watch.awaitChange(POLL_INTERVAL);
       }
@@ -141,8 +143,10 @@ final class ChangeWaiter {
     if (stalledOrPaused.isPresent()) {
       return Optional.of(
           fail(
-              "The change cannot finish. %s.%s"
-                  .formatted(ChangeProgress.describe(stalledOrPaused.get()), onFailure)));
+              "The change cannot finish%s. %s."
+                  .formatted(
+                      staysRequested ? ", but it is still requested" : "",
+                      ChangeProgress.describe(stalledOrPaused.get()))));
     }
     var remainingWork = progress.findRemainingWork();
     if (remainingWork.isPresent()) {

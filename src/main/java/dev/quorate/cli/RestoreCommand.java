@@ -21,6 +21,7 @@ import dev.quorate.zookeeper.ZnodeLookup;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -151,7 +152,7 @@ final class RestoreCommand implements Callable<Integer> {
   }
 
   private Integer restoreFromBackup() throws InterruptedException {
-    timeout.parse();
+    var limit = timeout.parse();
     try (var apiConnection = ApiConnection.open(options, context)) {
       var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
       var backupResource =
@@ -202,12 +203,13 @@ final class RestoreCommand implements Callable<Integer> {
         return expectedRejections.isEmpty() ? ExitCode.OK : ExitCode.PROBLEMS;
       }
       var request = new RestoreRequest(apiConnection, context, facts, backup);
-      return send(apiConnection, request, delayReason.isPresent());
+      return send(apiConnection, request, delayReason.isPresent(), limit);
     }
   }
 
   /** With {@code --wait}, the timeout covers both the trial and the restore. */
-  private int send(ApiConnection apiConnection, RestoreRequest request, boolean isDelayed)
+  private int send(
+      ApiConnection apiConnection, RestoreRequest request, boolean isDelayed, Duration limit)
       throws InterruptedException {
     if (wait && isDelayed) {
       throw new CommandException(
@@ -224,12 +226,12 @@ final class RestoreCommand implements Callable<Integer> {
         context.out().println(request.describePending());
         return guard.keepIfOk(ExitCode.OK);
       }
-      int exitCode = guard.keepIfOk(request.awaitTrial(timeout.parse()));
+      int exitCode = guard.keepIfOk(request.awaitTrial(limit));
       if (exitCode != ExitCode.OK || waiter.isEmpty()) {
         return exitCode;
       }
     }
-    int exitCode = waiter.get().await(timeout.parse().minusNanos(System.nanoTime() - start));
+    int exitCode = waiter.get().await(limit.minusNanos(System.nanoTime() - start));
     if (exitCode == ExitCode.OK) {
       new ClusterReader(apiConnection, context)
           .readWithoutMembers(name)

@@ -123,7 +123,7 @@ class WaitCommandTest {
     var output = cliRunner.run("wait", "zk", "--timeout=1m");
 
     assertThat(output.exitCode()).isEqualTo(ExitCode.PROBLEMS);
-    assertThat(output.err()).contains(reason + ": ", "still requested", "kubectl zk doctor zk");
+    assertThat(output.err()).contains("still requested. " + reason, "kubectl zk doctor zk");
   }
 
   @Test
