@@ -44,13 +44,6 @@ import java.util.function.Supplier;
  * the ACLs when the first pod reads it.
  */
 final class UserSecretWriter {
-  /** The Secret keys that are correct only if they include the application's chroot path. */
-  private static final List<String> CHROOT_DEPENDENT_KEYS =
-      List.of("client.properties", "connectString", "ZOOKEEPER", ConnectionDetails.CHROOT);
-
-  private static final List<String> TLS_KEYS =
-      List.of("client.properties", "connectString", "endpoint", "outsideHosts");
-
   private static final String NO_CHROOT_MESSAGE =
       "the Secret contains the credentials and ZOOKEEPER_HOSTS; connectString, ZOOKEEPER"
           + " and client.properties need a chroot path, so create a ZookeeperZnode with this user"
@@ -203,9 +196,12 @@ final class UserSecretWriter {
    * recreated ensemble connect as soon as it serves, and do not retry a failed login.
    */
   void registerEarly(ZookeeperUser user, CachedEnsemble ensemble) {
+    if (user.getSpec().type() != UserType.SASL) {
+      return;
+    }
     var secret = readOwned(client, user);
     try {
-      if (user.getSpec().type() == UserType.SASL && secret.isPresent()) {
+      if (secret.isPresent()) {
         saslLogins.register(user, ensemble, PublishedSecret.of(secret.get()));
       }
     } catch (SaslUserSpec.RejectedException _) {
@@ -219,9 +215,11 @@ final class UserSecretWriter {
       CachedEnsemble ensemble,
       IssuedCredentials credentials) {
     var data = new TreeMap<>(credentials.data());
-    data.putAll(connectionDetails(user, existing, ensemble, credentials));
-    if (ensemble.acceptsTlsClients()
-        && !UserIdentity.isCertificate(credentials.userIdentity().currentLogin())) {
+    var login = credentials.userIdentity().currentLogin();
+    var chroot = SecretData.decode(data(existing), ConnectionDetails.CHROOT);
+    data.putAll(
+        UserConnectionDetails.of(login, ensemble, chroot, index.chrootCandidates(user, chroot)));
+    if (ensemble.acceptsTlsClients() && !UserIdentity.isCertificate(login)) {
       data.putAll(trustData(ensemble, existing));
     }
     return data;
@@ -417,62 +415,6 @@ final class UserSecretWriter {
             .orElse(text));
   }
 
-  /**
-   * Builds the connection details. An application that lost its chroot would continue at the root,
-   * so the current path stays until the user owns a different one. A user without any path gets no
-   * keys that depend on the chroot.
-   */
-  private SortedMap<String, String> connectionDetails(
-      ZookeeperUser user,
-      Optional<Secret> existing,
-      CachedEnsemble ensemble,
-      IssuedCredentials credentials) {
-    var currentChroot = SecretData.decode(data(existing), ConnectionDetails.CHROOT);
-    var ownedPaths = index.chrootCandidates(user, currentChroot);
-    var path =
-        currentChroot
-            .filter(ownedPaths::contains)
-            .or(() -> ownedPaths.stream().findFirst())
-            .or(() -> currentChroot);
-    var login = credentials.userIdentity().currentLogin();
-    var entries = connectionEntries(login, ensemble, path.orElse(""));
-    var details =
-        UserIdentity.isSasl(login)
-            ? ConnectionDetails.withSaslLogin(entries, ensemble.ensemble().auth())
-            : entries;
-    if (path.isEmpty()) {
-      details.keySet().removeIf(key -> CHROOT_DEPENDENT_KEYS.stream().anyMatch(key::endsWith));
-    }
-    details.put("type", "zookeeper");
-    details.put("provider", Labels.MANAGER);
-    details.put("host", details.get("ZOOKEEPER_HOST"));
-    details.put("port", details.get("ZOOKEEPER_CLIENT_PORT"));
-    return new TreeMap<>(SecretData.encode(details));
-  }
-
-  /**
-   * A Sasl user has a certificate as soon as members accept one, and keeps the keys with the prefix
-   * {@code tls.} when TLS becomes required. Its applications can then switch in advance.
-   */
-  private static SortedMap<String, String> connectionEntries(
-      String login, CachedEnsemble cached, String chroot) {
-    var tls = ConnectionDetails.tlsEntries(cached.ensemble(), cached.topology(), chroot);
-    return switch (UserIdentity.typeOf(login)) {
-      case CERTIFICATE -> tls;
-      case PASSWORD ->
-          ConnectionDetails.entriesWithoutCertificate(cached.ensemble(), cached.topology(), chroot);
-      case SASL -> {
-        if (!cached.requiresClientCertificate()) {
-          yield ConnectionDetails.entries(cached.ensemble(), cached.topology(), chroot);
-        }
-        TLS_KEYS.stream()
-            .filter(tls::containsKey)
-            .forEach(key -> tls.put("tls." + key, tls.get(key)));
-        yield tls;
-      }
-    };
-  }
-
   private void write(
       ZookeeperUser user,
       Optional<Secret> existing,
@@ -495,7 +437,7 @@ final class UserSecretWriter {
   }
 
   private Map<String, String> data(String namespace, String name) {
-    return data(Optional.ofNullable(readSecret(namespace, name)));
+    return data(read(client, namespace, name));
   }
 
   private static Map<String, String> data(Optional<Secret> secret) {
@@ -504,20 +446,15 @@ final class UserSecretWriter {
 
   /** Returns the Secret with the name of the user's Secret, which may belong to something else. */
   private static Optional<Secret> read(KubernetesClient client, ZookeeperUser user) {
-    return Optional.ofNullable(
-        client
-            .secrets()
-            .inNamespace(user.getMetadata().getNamespace())
-            .withName(OwnedObjectMetadata.name(user))
-            .get());
+    return read(client, user.getMetadata().getNamespace(), OwnedObjectMetadata.name(user));
+  }
+
+  private static Optional<Secret> read(KubernetesClient client, String namespace, String name) {
+    return Optional.ofNullable(client.secrets().inNamespace(namespace).withName(name).get());
   }
 
   static Optional<Secret> readOwned(KubernetesClient client, ZookeeperUser user) {
     return read(client, user)
         .filter(secret -> OwnedObjectMetadata.belongsTo(secret, user, Labels.USER));
-  }
-
-  private Secret readSecret(String namespace, String name) {
-    return client.secrets().inNamespace(namespace).withName(name).get();
   }
 }

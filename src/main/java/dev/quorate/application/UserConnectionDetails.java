@@ -1,0 +1,77 @@
+package dev.quorate.application;
+
+import dev.quorate.application.tree.UserIdentity;
+import dev.quorate.ensemble.desired.ConnectionDetails;
+import dev.quorate.ensemble.lookup.CachedEnsemble;
+import dev.quorate.model.Labels;
+import dev.quorate.model.SecretData;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Builds the keys of a user's Secret that tell its applications where and how to connect. */
+final class UserConnectionDetails {
+  /** The Secret keys that are correct only if they include the application's chroot path. */
+  private static final List<String> CHROOT_DEPENDENT_KEYS =
+      List.of("client.properties", "connectString", "ZOOKEEPER", ConnectionDetails.CHROOT);
+
+  /** The keys whose values differ between plaintext and TLS. */
+  private static final List<String> TLS_KEYS =
+      List.of("client.properties", "connectString", "endpoint", "outsideHosts");
+
+  private UserConnectionDetails() {}
+
+  /**
+   * Builds the connection details. An application that lost its chroot would continue at the root,
+   * so the current path stays until the user owns a different one. A user without any path gets no
+   * keys that depend on the chroot.
+   */
+  static SortedMap<String, String> of(
+      String login,
+      CachedEnsemble ensemble,
+      Optional<String> currentChroot,
+      List<String> ownedPaths) {
+    var path =
+        currentChroot
+            .filter(ownedPaths::contains)
+            .or(() -> ownedPaths.stream().findFirst())
+            .or(() -> currentChroot);
+    var entries = connectionEntries(login, ensemble, path.orElse(""));
+    var details =
+        UserIdentity.isSasl(login)
+            ? ConnectionDetails.withSaslLogin(entries, ensemble.ensemble().auth())
+            : entries;
+    if (path.isEmpty()) {
+      details.keySet().removeIf(key -> CHROOT_DEPENDENT_KEYS.stream().anyMatch(key::endsWith));
+    }
+    details.put("type", "zookeeper");
+    details.put("provider", Labels.MANAGER);
+    details.put("host", details.get("ZOOKEEPER_HOST"));
+    details.put("port", details.get("ZOOKEEPER_CLIENT_PORT"));
+    return new TreeMap<>(SecretData.encode(details));
+  }
+
+  /**
+   * A Sasl user has a certificate as soon as members accept one, and keeps the keys with the prefix
+   * {@code tls.} when TLS becomes required. Its applications can then switch in advance.
+   */
+  private static SortedMap<String, String> connectionEntries(
+      String login, CachedEnsemble cached, String chroot) {
+    var tls = ConnectionDetails.tlsEntries(cached.ensemble(), cached.topology(), chroot);
+    return switch (UserIdentity.typeOf(login)) {
+      case CERTIFICATE -> tls;
+      case PASSWORD ->
+          ConnectionDetails.entriesWithoutCertificate(cached.ensemble(), cached.topology(), chroot);
+      case SASL -> {
+        if (!cached.requiresClientCertificate()) {
+          yield ConnectionDetails.entries(cached.ensemble(), cached.topology(), chroot);
+        }
+        TLS_KEYS.stream()
+            .filter(tls::containsKey)
+            .forEach(key -> tls.put("tls." + key, tls.get(key)));
+        yield tls;
+      }
+    };
+  }
+}
