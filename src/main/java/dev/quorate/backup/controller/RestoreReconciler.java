@@ -137,28 +137,41 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
         run.findOutcomeFor(restore)
             .or(() -> readOutcome(restore, owned))
             .or(() -> expire(restore, run, owned));
-    if (outcome.isEmpty()) {
-      var condition =
-          validate(restore).or(() -> checkPods(owned)).or(() -> start(restore, run, owned));
-      if (condition.filter(value -> value.reason() == Reason.RESTORE_FAILED).isEmpty()) {
-        condition.ifPresent(
-            value -> report(restore, value, Optional.empty(), Optional.empty(), context));
-        return;
-      }
-      outcome = condition.map(failure -> Outcome.failure(failure.message()));
+    if (outcome.isPresent()) {
+      finish(restore, run, outcome.get(), owned, context);
+      return;
     }
+    validate(restore)
+        .or(() -> checkPods(owned))
+        .or(() -> start(restore, run, owned))
+        .ifPresent(condition -> {
+          if (condition.reason() == Reason.RESTORE_FAILED) {
+            finish(restore, run, Outcome.failure(condition.message()), owned, context);
+          } else {
+            report(restore, condition, Optional.empty(), Optional.empty(), context);
+          }
+        });
+  }
+
+  /** Records the outcome before the status shows it, so that a recreated resource finds it. */
+  private void finish(
+      ZookeeperRestore restore,
+      Run run,
+      Outcome outcome,
+      OwnedPods owned,
+      Context<ZookeeperRestore> context) {
     if (SubtreeRestoreRules.writesZnodes(restore.getSpec())
         && run.outcome() == null
         && run.isOf(restore)) {
-      runs.save(restore, run.withOutcome(outcome.orElseThrow()));
+      runs.save(restore, run.withOutcome(outcome));
       requestAclCheck(restore, owned);
     }
-    var result = outcome.orElseThrow().result();
+    var result = outcome.result();
     var condition =
         result.succeeded()
             ? ConditionValue.ofTrue(Reason.RESTORE_COMPLETED, result.message())
             : failed(result.message());
-    report(restore, condition, outcome, Optional.empty(), context);
+    report(restore, condition, Optional.of(outcome), Optional.empty(), context);
   }
 
   /** A pod may have written ACL entries that were revoked since, even if the restore failed. */

@@ -11,11 +11,9 @@ import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -101,13 +99,12 @@ record RestoreRuns(ObjectWriter writer) {
       writer.createIfAbsent(emptyConfigMap(restore));
     }
     var data = new HashMap<String, String>();
-    existing.keySet().stream()
-        .filter(key -> parse(existing.get(key)).isPresent())
-        .sorted(
-            Comparator.comparing((String key) -> parse(existing.get(key)).orElseThrow().activeAt())
-                .reversed())
+    existing.entrySet().stream()
+        .flatMap(entry ->
+            parse(entry.getValue()).map(old -> Map.entry(entry.getKey(), old.activeAt())).stream())
+        .sorted(Map.Entry.<String, Instant>comparingByValue().reversed())
         .skip(MAX_RUNS - 1)
-        .forEach(oldest -> data.put(oldest, null));
+        .forEach(oldest -> data.put(oldest.getKey(), null));
     data.put(key(restore), TaskJson.write(run));
     writer.mergePatch(emptyConfigMap(restore), Map.of("data", data));
   }
@@ -144,6 +141,6 @@ record RestoreRuns(ObjectWriter writer) {
             spec.clusterRef().name(),
             String.valueOf(spec.path()),
             String.valueOf(spec.until()),
-            Objects.requireNonNullElse(spec.mode(), RestoreMode.MISSING) == RestoreMode.REPLACE));
+            spec.mode() == RestoreMode.REPLACE));
   }
 }

@@ -67,6 +67,9 @@ import java.util.stream.Stream;
  *   <li>{@link #DISRUPTION_POLICY}: a safe action that disturbs a serving member is held if the
  *       policy does not allow it yet.
  * </ol>
+ *
+ * <p>Two more checks need API requests, so {@code ClusterReconciler} applies them to the finished
+ * plan: a destructive request must be recorded, and a recreated ensemble must have its SASL logins.
  */
 final class DecisionOrder {
   /** Step 1: conflicts that make even the ordinary objects of an ensemble unsafe to apply. */
