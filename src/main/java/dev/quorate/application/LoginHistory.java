@@ -44,12 +44,12 @@ record LoginHistory(
   private static final String FORMER_DIGEST_ANNOTATION = Labels.GROUP + "/former-digest";
 
   LoginHistory {
-    previous = Collections.unmodifiableSortedMap(UserIdentity.newest(previous));
+    previous = Collections.unmodifiableSortedMap(UserIdentity.limitPreviousLogins(previous));
   }
 
   /**
-   * Returns the annotations without the logins of others. Whoever can write the Secret could
-   * otherwise add any identity to the ACLs that contain this user, or take over its entries.
+   * Returns the annotations without the logins of other users. Anyone who can write the Secret
+   * could otherwise add any identity to the ACLs that contain this user, or take over its entries.
    *
    * @param ownsSaslLogin whether the members' Secret confirms a SASL login
    */

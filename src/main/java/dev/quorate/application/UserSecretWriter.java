@@ -177,7 +177,7 @@ final class UserSecretWriter {
       events.add(credentials.rotationEvent(OwnedObjectMetadata.name(user)));
     }
     var revocation = CredentialRevoker.Progress.of(user, existing);
-    if (revocation.isRunning() && index.haveAclsOnly(user, credentials.userIdentity())) {
+    if (revocation.isRunning() && index.aclsContainOnly(user, credentials.userIdentity())) {
       revocation = revocation.complete();
       events.add(REVOKED);
     }

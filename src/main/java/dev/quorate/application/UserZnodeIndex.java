@@ -347,7 +347,7 @@ final class UserZnodeIndex {
   }
 
   /** Returns whether all ACLs that contain the user have exactly the logins of this identity. */
-  boolean haveAclsOnly(ZookeeperUser resource, UserIdentity identity) {
+  boolean aclsContainOnly(ZookeeperUser resource, UserIdentity identity) {
     var cluster = EnsembleLookup.clusterId(resource, resource.getSpec().clusterRef());
     return controllers.isSynced().getAsBoolean()
         && subtreesOf(ResourceID.fromResource(resource), cluster)

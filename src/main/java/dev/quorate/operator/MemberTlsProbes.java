@@ -1,7 +1,7 @@
 package dev.quorate.operator;
 
 import dev.quorate.ensemble.certificate.CertificateReloadProbe;
-import dev.quorate.ensemble.observe.PlaintextSessionCounter;
+import dev.quorate.ensemble.observe.SessionsAtRiskCounter;
 import dev.quorate.ensemble.observe.TlsReader;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.zookeeper.AdminServerClient;
@@ -18,7 +18,7 @@ import java.util.Map;
  * @param plaintextCounter reads the session count of members whose AdminServer listens only on the
  *     loopback interface
  */
-record MemberTlsProbes(Duration timeout, PlaintextSessionCounter plaintextCounter)
+record MemberTlsProbes(Duration timeout, SessionsAtRiskCounter plaintextCounter)
     implements TlsReader.TlsProbes {
   @Override
   public boolean hasLoadedCertificates(String address, Map<String, String> secretData) {
@@ -26,9 +26,9 @@ record MemberTlsProbes(Duration timeout, PlaintextSessionCounter plaintextCounte
   }
 
   @Override
-  public Probed<Integer> plaintextSessions(String address) {
+  public Probed<Integer> sessionsAtRisk(String address) {
     return switch (new AdminServerClient()
-        .plaintextConnections(address, AdminServerClient.PORT, timeout)) {
+        .connectionsWithoutCertificate(address, AdminServerClient.PORT, timeout)) {
       case ParsedResponse.Report<?>(List<?> sessions) -> Probed.known(sessions.size());
       case ParsedResponse.Unreadable<?>(String reason) -> Probed.unknown(reason);
       default -> Probed.unknown("its admin server does not respond");
@@ -36,7 +36,7 @@ record MemberTlsProbes(Duration timeout, PlaintextSessionCounter plaintextCounte
   }
 
   @Override
-  public Probed<Integer> plaintextSessions(String namespace, String pod) {
+  public Probed<Integer> sessionsAtRisk(String namespace, String pod) {
     return plaintextCounter.count(namespace, pod);
   }
 }

@@ -21,8 +21,8 @@ import dev.quorate.ensemble.observe.ClientSessionReader;
 import dev.quorate.ensemble.observe.FourLetterWordProbes;
 import dev.quorate.ensemble.observe.KubernetesMemberLogs;
 import dev.quorate.ensemble.observe.MemberLogs;
-import dev.quorate.ensemble.observe.PlaintextSessionCounter;
 import dev.quorate.ensemble.observe.ServerProbes;
+import dev.quorate.ensemble.observe.SessionsAtRiskCounter;
 import dev.quorate.ensemble.observe.StableAddressReader;
 import dev.quorate.ensemble.observe.StateCollector;
 import dev.quorate.ensemble.observe.SuperuserReader;
@@ -118,7 +118,7 @@ public final class OperatorWiring {
     var superuserReader =
         new SuperuserReader(
             new CuratorZooKeeperAdmin(timeouts(config.probeTimeout()))::acceptsPassword, executor);
-    var plaintextCounter = new PlaintextSessionCounter(logs(config, client), System::nanoTime);
+    var plaintextCounter = new SessionsAtRiskCounter(logs(config, client), System::nanoTime);
     var tls = new TlsReader(new MemberTlsProbes(config.probeTimeout(), plaintextCounter), executor);
     var performance = performanceProbe(dependencies, executor);
     var applier = new ResourceApplier(Labels.MANAGER);

@@ -40,7 +40,7 @@ public final class AdminServerClient {
    * that have no certificate. Only a member with the extension reports certificates, so every
    * session of any other member is included.
    */
-  public ParsedResponse<List<ClientConnection>> plaintextConnections(
+  public ParsedResponse<List<ClientConnection>> connectionsWithoutCertificate(
       String host, int port, Duration timeout) {
     return fetchConnections(host, port, timeout, AdminServerClient::mayLackCertificate);
   }

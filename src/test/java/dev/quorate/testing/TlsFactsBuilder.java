@@ -28,7 +28,7 @@ public final class TlsFactsBuilder {
 
   private final SortedSet<String> trustedCas = new TreeSet<>();
   private final SortedSet<MemberId> outdated = new TreeSet<>();
-  private final SortedMap<MemberId, Probed<Integer>> plaintextSessions = new TreeMap<>();
+  private final SortedMap<MemberId, Probed<Integer>> sessionsAtRisk = new TreeMap<>();
   private Optional<CaFacts> caFacts = Optional.empty();
   private Optional<CertificateFacts> server = Optional.empty();
   private ExternalCertificate offered = new ExternalCertificate.NotRequested();
@@ -121,8 +121,8 @@ public final class TlsFactsBuilder {
     return this;
   }
 
-  public TlsFactsBuilder plaintextSessions(int id, Probed<Integer> sessions) {
-    plaintextSessions.put(new MemberId(id), sessions);
+  public TlsFactsBuilder sessionsAtRisk(int id, Probed<Integer> sessions) {
+    sessionsAtRisk.put(new MemberId(id), sessions);
     return this;
   }
 
@@ -136,6 +136,6 @@ public final class TlsFactsBuilder {
         trustStore,
         ISSUED_AT,
         outdated,
-        plaintextSessions);
+        sessionsAtRisk);
   }
 }

@@ -201,6 +201,6 @@ record LoginUpdate(
         .ifPresent(replaced -> previous.put(replaced, now.plus(SubtreeOwnership.GRACE_PERIOD)));
     previous.remove(password);
     previous.values().removeIf(end -> !end.isAfter(now));
-    return UserIdentity.newest(previous);
+    return UserIdentity.limitPreviousLogins(previous);
   }
 }

@@ -81,7 +81,8 @@ public record UserIdentity(
    * Limits the previous logins or passwords of a user to those that expire last, because they take
    * space in objects that other tenants use too.
    */
-  public static SortedMap<String, Instant> newest(SortedMap<String, Instant> expiries) {
+  public static SortedMap<String, Instant> limitPreviousLogins(
+      SortedMap<String, Instant> expiries) {
     var newest = new TreeMap<String, Instant>();
     expiries.entrySet().stream()
         .sorted(Map.Entry.<String, Instant>comparingByValue().reversed())

@@ -129,7 +129,7 @@ record SubtreeRestorer(SubtreeSession session, SubtreeTask task, int maxRounds) 
     var zxid = Long.toHexString(source.zxid());
     return new SubtreeResult(
             true,
-            "%s; the data is that of zxid 0x%s at %s%s"
+            "%s; the last restored transaction has zxid 0x%s, and the data is from %s%s"
                 .formatted(message, zxid, source.time(), warnings(source, last, regained)),
             plan.created.size(),
             plan.deleted.size(),

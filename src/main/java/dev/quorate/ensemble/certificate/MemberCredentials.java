@@ -66,7 +66,7 @@ public final class MemberCredentials {
     copy.data.keySet().removeIf(key -> !isNeeded(key, settings, stages));
     copy.addAll(settings, now);
     copy.addAllMemberCas(secrets.apply(names.tlsSecret()).orElse(Map.of()));
-    settings.kerberos().ifPresent(kerberos -> copy.reviewKeys(kerberos, revokeAt));
+    settings.kerberos().ifPresent(kerberos -> copy.revokeAndCheckKeys(kerberos, revokeAt));
     return new AuthFacts.Credentials(
         copy.data,
         copy.data.equals(copy.current),
@@ -89,7 +89,7 @@ public final class MemberCredentials {
    * A revocation stays pending while the user's keytab is unusable, so that it also ends the keys
    * that the corrected keytab replaces.
    */
-  private void reviewKeys(KerberosSettings kerberos, String revokeAt) {
+  private void revokeAndCheckKeys(KerberosSettings kerberos, String revokeAt) {
     boolean isUsable = problems.stream().noneMatch(problem -> problem.startsWith(KERBEROS_FIELD));
     if (!revokeAt.isBlank() && !revokeAt.equals(SecretData.decode(data, REVOKED_AT).orElse(""))) {
       data.putAll(KerberosCredentials.withoutReplacedKeys(data));

@@ -44,13 +44,13 @@ public final class TlsReader {
     boolean hasLoadedCertificates(String address, Map<String, String> secretData);
 
     /** The number of client sessions without mutual TLS. */
-    Probed<Integer> plaintextSessions(String address);
+    Probed<Integer> sessionsAtRisk(String address);
 
     /**
      * The number of sessions that the next change of TLS would close, read from the pod's log; see
-     * {@link PlaintextSessionCounter}.
+     * {@link SessionsAtRiskCounter}.
      */
-    Probed<Integer> plaintextSessions(String namespace, String pod);
+    Probed<Integer> sessionsAtRisk(String namespace, String pod);
   }
 
   private final TlsProbes probes;
@@ -186,10 +186,10 @@ public final class TlsReader {
 
   private Probed<Integer> sessionsAtRiskOf(ResourceNames resourceNames, PodFacts pod) {
     if (pod.adminOnLoopback() || pod.tls() == TlsStage.ACCEPTING) {
-      return probes.plaintextSessions(resourceNames.namespace(), pod.name());
+      return probes.sessionsAtRisk(resourceNames.namespace(), pod.name());
     }
     return pod.ip()
-        .map(probes::plaintextSessions)
+        .map(probes::sessionsAtRisk)
         .orElseGet(() -> Probed.unknown("the pod has no IP address"));
   }
 }

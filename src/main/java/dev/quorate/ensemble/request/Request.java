@@ -69,7 +69,7 @@ public record Request(Kind kind, String value, State state, Instant since) {
     return kind == other.kind && value.equals(other.value);
   }
 
-  Request in(State next, Instant now) {
+  Request withState(State next, Instant now) {
     return next == state ? this : new Request(kind, value, next, now);
   }
 }

@@ -54,7 +54,7 @@ public record RequestHistory(String clusterUid, List<Request> requests) {
     boolean hasRun =
         request.kind() != Kind.REPLACEMENT
             && (!request.state().isPending() || hasBegunHistory(request, state));
-    return request.in(hasRun ? State.FINISHED : State.INHERITED, state.now());
+    return request.withState(hasRun ? State.FINISHED : State.INHERITED, state.now());
   }
 
   /**
@@ -85,9 +85,9 @@ public record RequestHistory(String clusterUid, List<Request> requests) {
   private static Request withoutAnnotation(Request request, ObservedState state) {
     return switch (request.state()) {
       case WAITING, HELD ->
-          request.in(
+          request.withState(
               hasBegunHistory(request, state) ? State.FINISHED : State.CANCELED, state.now());
-      case STARTED -> request.in(State.FINISHED, state.now());
+      case STARTED -> request.withState(State.FINISHED, state.now());
       default -> request;
     };
   }
@@ -100,9 +100,9 @@ public record RequestHistory(String clusterUid, List<Request> requests) {
       case WAITING, HELD -> advancePending(request, state, isOverdue);
       case STARTED ->
           hasQuorum && request.kind() != Kind.REPLACEMENT
-              ? request.in(State.SERVING, now)
+              ? request.withState(State.SERVING, now)
               : request;
-      case SERVING -> isOverdue ? request.in(State.FINISHED, now) : request;
+      case SERVING -> isOverdue ? request.withState(State.FINISHED, now) : request;
       default -> request;
     };
   }
@@ -112,13 +112,15 @@ public record RequestHistory(String clusterUid, List<Request> requests) {
     if (request.kind() == Kind.REPLACEMENT
         ? hasLeft(request.value(), state)
         : hasBegunHistory(request, state)) {
-      return advance(request.in(State.STARTED, now), state);
+      return advance(request.withState(State.STARTED, now), state);
     }
     // Otherwise the request would start a recovery during the next leader election.
     if (request.kind() == Kind.RECOVERY && state.quorum().isAvailable()) {
-      return request.in(State.REFUSED, now);
+      return request.withState(State.REFUSED, now);
     }
-    return request.state() == State.WAITING && isOverdue ? request.in(State.EXPIRED, now) : request;
+    return request.state() == State.WAITING && isOverdue
+        ? request.withState(State.EXPIRED, now)
+        : request;
   }
 
   private static boolean hasBegunHistory(Request request, ObservedState state) {
@@ -147,10 +149,11 @@ public record RequestHistory(String clusterUid, List<Request> requests) {
         plan.stage().reason() == Reason.ADDING_MEMBER || !state.isFullyHealthy();
     return map(request -> {
       if (request.state().isPending()) {
-        return request.in(isHeld(request, plan, state) ? State.HELD : State.WAITING, state.now());
+        return request.withState(
+            isHeld(request, plan, state) ? State.HELD : State.WAITING, state.now());
       }
       return request.state() == State.SERVING && !areMembersJoining
-          ? request.in(State.FINISHED, state.now())
+          ? request.withState(State.FINISHED, state.now())
           : request;
     });
   }
@@ -158,7 +161,7 @@ public record RequestHistory(String clusterUid, List<Request> requests) {
   /** Restarts the time limits, because the operator follows no invalid spec. */
   public RequestHistory afterRejectedSpec(ObservedState state) {
     return map(request ->
-        request.state() == State.HELD ? request.in(State.WAITING, state.now()) : request);
+        request.state() == State.HELD ? request.withState(State.WAITING, state.now()) : request);
   }
 
   /**

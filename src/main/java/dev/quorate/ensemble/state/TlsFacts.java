@@ -25,7 +25,7 @@ import java.util.TreeSet;
  * @param trustStore whether the trusted CAs are also published to clients as a Java trust store
  * @param writtenAt when the members' certificates were last written
  * @param outdatedMembers the checked members that have not loaded these certificates yet
- * @param plaintextSessions the number of sessions on each member that the next change of TLS would
+ * @param sessionsAtRisk the number of sessions on each member that the next change of TLS would
  *     lock out
  */
 public record TlsFacts(
@@ -37,7 +37,7 @@ public record TlsFacts(
     TrustStore trustStore,
     Instant writtenAt,
     SortedSet<MemberId> outdatedMembers,
-    SortedMap<MemberId, Probed<Integer>> plaintextSessions) {
+    SortedMap<MemberId, Probed<Integer>> sessionsAtRisk) {
   /**
    * How long members may take to load new certificates. The kubelet needs up to two minutes to
    * update a mounted Secret.
@@ -67,7 +67,7 @@ public record TlsFacts(
   public TlsFacts {
     trustedCas = Collections.unmodifiableSortedSet(new TreeSet<>(trustedCas));
     outdatedMembers = Collections.unmodifiableSortedSet(new TreeSet<>(outdatedMembers));
-    plaintextSessions = Collections.unmodifiableSortedMap(new TreeMap<>(plaintextSessions));
+    sessionsAtRisk = Collections.unmodifiableSortedMap(new TreeMap<>(sessionsAtRisk));
   }
 
   /**

@@ -80,7 +80,10 @@ class TlsPortsIT {
     var admin = new AdminServerClient();
     assertThat(hosts(admin.connections(member.address(), AdminServerClient.PORT, TIMEOUT)))
         .containsExactly("127.0.0.11", "127.0.0.12", "127.0.0.13", "127.0.0.14", "127.0.0.15");
-    assertThat(hosts(admin.plaintextConnections(member.address(), AdminServerClient.PORT, TIMEOUT)))
+    assertThat(
+            hosts(
+                admin.connectionsWithoutCertificate(
+                    member.address(), AdminServerClient.PORT, TIMEOUT)))
         .containsExactly("127.0.0.12", "127.0.0.14", "127.0.0.15");
     member.process().awaitOutput("quorate: sessions without mutual TLS: 3\n");
   }

@@ -382,7 +382,7 @@ class CertificatesTest {
 
   private String nextRolloutStep(Ensemble ensemble, Probed<Integer> sessions) {
     var states =
-        members(TlsFactsBuilder.of(OPERATOR_CA).plaintextSessions(3, sessions))
+        members(TlsFactsBuilder.of(OPERATOR_CA).sessionsAtRisk(3, sessions))
             .rejectingPlaintext(false)
             .revision("old");
     return steps.nextStepsWithActualRevisions(ensemble, states).toString();
@@ -406,8 +406,7 @@ class CertificatesTest {
   @Test
   void memberThatAlreadyRejectsPlaintextRestartsNormally() {
     var states =
-        members(TlsFactsBuilder.of(OPERATOR_CA).plaintextSessions(3, Probed.known(2)))
-            .revision("old");
+        members(TlsFactsBuilder.of(OPERATOR_CA).sessionsAtRisk(3, Probed.known(2))).revision("old");
     assertThat(steps.nextStepsWithActualRevisions(OPERATOR_CA, states))
         .containsExactly("evict zk-0");
   }

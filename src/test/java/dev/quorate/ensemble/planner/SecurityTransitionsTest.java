@@ -113,7 +113,7 @@ class SecurityTransitionsTest {
               .revision(DesiredResources.of(ensemble, topology, SCRIPTS).revisions().voters());
       IntStream.rangeClosed(1, 3).forEach(id -> states.version(id, ensemble.version().toString()));
       boolean isCounted = topology.tls() == TlsStage.ACCEPTING ? client.tls : !client.certificate;
-      var tls = TlsFactsBuilder.of(WITH_TLS).plaintextSessions(1, Probed.known(isCounted ? 1 : 0));
+      var tls = TlsFactsBuilder.of(WITH_TLS).sessionsAtRisk(1, Probed.known(isCounted ? 1 : 0));
       var sasl =
           new AuthFacts.Sessions(
               sessions(client.login), sessions(!client.login && !client.certificate));

@@ -44,7 +44,7 @@ public final class PlaintextClientCheck {
 
   /** Unknown is unsafe (invariant I2). */
   private static Optional<Blocker> checkUnknownCounts(PlanInput input) {
-    return input.state().tls().plaintextSessions().entrySet().stream()
+    return input.state().tls().sessionsAtRisk().entrySet().stream()
         .flatMap(entry ->
             entry.getValue() instanceof Probed.Unknown<Integer>(String cause)
                 ? Stream.of(findBlocker(input, entry.getKey(), cause))
@@ -72,7 +72,7 @@ public final class PlaintextClientCheck {
 
   private static Optional<Blocker> checkPlaintextSessions(PlanInput input) {
     var sessionsByMember =
-        input.state().tls().plaintextSessions().entrySet().stream()
+        input.state().tls().sessionsAtRisk().entrySet().stream()
             .filter(entry -> entry.getValue().ifKnown().orElse(0) > 0)
             .map(entry ->
                 "%d on %s"

@@ -28,7 +28,7 @@ final class TlsClientCheck {
     }
     var names = ensemble.names();
     var sessions =
-        state.tls().plaintextSessions().entrySet().stream()
+        state.tls().sessionsAtRisk().entrySet().stream()
             .filter(entry -> state.member(entry.getKey()).serving().isPresent())
             .filter(entry -> !entry.getValue().equals(Probed.known(0)))
             .map(entry -> describe(entry.getValue(), names.pod(entry.getKey())))

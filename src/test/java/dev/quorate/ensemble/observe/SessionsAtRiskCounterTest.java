@@ -7,11 +7,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-class PlaintextSessionCounterTest {
+class SessionsAtRiskCounterTest {
   private final AtomicLong time = new AtomicLong();
 
   private Probed<Integer> count(Probed<String> log) {
-    return new PlaintextSessionCounter((_, _) -> log, time::get).count("default", "zk-0");
+    return new SessionsAtRiskCounter((_, _) -> log, time::get).count("default", "zk-0");
   }
 
   @Test
@@ -49,7 +49,7 @@ class PlaintextSessionCounterTest {
   void countIsCachedPerPodUntilTheTtlExpires() {
     var reads = new AtomicInteger();
     var counter =
-        new PlaintextSessionCounter(
+        new SessionsAtRiskCounter(
             (_, pod) ->
                 Probed.known(
                     "quorate: sessions without mutual TLS: %d\n"
@@ -57,7 +57,7 @@ class PlaintextSessionCounterTest {
             time::get);
 
     assertThat(counter.count("default", "zk-0")).isEqualTo(Probed.known(1));
-    time.addAndGet(PlaintextSessionCounter.CACHE_TTL.toNanos() - 1);
+    time.addAndGet(SessionsAtRiskCounter.CACHE_TTL.toNanos() - 1);
     assertThat(counter.count("default", "zk-0")).isEqualTo(Probed.known(1));
     assertThat(counter.count("default", "zk-1")).isEqualTo(Probed.known(0));
     time.addAndGet(1);

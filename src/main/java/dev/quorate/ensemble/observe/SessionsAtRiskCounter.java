@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * stage Accepting counts the sessions with TLS, and a member at a later stage those without mutual
  * TLS. The start script logs the number periodically while the operator needs it.
  */
-public final class PlaintextSessionCounter {
+public final class SessionsAtRiskCounter {
   /**
    * A member does not log the number more often than this, but reconciliations can run every
    * second.
@@ -31,7 +31,7 @@ public final class PlaintextSessionCounter {
 
   private record CacheEntry(long readAt, Probed<Integer> sessions) {}
 
-  public PlaintextSessionCounter(MemberLogs logs, LongSupplier nanoTime) {
+  public SessionsAtRiskCounter(MemberLogs logs, LongSupplier nanoTime) {
     this.logs = logs;
     this.nanoTime = nanoTime;
   }
