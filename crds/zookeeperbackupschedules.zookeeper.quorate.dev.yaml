@@ -238,6 +238,8 @@ spec:
                 type: array
             type: object
             description: The observed state. Only the operator writes it.
+            default:
+              observedGeneration: -1
         type: object
         x-kubernetes-validations:
         - message: "metadata.name: must have at most 50 characters, because backup names start with it; choose a shorter name"
@@ -460,6 +462,8 @@ spec:
                   type: object
                 type: array
             type: object
+            default:
+              observedGeneration: -1
         type: object
         x-kubernetes-validations:
         - message: "metadata.name: must have at most 50 characters, because backup names start with it; choose a shorter name"

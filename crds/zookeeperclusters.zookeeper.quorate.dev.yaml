@@ -172,6 +172,13 @@ spec:
                     x-kubernetes-validations:
                     - message: "clientService.perMember: not reachable by external clients; set type: LoadBalancer, or type: NodePort with a host"
                       rule: "self.type=='LoadBalancer'||self.type=='NodePort'&&has(self.host)"
+                  trafficDistribution:
+                    description: "Routes new connections of the client Service to a nearby member: PreferClose or PreferSameZone for the client's zone, or PreferSameNode. PreferClose requires Kubernetes 1.31, and the others 1.34. If unset, connections go to any member."
+                    enum:
+                    - PreferClose
+                    - PreferSameNode
+                    - PreferSameZone
+                    type: string
                   type:
                     description: "Type of the client Service: ClusterIP, NodePort or LoadBalancer. Default: ClusterIP."
                     enum:
@@ -188,144 +195,6 @@ spec:
                 maxProperties: 100
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
-                properties:
-                  "4lw.commands.whitelist":
-                    type: string
-                    maxLength: 1024
-                    x-kubernetes-validations:
-                    - rule: "self.matches('^(conf|cons|dirs|dump|envi|gtmk|hash|isro|mntr|ruok|srvr|stat|wchs)( *, *(conf|cons|dirs|dump|envi|gtmk|hash|isro|mntr|ruok|srvr|stat|wchs))*$')"
-                      message: "config.4lw.commands.whitelist: is not a list of the allowed four-letter-word commands: conf, cons, dirs, dump, envi, gtmk, hash, isro, mntr, ruok, srvr, stat, wchs; use a comma-separated list of these commands"
-                  autopurge.purgeInterval:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 0
-                    maximum: 8760
-                    pattern: "^([0-9]{1,9}(ms|[smhd])?|0[xX][0-9a-fA-F]{1,8})$"
-                  autopurge.snapRetainCount:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 3
-                    maximum: 1000
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<3||int(self)>1000)"
-                      message: use an integer from 3 to 1000
-                      reason: FieldValueForbidden
-                  clientPort:
-                    x-kubernetes-preserve-unknown-fields: true
-                    enum:
-                    - "none: this key is fixed, because Services and members depend on client port 2181; remove it"
-                  dataDir:
-                    x-kubernetes-preserve-unknown-fields: true
-                    enum:
-                    - "none: this key controls the data directories, which the operator manages; remove it and set spec.storage"
-                  dataLogDir:
-                    x-kubernetes-preserve-unknown-fields: true
-                    enum:
-                    - "none: this key controls the data directories, which the operator manages; remove it and set spec.storage"
-                  forceSync:
-                    x-kubernetes-preserve-unknown-fields: true
-                    maxLength: 1024
-                    pattern: "^[!-~]([ -~]*[!-~])?$"
-                    anyOf:
-                    - enum:
-                      - "any value except no, which can lose acknowledged writes if a node crashes; remove the key"
-                    - not:
-                        enum:
-                        - "no"
-                        - false
-                  initLimit:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 1
-                    maximum: 999999999
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<1||int(self)>999999999)"
-                      message: use an integer from 1 to 999999999
-                      reason: FieldValueForbidden
-                  jute.maxbuffer:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 1024
-                    maximum: 2147483647
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<1024||int(self)>2147483647)"
-                      message: use an integer from 1024 to 2147483647
-                      reason: FieldValueForbidden
-                  maxClientCnxns:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 0
-                    maximum: 1000000
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<0||int(self)>1000000)"
-                      message: use an integer from 0 to 1000000
-                      reason: FieldValueForbidden
-                  maxSessionTimeout:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 100
-                    maximum: 86400000
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<100||int(self)>86400000)"
-                      message: use an integer from 100 to 86400000
-                      reason: FieldValueForbidden
-                  minSessionTimeout:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 100
-                    maximum: 86400000
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<100||int(self)>86400000)"
-                      message: use an integer from 100 to 86400000
-                      reason: FieldValueForbidden
-                  server.1:
-                    x-kubernetes-preserve-unknown-fields: true
-                    enum:
-                    - "none: this key controls the ensemble's membership, which the operator manages; remove it and set spec.replicas or spec.observers"
-                  skipACL:
-                    x-kubernetes-preserve-unknown-fields: true
-                    enum:
-                    - "none: this key could let a member serve clients without its data or without ACL checks; remove it"
-                  snapCount:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 2
-                    maximum: 999999999
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<2||int(self)>999999999)"
-                      message: use an integer from 2 to 999999999
-                      reason: FieldValueForbidden
-                  snapshot.trust.empty:
-                    x-kubernetes-preserve-unknown-fields: true
-                    enum:
-                    - "none: this key could let a member serve clients without its data or without ACL checks; remove it"
-                  syncLimit:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 1
-                    maximum: 999999999
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<1||int(self)>999999999)"
-                      message: use an integer from 1 to 999999999
-                      reason: FieldValueForbidden
-                  tickTime:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 100
-                    maximum: 60000
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<100||int(self)>60000)"
-                      message: use an integer from 100 to 60000
-                      reason: FieldValueForbidden
-                x-kubernetes-validations:
-                - rule: "(has(self.initLimit)&&(type(self.initLimit)in[int]||!self.initLimit.matches(r'\\D|^$'))?int(self.initLimit):1)*(has(self.tickTime)&&(type(self.tickTime)in[int]||!self.tickTime.matches(r'\\D|^$'))?int(self.tickTime):2000)<=2147483647"
-                  message: "config.initLimit: multiplied by tickTime, it overflows ZooKeeper's 32-bit timeout; use a number of ticks, not milliseconds"
-                - rule: "(has(self.syncLimit)&&(type(self.syncLimit)in[int]||!self.syncLimit.matches(r'\\D|^$'))?int(self.syncLimit):1)*(has(self.tickTime)&&(type(self.tickTime)in[int]||!self.tickTime.matches(r'\\D|^$'))?int(self.tickTime):2000)<=2147483647"
-                  message: "config.syncLimit: multiplied by tickTime, it overflows ZooKeeper's 32-bit timeout; use a number of ticks, not milliseconds"
-                - rule: "(has(self.initLimit)&&(type(self.initLimit)in[int]||!self.initLimit.matches(r'\\D|^$'))?int(self.initLimit):10)>=(has(self.syncLimit)&&(type(self.syncLimit)in[int]||!self.syncLimit.matches(r'\\D|^$'))?int(self.syncLimit):5)"
-                  message: "config.initLimit: less than syncLimit; raise initLimit or lower syncLimit (the defaults are 10 and 5)"
-                - rule: "[(has(self.tickTime)&&(type(self.tickTime)in[int]||!self.tickTime.matches(r'\\D|^$'))?int(self.tickTime):2000)].all(t,(has(self.maxSessionTimeout)&&(type(self.maxSessionTimeout)in[int]||!self.maxSessionTimeout.matches(r'\\D|^$'))?int(self.maxSessionTimeout):20*t)>=(has(self.minSessionTimeout)&&(type(self.minSessionTimeout)in[int]||!self.minSessionTimeout.matches(r'\\D|^$'))?int(self.minSessionTimeout):2*t))"
-                  message: "config.maxSessionTimeout: less than minSessionTimeout; raise maxSessionTimeout or lower minSessionTimeout (the defaults are 20 and 2 times tickTime)"
               diagnosis:
                 description: "Thresholds of the diagnostic rules, and the performance probe. Changing its fields does not restart members."
                 properties:
@@ -704,49 +573,9 @@ spec:
                           limits:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
-                            properties:
-                              cpu:
-                                x-kubernetes-preserve-unknown-fields: true
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                              ephemeral-storage:
-                                x-kubernetes-preserve-unknown-fields: true
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                              memory:
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                                x-kubernetes-int-or-string: true
-                                maxLength: 30
                           requests:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
-                            properties:
-                              cpu:
-                                x-kubernetes-preserve-unknown-fields: true
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                              ephemeral-storage:
-                                x-kubernetes-preserve-unknown-fields: true
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                              memory:
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                                x-kubernetes-int-or-string: true
-                                maxLength: 30
                         type: object
                       securityContext:
                         description: See spec.pod.securityContext. Changing this field causes a rolling restart of the observers.
@@ -823,185 +652,6 @@ spec:
                         description: See spec.pod.template. Changing this field causes a rolling restart of the observers.
                         x-kubernetes-preserve-unknown-fields: true
                         type: object
-                        properties:
-                          metadata:
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                            properties:
-                              labels:
-                                type: object
-                                maxProperties: 50
-                                additionalProperties:
-                                  type: string
-                                  maxLength: 63
-                          spec:
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                            properties:
-                              nodeSelector:
-                                type: object
-                                x-kubernetes-preserve-unknown-fields: true
-                              affinity:
-                                type: object
-                                x-kubernetes-preserve-unknown-fields: true
-                              tolerations:
-                                type: array
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                              topologySpreadConstraints:
-                                type: array
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                              priorityClassName:
-                                type: string
-                              serviceAccountName:
-                                type: string
-                              imagePullSecrets:
-                                type: array
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                              securityContext:
-                                type: object
-                                x-kubernetes-preserve-unknown-fields: true
-                              terminationGracePeriodSeconds:
-                                type: integer
-                              activeDeadlineSeconds:
-                                type: integer
-                              automountServiceAccountToken:
-                                type: boolean
-                              ephemeralContainers:
-                                type: array
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                              hostIPC:
-                                type: boolean
-                              hostNetwork:
-                                type: boolean
-                              hostPID:
-                                type: boolean
-                              hostname:
-                                type: string
-                              nodeName:
-                                type: string
-                              priority:
-                                type: integer
-                              restartPolicy:
-                                type: string
-                              setHostnameAsFQDN:
-                                type: boolean
-                              subdomain:
-                                type: string
-                              serviceAccount:
-                                type: string
-                              containers:
-                                type: array
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                  properties:
-                                    name:
-                                      type: string
-                                      maxLength: 63
-                                    ports:
-                                      type: array
-                                      items:
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                        properties:
-                                          containerPort:
-                                            x-kubernetes-int-or-string: true
-                                      maxItems: 100
-                                    args:
-                                      type: array
-                                      items:
-                                        type: string
-                                    command:
-                                      type: array
-                                      items:
-                                        type: string
-                                    envFrom:
-                                      type: array
-                                      items:
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                    image:
-                                      type: string
-                                    livenessProbe:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    readinessProbe:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    resources:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    securityContext:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    startupProbe:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    volumeDevices:
-                                      type: array
-                                      items:
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                    workingDir:
-                                      type: string
-                                    env:
-                                      type: array
-                                      items:
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                        properties:
-                                          name:
-                                            type: string
-                                            maxLength: 128
-                                      maxItems: 200
-                                    volumeMounts:
-                                      type: array
-                                      items:
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                        properties:
-                                          mountPath:
-                                            type: string
-                                            maxLength: 512
-                                      maxItems: 100
-                                maxItems: 20
-                              initContainers:
-                                type: array
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                  properties:
-                                    name:
-                                      type: string
-                                      maxLength: 63
-                                    ports:
-                                      type: array
-                                      items:
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                        properties:
-                                          containerPort:
-                                            x-kubernetes-int-or-string: true
-                                      maxItems: 100
-                                maxItems: 20
-                              volumes:
-                                type: array
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                  properties:
-                                    name:
-                                      type: string
-                                      maxLength: 63
-                                maxItems: 100
                       terminationGracePeriodSeconds:
                         description: See spec.pod.terminationGracePeriodSeconds. Changing this field causes a rolling restart of the observers.
                         maximum: 3600
@@ -1083,6 +733,18 @@ spec:
                       data:
                         description: See spec.storage.data.
                         properties:
+                          annotations:
+                            additionalProperties:
+                              type: string
+                            description: See spec.storage.data.annotations. Changing this field updates the PVCs without a restart.
+                            maxProperties: 50
+                            type: object
+                          labels:
+                            additionalProperties:
+                              type: string
+                            description: See spec.storage.data.labels. Changing this field updates the PVCs without a restart.
+                            maxProperties: 50
+                            type: object
                           maxSize:
                             description: See spec.storage.data.maxSize. Changing this field does not restart members.
                             maxLength: 20
@@ -1102,6 +764,10 @@ spec:
                             x-kubernetes-validations:
                             - message: "invalid object name; use lowercase letters, digits, dashes and dots"
                               rule: "self==''||self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')"
+                          volumeAttributesClassName:
+                            description: See spec.storage.data.volumeAttributesClassName. Changing this field updates the PVCs without a restart.
+                            maxLength: 253
+                            type: string
                         required:
                         - size
                         type: object
@@ -1111,6 +777,18 @@ spec:
                       log:
                         description: See spec.storage.log. Adding or removing this object is not allowed after creation.
                         properties:
+                          annotations:
+                            additionalProperties:
+                              type: string
+                            description: See spec.storage.log.annotations. Changing this field updates the PVCs without a restart.
+                            maxProperties: 50
+                            type: object
+                          labels:
+                            additionalProperties:
+                              type: string
+                            description: See spec.storage.log.labels. Changing this field updates the PVCs without a restart.
+                            maxProperties: 50
+                            type: object
                           maxSize:
                             description: See spec.storage.log.maxSize. Changing this field does not restart members.
                             maxLength: 20
@@ -1130,6 +808,10 @@ spec:
                             x-kubernetes-validations:
                             - message: "invalid object name; use lowercase letters, digits, dashes and dots"
                               rule: "self==''||self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')"
+                          volumeAttributesClassName:
+                            description: See spec.storage.log.volumeAttributesClassName. Changing this field updates the PVCs without a restart.
+                            maxLength: 253
+                            type: string
                         required:
                         - size
                         type: object
@@ -1477,61 +1159,10 @@ spec:
                       limits:
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
-                        properties:
-                          cpu:
-                            x-kubernetes-preserve-unknown-fields: true
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                          ephemeral-storage:
-                            x-kubernetes-preserve-unknown-fields: true
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                          memory:
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                            x-kubernetes-int-or-string: true
-                            maxLength: 30
-                            x-kubernetes-validations:
-                            - rule: "self in[?oldSelf]||(type(self)in[int]?self>=134217728:!isQuantity(self)||quantity(self).compareTo(quantity('128Mi'))>=0)"
-                              message: "less than 128Mi, which is too little for ZooKeeper to start; use a value such as 1Gi"
-                              reason: FieldValueForbidden
-                              optionalOldSelf: true
                       requests:
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
-                        properties:
-                          cpu:
-                            x-kubernetes-preserve-unknown-fields: true
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                          ephemeral-storage:
-                            x-kubernetes-preserve-unknown-fields: true
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                          memory:
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                            x-kubernetes-int-or-string: true
-                            maxLength: 30
                     type: object
-                    x-kubernetes-validations:
-                    - rule: "type(self.?requests.?memory.orValue(0))in[int]||!isQuantity(self.requests.memory)||type(self.?limits.?memory.orValue(0))in[int]||!isQuantity(self.limits.memory)||quantity(self.requests.memory).compareTo(quantity(self.limits.memory))<1||self.requests.memory in[?oldSelf.?requests.?memory]&&self.limits.memory in[?oldSelf.?limits.?memory]"
-                      message: "the request exceeds the limit; lower the request or raise the limit"
-                      reason: FieldValueForbidden
-                      fieldPath: .requests.memory
-                      optionalOldSelf: true
                   securityContext:
                     description: "Security context of the pods. On OpenShift, the default omits user and group, so that OpenShift assigns them. Default: user, group and fsGroup 1000, runAsNonRoot, seccomp profile RuntimeDefault. Changing this field causes a rolling restart."
                     properties:
@@ -1610,226 +1241,6 @@ spec:
                     description: "A partial pod template that is merged into the generated one, as kubectl patch does. Use it for sidecars, init containers, volumes and environment variables. Fields that the operator manages are rejected. Default: none. Changing this field causes a rolling restart."
                     x-kubernetes-preserve-unknown-fields: true
                     type: object
-                    properties:
-                      metadata:
-                        type: object
-                        x-kubernetes-preserve-unknown-fields: true
-                        properties:
-                          labels:
-                            type: object
-                            maxProperties: 50
-                            additionalProperties:
-                              type: string
-                              maxLength: 63
-                            x-kubernetes-validations:
-                            - rule: "self in[?oldSelf]||self.all(k,!k.startsWith('zookeeper.quorate.dev/'))"
-                              message: "a key is reserved for the operator; remove it or use a different key"
-                              reason: FieldValueForbidden
-                              optionalOldSelf: true
-                      spec:
-                        type: object
-                        x-kubernetes-preserve-unknown-fields: true
-                        properties:
-                          nodeSelector:
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                          affinity:
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                          tolerations:
-                            type: array
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                          topologySpreadConstraints:
-                            type: array
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                          priorityClassName:
-                            type: string
-                          serviceAccountName:
-                            type: string
-                          imagePullSecrets:
-                            type: array
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                          securityContext:
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                          terminationGracePeriodSeconds:
-                            type: integer
-                          activeDeadlineSeconds:
-                            type: integer
-                          automountServiceAccountToken:
-                            type: boolean
-                          ephemeralContainers:
-                            type: array
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                          hostIPC:
-                            type: boolean
-                          hostNetwork:
-                            type: boolean
-                          hostPID:
-                            type: boolean
-                          hostname:
-                            type: string
-                          nodeName:
-                            type: string
-                          priority:
-                            type: integer
-                          restartPolicy:
-                            type: string
-                          setHostnameAsFQDN:
-                            type: boolean
-                          subdomain:
-                            type: string
-                          serviceAccount:
-                            type: string
-                          containers:
-                            type: array
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                              properties:
-                                name:
-                                  type: string
-                                  maxLength: 63
-                                ports:
-                                  type: array
-                                  items:
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                    properties:
-                                      containerPort:
-                                        x-kubernetes-int-or-string: true
-                                  maxItems: 100
-                                args:
-                                  type: array
-                                  items:
-                                    type: string
-                                command:
-                                  type: array
-                                  items:
-                                    type: string
-                                envFrom:
-                                  type: array
-                                  items:
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                image:
-                                  type: string
-                                livenessProbe:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                readinessProbe:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                resources:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                securityContext:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                startupProbe:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                volumeDevices:
-                                  type: array
-                                  items:
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                workingDir:
-                                  type: string
-                                env:
-                                  type: array
-                                  items:
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                    properties:
-                                      name:
-                                        type: string
-                                        maxLength: 128
-                                  maxItems: 200
-                                volumeMounts:
-                                  type: array
-                                  items:
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                    properties:
-                                      mountPath:
-                                        type: string
-                                        maxLength: 512
-                                  maxItems: 100
-                            maxItems: 20
-                            x-kubernetes-validations:
-                            - rule: "self in[?oldSelf]||self.all(c,!has(c.name)||c.name!='zookeeper'||!(has(c.args)||has(c.command)||has(c.envFrom)||has(c.image)||has(c.livenessProbe)||has(c.readinessProbe)||has(c.resources)||has(c.securityContext)||has(c.startupProbe)||has(c.volumeDevices)||has(c.workingDir)||has(c.ports)))"
-                              message: "the zookeeper container accepts only env, volumeMounts, lifecycle, imagePullPolicy and terminationMessage*; remove other fields, and set resources in spec.pod"
-                              reason: FieldValueForbidden
-                              optionalOldSelf: true
-                            - rule: "self in[?oldSelf]||self.all(c,!has(c.name)||c.name!='zookeeper'||!has(c.env)||c.env.all(e,has(e.name)&&!e.name.matches('^(QUORATE_.*|POD_.*|ZOO.*|ZK_.*|JMX.*|JAVA_.*|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|JVMFLAGS|SERVER_JVMFLAGS|CLIENT_JVMFLAGS|CLASSPATH|PATH|BASH_ENV|LD_.*|HOSTNAME)?$')))"
-                              message: "an env variable of the zookeeper container has an empty or reserved name; remove it and use spec.config, spec.jvm or spec.logging"
-                              reason: FieldValueForbidden
-                              optionalOldSelf: true
-                            - rule: "self in[?oldSelf]||self.all(c,!has(c.name)||c.name!='zookeeper'||!has(c.volumeMounts)||c.volumeMounts.all(m,has(m.mountPath)&&m.mountPath.matches('^/+[^/]')&&!m.mountPath.matches('^/+(data|datalog|quorate|tmp|logs|bin|usr|lib|etc)(/|$)')))"
-                              message: "a mountPath of the zookeeper container is relative or hides ZooKeeper's files; use a different mountPath, for example under /mnt"
-                              reason: FieldValueForbidden
-                              optionalOldSelf: true
-                            - rule: "self in[?oldSelf]||self.all(c,(!has(c.ports)||c.ports.all(p,!has(p.containerPort)||!(p.containerPort in[2181,2888,3888,7000,8080]))))"
-                              message: "a container uses one of ZooKeeper's ports [2181, 2888, 3888, 7000, 8080]; use a different port"
-                              reason: FieldValueForbidden
-                              optionalOldSelf: true
-                          initContainers:
-                            type: array
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                              properties:
-                                name:
-                                  type: string
-                                  maxLength: 63
-                                ports:
-                                  type: array
-                                  items:
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                    properties:
-                                      containerPort:
-                                        x-kubernetes-int-or-string: true
-                                  maxItems: 100
-                            maxItems: 20
-                            x-kubernetes-validations:
-                            - rule: "self in[?oldSelf]||self.all(c,has(c.name)&&c.name!='zookeeper'&&(!has(c.ports)||c.ports.all(p,!has(p.containerPort)||!(p.containerPort in[2181,2888,3888,7000,8080]))))"
-                              message: "each init container needs a name other than zookeeper, and must not use ZooKeeper's ports [2181, 2888, 3888, 7000, 8080]"
-                              reason: FieldValueForbidden
-                              optionalOldSelf: true
-                          volumes:
-                            type: array
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                              properties:
-                                name:
-                                  type: string
-                                  maxLength: 63
-                            maxItems: 100
-                            x-kubernetes-validations:
-                            - rule: "self in[?oldSelf]||self.all(v,has(v.name)&&!(v.name in['config','data','datalog','logs','membership','superuser','tmp']))"
-                              message: "a volume has no name, or a name that the operator uses; use a different name"
-                              reason: FieldValueForbidden
-                              optionalOldSelf: true
-                        x-kubernetes-validations:
-                        - rule: "self in[?oldSelf]||!(has(self.nodeSelector)||has(self.affinity)||has(self.tolerations)||has(self.topologySpreadConstraints)||has(self.priorityClassName)||has(self.serviceAccountName)||has(self.imagePullSecrets)||has(self.securityContext)||has(self.terminationGracePeriodSeconds)||has(self.serviceAccount))"
-                          message: "set these fields in spec.pod, not in the pod template: nodeSelector, affinity, tolerations, topologySpreadConstraints, priorityClassName, serviceAccountName, imagePullSecrets, securityContext, terminationGracePeriodSeconds"
-                          reason: FieldValueForbidden
-                          optionalOldSelf: true
-                        - rule: "self in[?oldSelf]||!(has(self.activeDeadlineSeconds)||has(self.automountServiceAccountToken)||has(self.ephemeralContainers)||has(self.hostIPC)||has(self.hostNetwork)||has(self.hostPID)||has(self.hostname)||has(self.nodeName)||has(self.priority)||has(self.restartPolicy)||has(self.setHostnameAsFQDN)||has(self.subdomain))"
-                          message: "the operator manages these fields; remove them from the pod template: activeDeadlineSeconds, automountServiceAccountToken, ephemeralContainers, hostIPC, hostNetwork, hostPID, hostname, nodeName, priority, restartPolicy, setHostnameAsFQDN, subdomain"
-                          reason: FieldValueForbidden
-                          optionalOldSelf: true
                   terminationGracePeriodSeconds:
                     description: "Seconds that a member has to shut down, 10 to 3600. Default: 60. Changing this field causes a rolling restart."
                     maximum: 3600
@@ -2126,6 +1537,18 @@ spec:
                   data:
                     description: "Each member's volume for snapshots, and for transaction logs if there is no log volume. Required if type is Persistent."
                     properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        description: "Annotations of the PVCs. Default: none. Changing this field updates the PVCs without a restart."
+                        maxProperties: 50
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        description: "Additional labels of the PVCs. Default: none. Changing this field updates the PVCs without a restart."
+                        maxProperties: 50
+                        type: object
                       maxSize:
                         description: "Upper limit for automatic volume expansion, for example 100Gi. When a volume is 70% full, or is expected to be within five minutes, the operator doubles its PVC, up to this limit. The size field is not updated. Requires a StorageClass with allowVolumeExpansion. If unset, automatic expansion is disabled. Changing this field does not restart members."
                         maxLength: 20
@@ -2145,6 +1568,10 @@ spec:
                         x-kubernetes-validations:
                         - message: "invalid object name; use lowercase letters, digits, dashes and dots"
                           rule: "self==''||self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')"
+                      volumeAttributesClassName:
+                        description: "VolumeAttributesClass of the PVCs, which sets their IOPS or throughput. Requires Kubernetes 1.34 and support by the CSI driver. If unset, existing PVCs keep their class. Changing this field updates the PVCs without a restart."
+                        maxLength: 253
+                        type: string
                     required:
                     - size
                     type: object
@@ -2154,6 +1581,18 @@ spec:
                   log:
                     description: "A separate volume per member for transaction logs (dataLogDir), for heavy write loads. If unset, they are on the data volume. Adding or removing this object is not allowed after creation."
                     properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        description: See spec.storage.data.annotations. Changing this field updates the PVCs without a restart.
+                        maxProperties: 50
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        description: See spec.storage.data.labels. Changing this field updates the PVCs without a restart.
+                        maxProperties: 50
+                        type: object
                       maxSize:
                         description: See spec.storage.data.maxSize. Changing this field does not restart members.
                         maxLength: 20
@@ -2173,6 +1612,10 @@ spec:
                         x-kubernetes-validations:
                         - message: "invalid object name; use lowercase letters, digits, dashes and dots"
                           rule: "self==''||self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')"
+                      volumeAttributesClassName:
+                        description: See spec.storage.data.volumeAttributesClassName. Changing this field updates the PVCs without a restart.
+                        maxLength: 253
+                        type: string
                     required:
                     - size
                     type: object
@@ -2332,16 +1775,6 @@ spec:
               rule: has(self.storage)
             - message: "stopped: not allowed with Ephemeral storage, because all data would be lost; remove stopped, or delete the ZookeeperCluster"
               rule: "!has(self.stopped)||!self.stopped||!has(self.storage)||self.storage.type!='Ephemeral'"
-            - rule: "type(self.?jvm.?heap.orValue(0))in[int]||!isQuantity(self.jvm.heap)||type(self.?pod.?resources.?limits.?memory.orValue(0))in[int]||!isQuantity(self.pod.resources.limits.memory)||quantity(self.jvm.heap).compareTo(quantity(self.pod.resources.limits.memory))<0||self.jvm.heap in[?oldSelf.?jvm.?heap]&&self.pod.resources.limits.memory in[?oldSelf.?pod.?resources.?limits.?memory]"
-              message: "does not fit into the memory limit in spec.pod.resources; use at most 60% of the limit, or raise the limit"
-              reason: FieldValueForbidden
-              fieldPath: .jvm.heap
-              optionalOldSelf: true
-            - rule: "type(self.?jvm.?heap.orValue(0))in[int]||!isQuantity(self.jvm.heap)||type(self.?observers.?pod.?resources.?limits.?memory.orValue(0))in[int]||!isQuantity(self.observers.pod.resources.limits.memory)||quantity(self.jvm.heap).compareTo(quantity(self.observers.pod.resources.limits.memory))<0||self.jvm.heap in[?oldSelf.?jvm.?heap]&&self.observers.pod.resources.limits.memory in[?oldSelf.?observers.?pod.?resources.?limits.?memory]"
-              message: "does not fit into the memory limit in spec.observers.pod.resources; use at most 60% of the limit, or raise the limit"
-              reason: FieldValueForbidden
-              fieldPath: .jvm.heap
-              optionalOldSelf: true
             description: Desired state of the ensemble.
           status:
             properties:
@@ -2712,6 +2145,8 @@ spec:
                 type: string
             type: object
             description: Observed state of the ensemble. Only the operator writes it.
+            default:
+              observedGeneration: -1
         type: object
         x-kubernetes-validations:
         - message: "metadata.name: must have at most 40 characters, because pod names and labels contain it; choose a shorter name"
@@ -2898,6 +2333,12 @@ spec:
                     x-kubernetes-validations:
                     - message: "clientService.perMember: not reachable by external clients; set type: LoadBalancer, or type: NodePort with a host"
                       rule: "self.type=='LoadBalancer'||self.type=='NodePort'&&has(self.host)"
+                  trafficDistribution:
+                    enum:
+                    - PreferClose
+                    - PreferSameNode
+                    - PreferSameZone
+                    type: string
                   type:
                     enum:
                     - ClusterIP
@@ -2912,144 +2353,6 @@ spec:
                 maxProperties: 100
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
-                properties:
-                  "4lw.commands.whitelist":
-                    type: string
-                    maxLength: 1024
-                    x-kubernetes-validations:
-                    - rule: "self.matches('^(conf|cons|dirs|dump|envi|gtmk|hash|isro|mntr|ruok|srvr|stat|wchs)( *, *(conf|cons|dirs|dump|envi|gtmk|hash|isro|mntr|ruok|srvr|stat|wchs))*$')"
-                      message: "config.4lw.commands.whitelist: is not a list of the allowed four-letter-word commands: conf, cons, dirs, dump, envi, gtmk, hash, isro, mntr, ruok, srvr, stat, wchs; use a comma-separated list of these commands"
-                  autopurge.purgeInterval:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 0
-                    maximum: 8760
-                    pattern: "^([0-9]{1,9}(ms|[smhd])?|0[xX][0-9a-fA-F]{1,8})$"
-                  autopurge.snapRetainCount:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 3
-                    maximum: 1000
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<3||int(self)>1000)"
-                      message: use an integer from 3 to 1000
-                      reason: FieldValueForbidden
-                  clientPort:
-                    x-kubernetes-preserve-unknown-fields: true
-                    enum:
-                    - "none: this key is fixed, because Services and members depend on client port 2181; remove it"
-                  dataDir:
-                    x-kubernetes-preserve-unknown-fields: true
-                    enum:
-                    - "none: this key controls the data directories, which the operator manages; remove it and set spec.storage"
-                  dataLogDir:
-                    x-kubernetes-preserve-unknown-fields: true
-                    enum:
-                    - "none: this key controls the data directories, which the operator manages; remove it and set spec.storage"
-                  forceSync:
-                    x-kubernetes-preserve-unknown-fields: true
-                    maxLength: 1024
-                    pattern: "^[!-~]([ -~]*[!-~])?$"
-                    anyOf:
-                    - enum:
-                      - "any value except no, which can lose acknowledged writes if a node crashes; remove the key"
-                    - not:
-                        enum:
-                        - "no"
-                        - false
-                  initLimit:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 1
-                    maximum: 999999999
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<1||int(self)>999999999)"
-                      message: use an integer from 1 to 999999999
-                      reason: FieldValueForbidden
-                  jute.maxbuffer:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 1024
-                    maximum: 2147483647
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<1024||int(self)>2147483647)"
-                      message: use an integer from 1024 to 2147483647
-                      reason: FieldValueForbidden
-                  maxClientCnxns:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 0
-                    maximum: 1000000
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<0||int(self)>1000000)"
-                      message: use an integer from 0 to 1000000
-                      reason: FieldValueForbidden
-                  maxSessionTimeout:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 100
-                    maximum: 86400000
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<100||int(self)>86400000)"
-                      message: use an integer from 100 to 86400000
-                      reason: FieldValueForbidden
-                  minSessionTimeout:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 100
-                    maximum: 86400000
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<100||int(self)>86400000)"
-                      message: use an integer from 100 to 86400000
-                      reason: FieldValueForbidden
-                  server.1:
-                    x-kubernetes-preserve-unknown-fields: true
-                    enum:
-                    - "none: this key controls the ensemble's membership, which the operator manages; remove it and set spec.replicas or spec.observers"
-                  skipACL:
-                    x-kubernetes-preserve-unknown-fields: true
-                    enum:
-                    - "none: this key could let a member serve clients without its data or without ACL checks; remove it"
-                  snapCount:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 2
-                    maximum: 999999999
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<2||int(self)>999999999)"
-                      message: use an integer from 2 to 999999999
-                      reason: FieldValueForbidden
-                  snapshot.trust.empty:
-                    x-kubernetes-preserve-unknown-fields: true
-                    enum:
-                    - "none: this key could let a member serve clients without its data or without ACL checks; remove it"
-                  syncLimit:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 1
-                    maximum: 999999999
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<1||int(self)>999999999)"
-                      message: use an integer from 1 to 999999999
-                      reason: FieldValueForbidden
-                  tickTime:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 11
-                    minimum: 100
-                    maximum: 60000
-                    x-kubernetes-validations:
-                    - rule: "type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\\D|^$')||int(self)<100||int(self)>60000)"
-                      message: use an integer from 100 to 60000
-                      reason: FieldValueForbidden
-                x-kubernetes-validations:
-                - rule: "(has(self.initLimit)&&(type(self.initLimit)in[int]||!self.initLimit.matches(r'\\D|^$'))?int(self.initLimit):1)*(has(self.tickTime)&&(type(self.tickTime)in[int]||!self.tickTime.matches(r'\\D|^$'))?int(self.tickTime):2000)<=2147483647"
-                  message: "config.initLimit: multiplied by tickTime, it overflows ZooKeeper's 32-bit timeout; use a number of ticks, not milliseconds"
-                - rule: "(has(self.syncLimit)&&(type(self.syncLimit)in[int]||!self.syncLimit.matches(r'\\D|^$'))?int(self.syncLimit):1)*(has(self.tickTime)&&(type(self.tickTime)in[int]||!self.tickTime.matches(r'\\D|^$'))?int(self.tickTime):2000)<=2147483647"
-                  message: "config.syncLimit: multiplied by tickTime, it overflows ZooKeeper's 32-bit timeout; use a number of ticks, not milliseconds"
-                - rule: "(has(self.initLimit)&&(type(self.initLimit)in[int]||!self.initLimit.matches(r'\\D|^$'))?int(self.initLimit):10)>=(has(self.syncLimit)&&(type(self.syncLimit)in[int]||!self.syncLimit.matches(r'\\D|^$'))?int(self.syncLimit):5)"
-                  message: "config.initLimit: less than syncLimit; raise initLimit or lower syncLimit (the defaults are 10 and 5)"
-                - rule: "[(has(self.tickTime)&&(type(self.tickTime)in[int]||!self.tickTime.matches(r'\\D|^$'))?int(self.tickTime):2000)].all(t,(has(self.maxSessionTimeout)&&(type(self.maxSessionTimeout)in[int]||!self.maxSessionTimeout.matches(r'\\D|^$'))?int(self.maxSessionTimeout):20*t)>=(has(self.minSessionTimeout)&&(type(self.minSessionTimeout)in[int]||!self.minSessionTimeout.matches(r'\\D|^$'))?int(self.minSessionTimeout):2*t))"
-                  message: "config.maxSessionTimeout: less than minSessionTimeout; raise maxSessionTimeout or lower minSessionTimeout (the defaults are 20 and 2 times tickTime)"
               diagnosis:
                 properties:
                   performanceProbe:
@@ -3398,49 +2701,9 @@ spec:
                           limits:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
-                            properties:
-                              cpu:
-                                x-kubernetes-preserve-unknown-fields: true
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                              ephemeral-storage:
-                                x-kubernetes-preserve-unknown-fields: true
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                              memory:
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                                x-kubernetes-int-or-string: true
-                                maxLength: 30
                           requests:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
-                            properties:
-                              cpu:
-                                x-kubernetes-preserve-unknown-fields: true
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                              ephemeral-storage:
-                                x-kubernetes-preserve-unknown-fields: true
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                              memory:
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                                x-kubernetes-int-or-string: true
-                                maxLength: 30
                         type: object
                       securityContext:
                         properties:
@@ -3514,185 +2777,6 @@ spec:
                       template:
                         x-kubernetes-preserve-unknown-fields: true
                         type: object
-                        properties:
-                          metadata:
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                            properties:
-                              labels:
-                                type: object
-                                maxProperties: 50
-                                additionalProperties:
-                                  type: string
-                                  maxLength: 63
-                          spec:
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                            properties:
-                              nodeSelector:
-                                type: object
-                                x-kubernetes-preserve-unknown-fields: true
-                              affinity:
-                                type: object
-                                x-kubernetes-preserve-unknown-fields: true
-                              tolerations:
-                                type: array
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                              topologySpreadConstraints:
-                                type: array
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                              priorityClassName:
-                                type: string
-                              serviceAccountName:
-                                type: string
-                              imagePullSecrets:
-                                type: array
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                              securityContext:
-                                type: object
-                                x-kubernetes-preserve-unknown-fields: true
-                              terminationGracePeriodSeconds:
-                                type: integer
-                              activeDeadlineSeconds:
-                                type: integer
-                              automountServiceAccountToken:
-                                type: boolean
-                              ephemeralContainers:
-                                type: array
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                              hostIPC:
-                                type: boolean
-                              hostNetwork:
-                                type: boolean
-                              hostPID:
-                                type: boolean
-                              hostname:
-                                type: string
-                              nodeName:
-                                type: string
-                              priority:
-                                type: integer
-                              restartPolicy:
-                                type: string
-                              setHostnameAsFQDN:
-                                type: boolean
-                              subdomain:
-                                type: string
-                              serviceAccount:
-                                type: string
-                              containers:
-                                type: array
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                  properties:
-                                    name:
-                                      type: string
-                                      maxLength: 63
-                                    ports:
-                                      type: array
-                                      items:
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                        properties:
-                                          containerPort:
-                                            x-kubernetes-int-or-string: true
-                                      maxItems: 100
-                                    args:
-                                      type: array
-                                      items:
-                                        type: string
-                                    command:
-                                      type: array
-                                      items:
-                                        type: string
-                                    envFrom:
-                                      type: array
-                                      items:
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                    image:
-                                      type: string
-                                    livenessProbe:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    readinessProbe:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    resources:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    securityContext:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    startupProbe:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    volumeDevices:
-                                      type: array
-                                      items:
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                    workingDir:
-                                      type: string
-                                    env:
-                                      type: array
-                                      items:
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                        properties:
-                                          name:
-                                            type: string
-                                            maxLength: 128
-                                      maxItems: 200
-                                    volumeMounts:
-                                      type: array
-                                      items:
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                        properties:
-                                          mountPath:
-                                            type: string
-                                            maxLength: 512
-                                      maxItems: 100
-                                maxItems: 20
-                              initContainers:
-                                type: array
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                  properties:
-                                    name:
-                                      type: string
-                                      maxLength: 63
-                                    ports:
-                                      type: array
-                                      items:
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                        properties:
-                                          containerPort:
-                                            x-kubernetes-int-or-string: true
-                                      maxItems: 100
-                                maxItems: 20
-                              volumes:
-                                type: array
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                  properties:
-                                    name:
-                                      type: string
-                                      maxLength: 63
-                                maxItems: 100
                       terminationGracePeriodSeconds:
                         maximum: 3600
                         minimum: 10
@@ -3767,6 +2851,16 @@ spec:
                         type: boolean
                       data:
                         properties:
+                          annotations:
+                            additionalProperties:
+                              type: string
+                            maxProperties: 50
+                            type: object
+                          labels:
+                            additionalProperties:
+                              type: string
+                            maxProperties: 50
+                            type: object
                           maxSize:
                             maxLength: 20
                             type: string
@@ -3783,6 +2877,9 @@ spec:
                             x-kubernetes-validations:
                             - message: "invalid object name; use lowercase letters, digits, dashes and dots"
                               rule: "self==''||self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')"
+                          volumeAttributesClassName:
+                            maxLength: 253
+                            type: string
                         required:
                         - size
                         type: object
@@ -3791,6 +2888,16 @@ spec:
                           rule: "!has(self.maxSize)||!isQuantity(string(self.size))||isQuantity(self.maxSize)&&quantity(self.maxSize).compareTo(quantity(string(self.size)))>=0"
                       log:
                         properties:
+                          annotations:
+                            additionalProperties:
+                              type: string
+                            maxProperties: 50
+                            type: object
+                          labels:
+                            additionalProperties:
+                              type: string
+                            maxProperties: 50
+                            type: object
                           maxSize:
                             maxLength: 20
                             type: string
@@ -3807,6 +2914,9 @@ spec:
                             x-kubernetes-validations:
                             - message: "invalid object name; use lowercase letters, digits, dashes and dots"
                               rule: "self==''||self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')"
+                          volumeAttributesClassName:
+                            maxLength: 253
+                            type: string
                         required:
                         - size
                         type: object
@@ -4141,61 +3251,10 @@ spec:
                       limits:
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
-                        properties:
-                          cpu:
-                            x-kubernetes-preserve-unknown-fields: true
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                          ephemeral-storage:
-                            x-kubernetes-preserve-unknown-fields: true
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                          memory:
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                            x-kubernetes-int-or-string: true
-                            maxLength: 30
-                            x-kubernetes-validations:
-                            - rule: "self in[?oldSelf]||(type(self)in[int]?self>=134217728:!isQuantity(self)||quantity(self).compareTo(quantity('128Mi'))>=0)"
-                              message: "less than 128Mi, which is too little for ZooKeeper to start; use a value such as 1Gi"
-                              reason: FieldValueForbidden
-                              optionalOldSelf: true
                       requests:
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
-                        properties:
-                          cpu:
-                            x-kubernetes-preserve-unknown-fields: true
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                          ephemeral-storage:
-                            x-kubernetes-preserve-unknown-fields: true
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                          memory:
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: "^[+]?(\\d+[.]?\\d*|[.]\\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?$"
-                            x-kubernetes-int-or-string: true
-                            maxLength: 30
                     type: object
-                    x-kubernetes-validations:
-                    - rule: "type(self.?requests.?memory.orValue(0))in[int]||!isQuantity(self.requests.memory)||type(self.?limits.?memory.orValue(0))in[int]||!isQuantity(self.limits.memory)||quantity(self.requests.memory).compareTo(quantity(self.limits.memory))<1||self.requests.memory in[?oldSelf.?requests.?memory]&&self.limits.memory in[?oldSelf.?limits.?memory]"
-                      message: "the request exceeds the limit; lower the request or raise the limit"
-                      reason: FieldValueForbidden
-                      fieldPath: .requests.memory
-                      optionalOldSelf: true
                   securityContext:
                     properties:
                       appArmorProfile:
@@ -4271,226 +3330,6 @@ spec:
                   template:
                     x-kubernetes-preserve-unknown-fields: true
                     type: object
-                    properties:
-                      metadata:
-                        type: object
-                        x-kubernetes-preserve-unknown-fields: true
-                        properties:
-                          labels:
-                            type: object
-                            maxProperties: 50
-                            additionalProperties:
-                              type: string
-                              maxLength: 63
-                            x-kubernetes-validations:
-                            - rule: "self in[?oldSelf]||self.all(k,!k.startsWith('zookeeper.quorate.dev/'))"
-                              message: "a key is reserved for the operator; remove it or use a different key"
-                              reason: FieldValueForbidden
-                              optionalOldSelf: true
-                      spec:
-                        type: object
-                        x-kubernetes-preserve-unknown-fields: true
-                        properties:
-                          nodeSelector:
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                          affinity:
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                          tolerations:
-                            type: array
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                          topologySpreadConstraints:
-                            type: array
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                          priorityClassName:
-                            type: string
-                          serviceAccountName:
-                            type: string
-                          imagePullSecrets:
-                            type: array
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                          securityContext:
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                          terminationGracePeriodSeconds:
-                            type: integer
-                          activeDeadlineSeconds:
-                            type: integer
-                          automountServiceAccountToken:
-                            type: boolean
-                          ephemeralContainers:
-                            type: array
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                          hostIPC:
-                            type: boolean
-                          hostNetwork:
-                            type: boolean
-                          hostPID:
-                            type: boolean
-                          hostname:
-                            type: string
-                          nodeName:
-                            type: string
-                          priority:
-                            type: integer
-                          restartPolicy:
-                            type: string
-                          setHostnameAsFQDN:
-                            type: boolean
-                          subdomain:
-                            type: string
-                          serviceAccount:
-                            type: string
-                          containers:
-                            type: array
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                              properties:
-                                name:
-                                  type: string
-                                  maxLength: 63
-                                ports:
-                                  type: array
-                                  items:
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                    properties:
-                                      containerPort:
-                                        x-kubernetes-int-or-string: true
-                                  maxItems: 100
-                                args:
-                                  type: array
-                                  items:
-                                    type: string
-                                command:
-                                  type: array
-                                  items:
-                                    type: string
-                                envFrom:
-                                  type: array
-                                  items:
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                image:
-                                  type: string
-                                livenessProbe:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                readinessProbe:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                resources:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                securityContext:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                startupProbe:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                volumeDevices:
-                                  type: array
-                                  items:
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                workingDir:
-                                  type: string
-                                env:
-                                  type: array
-                                  items:
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                    properties:
-                                      name:
-                                        type: string
-                                        maxLength: 128
-                                  maxItems: 200
-                                volumeMounts:
-                                  type: array
-                                  items:
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                    properties:
-                                      mountPath:
-                                        type: string
-                                        maxLength: 512
-                                  maxItems: 100
-                            maxItems: 20
-                            x-kubernetes-validations:
-                            - rule: "self in[?oldSelf]||self.all(c,!has(c.name)||c.name!='zookeeper'||!(has(c.args)||has(c.command)||has(c.envFrom)||has(c.image)||has(c.livenessProbe)||has(c.readinessProbe)||has(c.resources)||has(c.securityContext)||has(c.startupProbe)||has(c.volumeDevices)||has(c.workingDir)||has(c.ports)))"
-                              message: "the zookeeper container accepts only env, volumeMounts, lifecycle, imagePullPolicy and terminationMessage*; remove other fields, and set resources in spec.pod"
-                              reason: FieldValueForbidden
-                              optionalOldSelf: true
-                            - rule: "self in[?oldSelf]||self.all(c,!has(c.name)||c.name!='zookeeper'||!has(c.env)||c.env.all(e,has(e.name)&&!e.name.matches('^(QUORATE_.*|POD_.*|ZOO.*|ZK_.*|JMX.*|JAVA_.*|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|JVMFLAGS|SERVER_JVMFLAGS|CLIENT_JVMFLAGS|CLASSPATH|PATH|BASH_ENV|LD_.*|HOSTNAME)?$')))"
-                              message: "an env variable of the zookeeper container has an empty or reserved name; remove it and use spec.config, spec.jvm or spec.logging"
-                              reason: FieldValueForbidden
-                              optionalOldSelf: true
-                            - rule: "self in[?oldSelf]||self.all(c,!has(c.name)||c.name!='zookeeper'||!has(c.volumeMounts)||c.volumeMounts.all(m,has(m.mountPath)&&m.mountPath.matches('^/+[^/]')&&!m.mountPath.matches('^/+(data|datalog|quorate|tmp|logs|bin|usr|lib|etc)(/|$)')))"
-                              message: "a mountPath of the zookeeper container is relative or hides ZooKeeper's files; use a different mountPath, for example under /mnt"
-                              reason: FieldValueForbidden
-                              optionalOldSelf: true
-                            - rule: "self in[?oldSelf]||self.all(c,(!has(c.ports)||c.ports.all(p,!has(p.containerPort)||!(p.containerPort in[2181,2888,3888,7000,8080]))))"
-                              message: "a container uses one of ZooKeeper's ports [2181, 2888, 3888, 7000, 8080]; use a different port"
-                              reason: FieldValueForbidden
-                              optionalOldSelf: true
-                          initContainers:
-                            type: array
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                              properties:
-                                name:
-                                  type: string
-                                  maxLength: 63
-                                ports:
-                                  type: array
-                                  items:
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                    properties:
-                                      containerPort:
-                                        x-kubernetes-int-or-string: true
-                                  maxItems: 100
-                            maxItems: 20
-                            x-kubernetes-validations:
-                            - rule: "self in[?oldSelf]||self.all(c,has(c.name)&&c.name!='zookeeper'&&(!has(c.ports)||c.ports.all(p,!has(p.containerPort)||!(p.containerPort in[2181,2888,3888,7000,8080]))))"
-                              message: "each init container needs a name other than zookeeper, and must not use ZooKeeper's ports [2181, 2888, 3888, 7000, 8080]"
-                              reason: FieldValueForbidden
-                              optionalOldSelf: true
-                          volumes:
-                            type: array
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                              properties:
-                                name:
-                                  type: string
-                                  maxLength: 63
-                            maxItems: 100
-                            x-kubernetes-validations:
-                            - rule: "self in[?oldSelf]||self.all(v,has(v.name)&&!(v.name in['config','data','datalog','logs','membership','superuser','tmp']))"
-                              message: "a volume has no name, or a name that the operator uses; use a different name"
-                              reason: FieldValueForbidden
-                              optionalOldSelf: true
-                        x-kubernetes-validations:
-                        - rule: "self in[?oldSelf]||!(has(self.nodeSelector)||has(self.affinity)||has(self.tolerations)||has(self.topologySpreadConstraints)||has(self.priorityClassName)||has(self.serviceAccountName)||has(self.imagePullSecrets)||has(self.securityContext)||has(self.terminationGracePeriodSeconds)||has(self.serviceAccount))"
-                          message: "set these fields in spec.pod, not in the pod template: nodeSelector, affinity, tolerations, topologySpreadConstraints, priorityClassName, serviceAccountName, imagePullSecrets, securityContext, terminationGracePeriodSeconds"
-                          reason: FieldValueForbidden
-                          optionalOldSelf: true
-                        - rule: "self in[?oldSelf]||!(has(self.activeDeadlineSeconds)||has(self.automountServiceAccountToken)||has(self.ephemeralContainers)||has(self.hostIPC)||has(self.hostNetwork)||has(self.hostPID)||has(self.hostname)||has(self.nodeName)||has(self.priority)||has(self.restartPolicy)||has(self.setHostnameAsFQDN)||has(self.subdomain))"
-                          message: "the operator manages these fields; remove them from the pod template: activeDeadlineSeconds, automountServiceAccountToken, ephemeralContainers, hostIPC, hostNetwork, hostPID, hostname, nodeName, priority, restartPolicy, setHostnameAsFQDN, subdomain"
-                          reason: FieldValueForbidden
-                          optionalOldSelf: true
                   terminationGracePeriodSeconds:
                     maximum: 3600
                     minimum: 10
@@ -4750,6 +3589,16 @@ spec:
                     type: boolean
                   data:
                     properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
                       maxSize:
                         maxLength: 20
                         type: string
@@ -4766,6 +3615,9 @@ spec:
                         x-kubernetes-validations:
                         - message: "invalid object name; use lowercase letters, digits, dashes and dots"
                           rule: "self==''||self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')"
+                      volumeAttributesClassName:
+                        maxLength: 253
+                        type: string
                     required:
                     - size
                     type: object
@@ -4774,6 +3626,16 @@ spec:
                       rule: "!has(self.maxSize)||!isQuantity(string(self.size))||isQuantity(self.maxSize)&&quantity(self.maxSize).compareTo(quantity(string(self.size)))>=0"
                   log:
                     properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
                       maxSize:
                         maxLength: 20
                         type: string
@@ -4790,6 +3652,9 @@ spec:
                         x-kubernetes-validations:
                         - message: "invalid object name; use lowercase letters, digits, dashes and dots"
                           rule: "self==''||self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')"
+                      volumeAttributesClassName:
+                        maxLength: 253
+                        type: string
                     required:
                     - size
                     type: object
@@ -4928,16 +3793,6 @@ spec:
               rule: has(self.storage)
             - message: "stopped: not allowed with Ephemeral storage, because all data would be lost; remove stopped, or delete the ZookeeperCluster"
               rule: "!has(self.stopped)||!self.stopped||!has(self.storage)||self.storage.type!='Ephemeral'"
-            - rule: "type(self.?jvm.?heap.orValue(0))in[int]||!isQuantity(self.jvm.heap)||type(self.?pod.?resources.?limits.?memory.orValue(0))in[int]||!isQuantity(self.pod.resources.limits.memory)||quantity(self.jvm.heap).compareTo(quantity(self.pod.resources.limits.memory))<0||self.jvm.heap in[?oldSelf.?jvm.?heap]&&self.pod.resources.limits.memory in[?oldSelf.?pod.?resources.?limits.?memory]"
-              message: "does not fit into the memory limit in spec.pod.resources; use at most 60% of the limit, or raise the limit"
-              reason: FieldValueForbidden
-              fieldPath: .jvm.heap
-              optionalOldSelf: true
-            - rule: "type(self.?jvm.?heap.orValue(0))in[int]||!isQuantity(self.jvm.heap)||type(self.?observers.?pod.?resources.?limits.?memory.orValue(0))in[int]||!isQuantity(self.observers.pod.resources.limits.memory)||quantity(self.jvm.heap).compareTo(quantity(self.observers.pod.resources.limits.memory))<0||self.jvm.heap in[?oldSelf.?jvm.?heap]&&self.observers.pod.resources.limits.memory in[?oldSelf.?observers.?pod.?resources.?limits.?memory]"
-              message: "does not fit into the memory limit in spec.observers.pod.resources; use at most 60% of the limit, or raise the limit"
-              reason: FieldValueForbidden
-              fieldPath: .jvm.heap
-              optionalOldSelf: true
           status:
             properties:
               advisories:
@@ -5203,6 +4058,8 @@ spec:
               version:
                 type: string
             type: object
+            default:
+              observedGeneration: -1
         type: object
         x-kubernetes-validations:
         - message: "metadata.name: must have at most 40 characters, because pod names and labels contain it; choose a shorter name"

@@ -1291,6 +1291,16 @@ spec:
                         clients; set type: LoadBalancer, or type: NodePort with a
                         host'
                       rule: self.type=='LoadBalancer'||self.type=='NodePort'&&has(self.host)
+                  trafficDistribution:
+                    description: 'Routes new connections of the client Service to
+                      a nearby member: PreferClose or PreferSameZone for the client''s
+                      zone, or PreferSameNode. PreferClose requires Kubernetes 1.31,
+                      and the others 1.34. If unset, connections go to any member.'
+                    enum:
+                    - PreferClose
+                    - PreferSameNode
+                    - PreferSameZone
+                    type: string
                   type:
                     description: 'Type of the client Service: ClusterIP, NodePort
                       or LoadBalancer. Default: ClusterIP.'
@@ -1311,162 +1321,8 @@ spec:
                   See docs/reference/zoo-cfg.md. Default: none. Changing this field
                   causes a rolling restart.'
                 maxProperties: 100
-                properties:
-                  4lw.commands.whitelist:
-                    maxLength: 1024
-                    type: string
-                    x-kubernetes-validations:
-                    - message: 'config.4lw.commands.whitelist: is not a list of the
-                        allowed four-letter-word commands: conf, cons, dirs, dump,
-                        envi, gtmk, hash, isro, mntr, ruok, srvr, stat, wchs; use
-                        a comma-separated list of these commands'
-                      rule: self.matches('^(conf|cons|dirs|dump|envi|gtmk|hash|isro|mntr|ruok|srvr|stat|wchs)(
-                        *, *(conf|cons|dirs|dump|envi|gtmk|hash|isro|mntr|ruok|srvr|stat|wchs))*$')
-                  autopurge.purgeInterval:
-                    maxLength: 11
-                    maximum: 8760
-                    minimum: 0
-                    pattern: ^([0-9]{1,9}(ms|[smhd])?|0[xX][0-9a-fA-F]{1,8})$
-                    x-kubernetes-int-or-string: true
-                  autopurge.snapRetainCount:
-                    maxLength: 11
-                    maximum: 1000
-                    minimum: 3
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 3 to 1000
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<3||int(self)>1000)
-                  clientPort:
-                    enum:
-                    - 'none: this key is fixed, because Services and members depend
-                      on client port 2181; remove it'
-                    x-kubernetes-preserve-unknown-fields: true
-                  dataDir:
-                    enum:
-                    - 'none: this key controls the data directories, which the operator
-                      manages; remove it and set spec.storage'
-                    x-kubernetes-preserve-unknown-fields: true
-                  dataLogDir:
-                    enum:
-                    - 'none: this key controls the data directories, which the operator
-                      manages; remove it and set spec.storage'
-                    x-kubernetes-preserve-unknown-fields: true
-                  forceSync:
-                    anyOf:
-                    - enum:
-                      - any value except no, which can lose acknowledged writes if
-                        a node crashes; remove the key
-                    - not:
-                        enum:
-                        - "no"
-                        - false
-                    maxLength: 1024
-                    pattern: ^[!-~]([ -~]*[!-~])?$
-                    x-kubernetes-preserve-unknown-fields: true
-                  initLimit:
-                    maxLength: 11
-                    maximum: 999999999
-                    minimum: 1
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 1 to 999999999
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<1||int(self)>999999999)
-                  jute.maxbuffer:
-                    maxLength: 11
-                    maximum: 2147483647
-                    minimum: 1024
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 1024 to 2147483647
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<1024||int(self)>2147483647)
-                  maxClientCnxns:
-                    maxLength: 11
-                    maximum: 1000000
-                    minimum: 0
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 0 to 1000000
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<0||int(self)>1000000)
-                  maxSessionTimeout:
-                    maxLength: 11
-                    maximum: 86400000
-                    minimum: 100
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 100 to 86400000
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<100||int(self)>86400000)
-                  minSessionTimeout:
-                    maxLength: 11
-                    maximum: 86400000
-                    minimum: 100
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 100 to 86400000
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<100||int(self)>86400000)
-                  server.1:
-                    enum:
-                    - 'none: this key controls the ensemble''s membership, which the
-                      operator manages; remove it and set spec.replicas or spec.observers'
-                    x-kubernetes-preserve-unknown-fields: true
-                  skipACL:
-                    enum:
-                    - 'none: this key could let a member serve clients without its
-                      data or without ACL checks; remove it'
-                    x-kubernetes-preserve-unknown-fields: true
-                  snapCount:
-                    maxLength: 11
-                    maximum: 999999999
-                    minimum: 2
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 2 to 999999999
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<2||int(self)>999999999)
-                  snapshot.trust.empty:
-                    enum:
-                    - 'none: this key could let a member serve clients without its
-                      data or without ACL checks; remove it'
-                    x-kubernetes-preserve-unknown-fields: true
-                  syncLimit:
-                    maxLength: 11
-                    maximum: 999999999
-                    minimum: 1
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 1 to 999999999
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<1||int(self)>999999999)
-                  tickTime:
-                    maxLength: 11
-                    maximum: 60000
-                    minimum: 100
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 100 to 60000
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<100||int(self)>60000)
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-validations:
-                - message: 'config.initLimit: multiplied by tickTime, it overflows
-                    ZooKeeper''s 32-bit timeout; use a number of ticks, not milliseconds'
-                  rule: (has(self.initLimit)&&(type(self.initLimit)in[int]||!self.initLimit.matches(r'\D|^$'))?int(self.initLimit):1)*(has(self.tickTime)&&(type(self.tickTime)in[int]||!self.tickTime.matches(r'\D|^$'))?int(self.tickTime):2000)<=2147483647
-                - message: 'config.syncLimit: multiplied by tickTime, it overflows
-                    ZooKeeper''s 32-bit timeout; use a number of ticks, not milliseconds'
-                  rule: (has(self.syncLimit)&&(type(self.syncLimit)in[int]||!self.syncLimit.matches(r'\D|^$'))?int(self.syncLimit):1)*(has(self.tickTime)&&(type(self.tickTime)in[int]||!self.tickTime.matches(r'\D|^$'))?int(self.tickTime):2000)<=2147483647
-                - message: 'config.initLimit: less than syncLimit; raise initLimit
-                    or lower syncLimit (the defaults are 10 and 5)'
-                  rule: (has(self.initLimit)&&(type(self.initLimit)in[int]||!self.initLimit.matches(r'\D|^$'))?int(self.initLimit):10)>=(has(self.syncLimit)&&(type(self.syncLimit)in[int]||!self.syncLimit.matches(r'\D|^$'))?int(self.syncLimit):5)
-                - message: 'config.maxSessionTimeout: less than minSessionTimeout;
-                    raise maxSessionTimeout or lower minSessionTimeout (the defaults
-                    are 20 and 2 times tickTime)'
-                  rule: '[(has(self.tickTime)&&(type(self.tickTime)in[int]||!self.tickTime.matches(r''\D|^$''))?int(self.tickTime):2000)].all(t,(has(self.maxSessionTimeout)&&(type(self.maxSessionTimeout)in[int]||!self.maxSessionTimeout.matches(r''\D|^$''))?int(self.maxSessionTimeout):20*t)>=(has(self.minSessionTimeout)&&(type(self.minSessionTimeout)in[int]||!self.minSessionTimeout.matches(r''\D|^$''))?int(self.minSessionTimeout):2*t))'
               diagnosis:
                 description: Thresholds of the diagnostic rules, and the performance
                   probe. Changing its fields does not restart members.
@@ -1910,49 +1766,9 @@ spec:
                               type: object
                             type: array
                           limits:
-                            properties:
-                              cpu:
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                                x-kubernetes-preserve-unknown-fields: true
-                              ephemeral-storage:
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                                x-kubernetes-preserve-unknown-fields: true
-                              memory:
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                                maxLength: 30
-                                x-kubernetes-int-or-string: true
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
                           requests:
-                            properties:
-                              cpu:
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                                x-kubernetes-preserve-unknown-fields: true
-                              ephemeral-storage:
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                                x-kubernetes-preserve-unknown-fields: true
-                              memory:
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                                maxLength: 30
-                                x-kubernetes-int-or-string: true
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
                         type: object
@@ -2032,185 +1848,6 @@ spec:
                       template:
                         description: See spec.pod.template. Changing this field causes
                           a rolling restart of the observers.
-                        properties:
-                          metadata:
-                            properties:
-                              labels:
-                                additionalProperties:
-                                  maxLength: 63
-                                  type: string
-                                maxProperties: 50
-                                type: object
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                          spec:
-                            properties:
-                              activeDeadlineSeconds:
-                                type: integer
-                              affinity:
-                                type: object
-                                x-kubernetes-preserve-unknown-fields: true
-                              automountServiceAccountToken:
-                                type: boolean
-                              containers:
-                                items:
-                                  properties:
-                                    args:
-                                      items:
-                                        type: string
-                                      type: array
-                                    command:
-                                      items:
-                                        type: string
-                                      type: array
-                                    env:
-                                      items:
-                                        properties:
-                                          name:
-                                            maxLength: 128
-                                            type: string
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                      maxItems: 200
-                                      type: array
-                                    envFrom:
-                                      items:
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                      type: array
-                                    image:
-                                      type: string
-                                    livenessProbe:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    name:
-                                      maxLength: 63
-                                      type: string
-                                    ports:
-                                      items:
-                                        properties:
-                                          containerPort:
-                                            x-kubernetes-int-or-string: true
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                      maxItems: 100
-                                      type: array
-                                    readinessProbe:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    resources:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    securityContext:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    startupProbe:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    volumeDevices:
-                                      items:
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                      type: array
-                                    volumeMounts:
-                                      items:
-                                        properties:
-                                          mountPath:
-                                            maxLength: 512
-                                            type: string
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                      maxItems: 100
-                                      type: array
-                                    workingDir:
-                                      type: string
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                maxItems: 20
-                                type: array
-                              ephemeralContainers:
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                type: array
-                              hostIPC:
-                                type: boolean
-                              hostNetwork:
-                                type: boolean
-                              hostPID:
-                                type: boolean
-                              hostname:
-                                type: string
-                              imagePullSecrets:
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                type: array
-                              initContainers:
-                                items:
-                                  properties:
-                                    name:
-                                      maxLength: 63
-                                      type: string
-                                    ports:
-                                      items:
-                                        properties:
-                                          containerPort:
-                                            x-kubernetes-int-or-string: true
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                      maxItems: 100
-                                      type: array
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                maxItems: 20
-                                type: array
-                              nodeName:
-                                type: string
-                              nodeSelector:
-                                type: object
-                                x-kubernetes-preserve-unknown-fields: true
-                              priority:
-                                type: integer
-                              priorityClassName:
-                                type: string
-                              restartPolicy:
-                                type: string
-                              securityContext:
-                                type: object
-                                x-kubernetes-preserve-unknown-fields: true
-                              serviceAccount:
-                                type: string
-                              serviceAccountName:
-                                type: string
-                              setHostnameAsFQDN:
-                                type: boolean
-                              subdomain:
-                                type: string
-                              terminationGracePeriodSeconds:
-                                type: integer
-                              tolerations:
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                type: array
-                              topologySpreadConstraints:
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                type: array
-                              volumes:
-                                items:
-                                  properties:
-                                    name:
-                                      maxLength: 63
-                                      type: string
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                maxItems: 100
-                                type: array
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       terminationGracePeriodSeconds:
@@ -2300,6 +1937,20 @@ spec:
                       data:
                         description: See spec.storage.data.
                         properties:
+                          annotations:
+                            additionalProperties:
+                              type: string
+                            description: See spec.storage.data.annotations. Changing
+                              this field updates the PVCs without a restart.
+                            maxProperties: 50
+                            type: object
+                          labels:
+                            additionalProperties:
+                              type: string
+                            description: See spec.storage.data.labels. Changing this
+                              field updates the PVCs without a restart.
+                            maxProperties: 50
+                            type: object
                           maxSize:
                             description: See spec.storage.data.maxSize. Changing this
                               field does not restart members.
@@ -2326,6 +1977,11 @@ spec:
                             - message: invalid object name; use lowercase letters,
                                 digits, dashes and dots
                               rule: self==''||self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')
+                          volumeAttributesClassName:
+                            description: See spec.storage.data.volumeAttributesClassName.
+                              Changing this field updates the PVCs without a restart.
+                            maxLength: 253
+                            type: string
                         required:
                         - size
                         type: object
@@ -2337,6 +1993,20 @@ spec:
                         description: See spec.storage.log. Adding or removing this
                           object is not allowed after creation.
                         properties:
+                          annotations:
+                            additionalProperties:
+                              type: string
+                            description: See spec.storage.log.annotations. Changing
+                              this field updates the PVCs without a restart.
+                            maxProperties: 50
+                            type: object
+                          labels:
+                            additionalProperties:
+                              type: string
+                            description: See spec.storage.log.labels. Changing this
+                              field updates the PVCs without a restart.
+                            maxProperties: 50
+                            type: object
                           maxSize:
                             description: See spec.storage.log.maxSize. Changing this
                               field does not restart members.
@@ -2363,6 +2033,11 @@ spec:
                             - message: invalid object name; use lowercase letters,
                                 digits, dashes and dots
                               rule: self==''||self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')
+                          volumeAttributesClassName:
+                            description: See spec.storage.log.volumeAttributesClassName.
+                              Changing this field updates the PVCs without a restart.
+                            maxLength: 253
+                            type: string
                         required:
                         - size
                         type: object
@@ -2743,66 +2418,12 @@ spec:
                           type: object
                         type: array
                       limits:
-                        properties:
-                          cpu:
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                            x-kubernetes-preserve-unknown-fields: true
-                          ephemeral-storage:
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                            x-kubernetes-preserve-unknown-fields: true
-                          memory:
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                            maxLength: 30
-                            x-kubernetes-int-or-string: true
-                            x-kubernetes-validations:
-                            - message: less than 128Mi, which is too little for ZooKeeper
-                                to start; use a value such as 1Gi
-                              optionalOldSelf: true
-                              reason: FieldValueForbidden
-                              rule: self in[?oldSelf]||(type(self)in[int]?self>=134217728:!isQuantity(self)||quantity(self).compareTo(quantity('128Mi'))>=0)
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       requests:
-                        properties:
-                          cpu:
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                            x-kubernetes-preserve-unknown-fields: true
-                          ephemeral-storage:
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                            x-kubernetes-preserve-unknown-fields: true
-                          memory:
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                            maxLength: 30
-                            x-kubernetes-int-or-string: true
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                     type: object
-                    x-kubernetes-validations:
-                    - fieldPath: .requests.memory
-                      message: the request exceeds the limit; lower the request or
-                        raise the limit
-                      optionalOldSelf: true
-                      reason: FieldValueForbidden
-                      rule: type(self.?requests.?memory.orValue(0))in[int]||!isQuantity(self.requests.memory)||type(self.?limits.?memory.orValue(0))in[int]||!isQuantity(self.limits.memory)||quantity(self.requests.memory).compareTo(quantity(self.limits.memory))<1||self.requests.memory
-                        in[?oldSelf.?requests.?memory]&&self.limits.memory in[?oldSelf.?limits.?memory]
                   securityContext:
                     description: 'Security context of the pods. On OpenShift, the
                       default omits user and group, so that OpenShift assigns them.
@@ -2890,247 +2511,6 @@ spec:
                       volumes and environment variables. Fields that the operator
                       manages are rejected. Default: none. Changing this field causes
                       a rolling restart.'
-                    properties:
-                      metadata:
-                        properties:
-                          labels:
-                            additionalProperties:
-                              maxLength: 63
-                              type: string
-                            maxProperties: 50
-                            type: object
-                            x-kubernetes-validations:
-                            - message: a key is reserved for the operator; remove
-                                it or use a different key
-                              optionalOldSelf: true
-                              reason: FieldValueForbidden
-                              rule: self in[?oldSelf]||self.all(k,!k.startsWith('zookeeper.quorate.dev/'))
-                        type: object
-                        x-kubernetes-preserve-unknown-fields: true
-                      spec:
-                        properties:
-                          activeDeadlineSeconds:
-                            type: integer
-                          affinity:
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                          automountServiceAccountToken:
-                            type: boolean
-                          containers:
-                            items:
-                              properties:
-                                args:
-                                  items:
-                                    type: string
-                                  type: array
-                                command:
-                                  items:
-                                    type: string
-                                  type: array
-                                env:
-                                  items:
-                                    properties:
-                                      name:
-                                        maxLength: 128
-                                        type: string
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                  maxItems: 200
-                                  type: array
-                                envFrom:
-                                  items:
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                  type: array
-                                image:
-                                  type: string
-                                livenessProbe:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                name:
-                                  maxLength: 63
-                                  type: string
-                                ports:
-                                  items:
-                                    properties:
-                                      containerPort:
-                                        x-kubernetes-int-or-string: true
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                  maxItems: 100
-                                  type: array
-                                readinessProbe:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                resources:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                securityContext:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                startupProbe:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                volumeDevices:
-                                  items:
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                  type: array
-                                volumeMounts:
-                                  items:
-                                    properties:
-                                      mountPath:
-                                        maxLength: 512
-                                        type: string
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                  maxItems: 100
-                                  type: array
-                                workingDir:
-                                  type: string
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                            maxItems: 20
-                            type: array
-                            x-kubernetes-validations:
-                            - message: the zookeeper container accepts only env, volumeMounts,
-                                lifecycle, imagePullPolicy and terminationMessage*;
-                                remove other fields, and set resources in spec.pod
-                              optionalOldSelf: true
-                              reason: FieldValueForbidden
-                              rule: self in[?oldSelf]||self.all(c,!has(c.name)||c.name!='zookeeper'||!(has(c.args)||has(c.command)||has(c.envFrom)||has(c.image)||has(c.livenessProbe)||has(c.readinessProbe)||has(c.resources)||has(c.securityContext)||has(c.startupProbe)||has(c.volumeDevices)||has(c.workingDir)||has(c.ports)))
-                            - message: an env variable of the zookeeper container
-                                has an empty or reserved name; remove it and use spec.config,
-                                spec.jvm or spec.logging
-                              optionalOldSelf: true
-                              reason: FieldValueForbidden
-                              rule: self in[?oldSelf]||self.all(c,!has(c.name)||c.name!='zookeeper'||!has(c.env)||c.env.all(e,has(e.name)&&!e.name.matches('^(QUORATE_.*|POD_.*|ZOO.*|ZK_.*|JMX.*|JAVA_.*|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|JVMFLAGS|SERVER_JVMFLAGS|CLIENT_JVMFLAGS|CLASSPATH|PATH|BASH_ENV|LD_.*|HOSTNAME)?$')))
-                            - message: a mountPath of the zookeeper container is relative
-                                or hides ZooKeeper's files; use a different mountPath,
-                                for example under /mnt
-                              optionalOldSelf: true
-                              reason: FieldValueForbidden
-                              rule: self in[?oldSelf]||self.all(c,!has(c.name)||c.name!='zookeeper'||!has(c.volumeMounts)||c.volumeMounts.all(m,has(m.mountPath)&&m.mountPath.matches('^/+[^/]')&&!m.mountPath.matches('^/+(data|datalog|quorate|tmp|logs|bin|usr|lib|etc)(/|$)')))
-                            - message: a container uses one of ZooKeeper's ports [2181,
-                                2888, 3888, 7000, 8080]; use a different port
-                              optionalOldSelf: true
-                              reason: FieldValueForbidden
-                              rule: self in[?oldSelf]||self.all(c,(!has(c.ports)||c.ports.all(p,!has(p.containerPort)||!(p.containerPort
-                                in[2181,2888,3888,7000,8080]))))
-                          ephemeralContainers:
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                            type: array
-                          hostIPC:
-                            type: boolean
-                          hostNetwork:
-                            type: boolean
-                          hostPID:
-                            type: boolean
-                          hostname:
-                            type: string
-                          imagePullSecrets:
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                            type: array
-                          initContainers:
-                            items:
-                              properties:
-                                name:
-                                  maxLength: 63
-                                  type: string
-                                ports:
-                                  items:
-                                    properties:
-                                      containerPort:
-                                        x-kubernetes-int-or-string: true
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                  maxItems: 100
-                                  type: array
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                            maxItems: 20
-                            type: array
-                            x-kubernetes-validations:
-                            - message: each init container needs a name other than
-                                zookeeper, and must not use ZooKeeper's ports [2181,
-                                2888, 3888, 7000, 8080]
-                              optionalOldSelf: true
-                              reason: FieldValueForbidden
-                              rule: self in[?oldSelf]||self.all(c,has(c.name)&&c.name!='zookeeper'&&(!has(c.ports)||c.ports.all(p,!has(p.containerPort)||!(p.containerPort
-                                in[2181,2888,3888,7000,8080]))))
-                          nodeName:
-                            type: string
-                          nodeSelector:
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                          priority:
-                            type: integer
-                          priorityClassName:
-                            type: string
-                          restartPolicy:
-                            type: string
-                          securityContext:
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                          serviceAccount:
-                            type: string
-                          serviceAccountName:
-                            type: string
-                          setHostnameAsFQDN:
-                            type: boolean
-                          subdomain:
-                            type: string
-                          terminationGracePeriodSeconds:
-                            type: integer
-                          tolerations:
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                            type: array
-                          topologySpreadConstraints:
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                            type: array
-                          volumes:
-                            items:
-                              properties:
-                                name:
-                                  maxLength: 63
-                                  type: string
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                            maxItems: 100
-                            type: array
-                            x-kubernetes-validations:
-                            - message: a volume has no name, or a name that the operator
-                                uses; use a different name
-                              optionalOldSelf: true
-                              reason: FieldValueForbidden
-                              rule: self in[?oldSelf]||self.all(v,has(v.name)&&!(v.name
-                                in['config','data','datalog','logs','membership','superuser','tmp']))
-                        type: object
-                        x-kubernetes-preserve-unknown-fields: true
-                        x-kubernetes-validations:
-                        - message: 'set these fields in spec.pod, not in the pod template:
-                            nodeSelector, affinity, tolerations, topologySpreadConstraints,
-                            priorityClassName, serviceAccountName, imagePullSecrets,
-                            securityContext, terminationGracePeriodSeconds'
-                          optionalOldSelf: true
-                          reason: FieldValueForbidden
-                          rule: self in[?oldSelf]||!(has(self.nodeSelector)||has(self.affinity)||has(self.tolerations)||has(self.topologySpreadConstraints)||has(self.priorityClassName)||has(self.serviceAccountName)||has(self.imagePullSecrets)||has(self.securityContext)||has(self.terminationGracePeriodSeconds)||has(self.serviceAccount))
-                        - message: 'the operator manages these fields; remove them
-                            from the pod template: activeDeadlineSeconds, automountServiceAccountToken,
-                            ephemeralContainers, hostIPC, hostNetwork, hostPID, hostname,
-                            nodeName, priority, restartPolicy, setHostnameAsFQDN,
-                            subdomain'
-                          optionalOldSelf: true
-                          reason: FieldValueForbidden
-                          rule: self in[?oldSelf]||!(has(self.activeDeadlineSeconds)||has(self.automountServiceAccountToken)||has(self.ephemeralContainers)||has(self.hostIPC)||has(self.hostNetwork)||has(self.hostPID)||has(self.hostname)||has(self.nodeName)||has(self.priority)||has(self.restartPolicy)||has(self.setHostnameAsFQDN)||has(self.subdomain))
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   terminationGracePeriodSeconds:
@@ -3501,6 +2881,20 @@ spec:
                     description: Each member's volume for snapshots, and for transaction
                       logs if there is no log volume. Required if type is Persistent.
                     properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        description: 'Annotations of the PVCs. Default: none. Changing
+                          this field updates the PVCs without a restart.'
+                        maxProperties: 50
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        description: 'Additional labels of the PVCs. Default: none.
+                          Changing this field updates the PVCs without a restart.'
+                        maxProperties: 50
+                        type: object
                       maxSize:
                         description: Upper limit for automatic volume expansion, for
                           example 100Gi. When a volume is 70% full, or is expected
@@ -3536,6 +2930,13 @@ spec:
                         - message: invalid object name; use lowercase letters, digits,
                             dashes and dots
                           rule: self==''||self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')
+                      volumeAttributesClassName:
+                        description: VolumeAttributesClass of the PVCs, which sets
+                          their IOPS or throughput. Requires Kubernetes 1.34 and support
+                          by the CSI driver. If unset, existing PVCs keep their class.
+                          Changing this field updates the PVCs without a restart.
+                        maxLength: 253
+                        type: string
                     required:
                     - size
                     type: object
@@ -3549,6 +2950,20 @@ spec:
                       data volume. Adding or removing this object is not allowed after
                       creation.
                     properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        description: See spec.storage.data.annotations. Changing this
+                          field updates the PVCs without a restart.
+                        maxProperties: 50
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        description: See spec.storage.data.labels. Changing this field
+                          updates the PVCs without a restart.
+                        maxProperties: 50
+                        type: object
                       maxSize:
                         description: See spec.storage.data.maxSize. Changing this
                           field does not restart members.
@@ -3574,6 +2989,11 @@ spec:
                         - message: invalid object name; use lowercase letters, digits,
                             dashes and dots
                           rule: self==''||self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')
+                      volumeAttributesClassName:
+                        description: See spec.storage.data.volumeAttributesClassName.
+                          Changing this field updates the PVCs without a restart.
+                        maxLength: 253
+                        type: string
                     required:
                     - size
                     type: object
@@ -3795,21 +3215,6 @@ spec:
             - message: 'stopped: not allowed with Ephemeral storage, because all data
                 would be lost; remove stopped, or delete the ZookeeperCluster'
               rule: '!has(self.stopped)||!self.stopped||!has(self.storage)||self.storage.type!=''Ephemeral'''
-            - fieldPath: .jvm.heap
-              message: does not fit into the memory limit in spec.pod.resources; use
-                at most 60% of the limit, or raise the limit
-              optionalOldSelf: true
-              reason: FieldValueForbidden
-              rule: type(self.?jvm.?heap.orValue(0))in[int]||!isQuantity(self.jvm.heap)||type(self.?pod.?resources.?limits.?memory.orValue(0))in[int]||!isQuantity(self.pod.resources.limits.memory)||quantity(self.jvm.heap).compareTo(quantity(self.pod.resources.limits.memory))<0||self.jvm.heap
-                in[?oldSelf.?jvm.?heap]&&self.pod.resources.limits.memory in[?oldSelf.?pod.?resources.?limits.?memory]
-            - fieldPath: .jvm.heap
-              message: does not fit into the memory limit in spec.observers.pod.resources;
-                use at most 60% of the limit, or raise the limit
-              optionalOldSelf: true
-              reason: FieldValueForbidden
-              rule: type(self.?jvm.?heap.orValue(0))in[int]||!isQuantity(self.jvm.heap)||type(self.?observers.?pod.?resources.?limits.?memory.orValue(0))in[int]||!isQuantity(self.observers.pod.resources.limits.memory)||quantity(self.jvm.heap).compareTo(quantity(self.observers.pod.resources.limits.memory))<0||self.jvm.heap
-                in[?oldSelf.?jvm.?heap]&&self.observers.pod.resources.limits.memory
-                in[?oldSelf.?observers.?pod.?resources.?limits.?memory]
           status:
             description: Observed state of the ensemble. Only the operator writes
               it.
@@ -4420,6 +3825,12 @@ spec:
                         clients; set type: LoadBalancer, or type: NodePort with a
                         host'
                       rule: self.type=='LoadBalancer'||self.type=='NodePort'&&has(self.host)
+                  trafficDistribution:
+                    enum:
+                    - PreferClose
+                    - PreferSameNode
+                    - PreferSameZone
+                    type: string
                   type:
                     enum:
                     - ClusterIP
@@ -4433,162 +3844,8 @@ spec:
                   rule: '!has(self.loadBalancerSourceRanges)||size(self.loadBalancerSourceRanges)==0||has(self.type)&&self.type==''LoadBalancer''||has(self.perMember)&&self.perMember.type==''LoadBalancer'''
               config:
                 maxProperties: 100
-                properties:
-                  4lw.commands.whitelist:
-                    maxLength: 1024
-                    type: string
-                    x-kubernetes-validations:
-                    - message: 'config.4lw.commands.whitelist: is not a list of the
-                        allowed four-letter-word commands: conf, cons, dirs, dump,
-                        envi, gtmk, hash, isro, mntr, ruok, srvr, stat, wchs; use
-                        a comma-separated list of these commands'
-                      rule: self.matches('^(conf|cons|dirs|dump|envi|gtmk|hash|isro|mntr|ruok|srvr|stat|wchs)(
-                        *, *(conf|cons|dirs|dump|envi|gtmk|hash|isro|mntr|ruok|srvr|stat|wchs))*$')
-                  autopurge.purgeInterval:
-                    maxLength: 11
-                    maximum: 8760
-                    minimum: 0
-                    pattern: ^([0-9]{1,9}(ms|[smhd])?|0[xX][0-9a-fA-F]{1,8})$
-                    x-kubernetes-int-or-string: true
-                  autopurge.snapRetainCount:
-                    maxLength: 11
-                    maximum: 1000
-                    minimum: 3
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 3 to 1000
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<3||int(self)>1000)
-                  clientPort:
-                    enum:
-                    - 'none: this key is fixed, because Services and members depend
-                      on client port 2181; remove it'
-                    x-kubernetes-preserve-unknown-fields: true
-                  dataDir:
-                    enum:
-                    - 'none: this key controls the data directories, which the operator
-                      manages; remove it and set spec.storage'
-                    x-kubernetes-preserve-unknown-fields: true
-                  dataLogDir:
-                    enum:
-                    - 'none: this key controls the data directories, which the operator
-                      manages; remove it and set spec.storage'
-                    x-kubernetes-preserve-unknown-fields: true
-                  forceSync:
-                    anyOf:
-                    - enum:
-                      - any value except no, which can lose acknowledged writes if
-                        a node crashes; remove the key
-                    - not:
-                        enum:
-                        - "no"
-                        - false
-                    maxLength: 1024
-                    pattern: ^[!-~]([ -~]*[!-~])?$
-                    x-kubernetes-preserve-unknown-fields: true
-                  initLimit:
-                    maxLength: 11
-                    maximum: 999999999
-                    minimum: 1
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 1 to 999999999
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<1||int(self)>999999999)
-                  jute.maxbuffer:
-                    maxLength: 11
-                    maximum: 2147483647
-                    minimum: 1024
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 1024 to 2147483647
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<1024||int(self)>2147483647)
-                  maxClientCnxns:
-                    maxLength: 11
-                    maximum: 1000000
-                    minimum: 0
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 0 to 1000000
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<0||int(self)>1000000)
-                  maxSessionTimeout:
-                    maxLength: 11
-                    maximum: 86400000
-                    minimum: 100
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 100 to 86400000
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<100||int(self)>86400000)
-                  minSessionTimeout:
-                    maxLength: 11
-                    maximum: 86400000
-                    minimum: 100
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 100 to 86400000
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<100||int(self)>86400000)
-                  server.1:
-                    enum:
-                    - 'none: this key controls the ensemble''s membership, which the
-                      operator manages; remove it and set spec.replicas or spec.observers'
-                    x-kubernetes-preserve-unknown-fields: true
-                  skipACL:
-                    enum:
-                    - 'none: this key could let a member serve clients without its
-                      data or without ACL checks; remove it'
-                    x-kubernetes-preserve-unknown-fields: true
-                  snapCount:
-                    maxLength: 11
-                    maximum: 999999999
-                    minimum: 2
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 2 to 999999999
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<2||int(self)>999999999)
-                  snapshot.trust.empty:
-                    enum:
-                    - 'none: this key could let a member serve clients without its
-                      data or without ACL checks; remove it'
-                    x-kubernetes-preserve-unknown-fields: true
-                  syncLimit:
-                    maxLength: 11
-                    maximum: 999999999
-                    minimum: 1
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 1 to 999999999
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<1||int(self)>999999999)
-                  tickTime:
-                    maxLength: 11
-                    maximum: 60000
-                    minimum: 100
-                    x-kubernetes-int-or-string: true
-                    x-kubernetes-validations:
-                    - message: use an integer from 100 to 60000
-                      reason: FieldValueForbidden
-                      rule: type(self)in[int]||self.startsWith('0x')||self.startsWith('0X')||!(self.matches(r'\D|^$')||int(self)<100||int(self)>60000)
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
-                x-kubernetes-validations:
-                - message: 'config.initLimit: multiplied by tickTime, it overflows
-                    ZooKeeper''s 32-bit timeout; use a number of ticks, not milliseconds'
-                  rule: (has(self.initLimit)&&(type(self.initLimit)in[int]||!self.initLimit.matches(r'\D|^$'))?int(self.initLimit):1)*(has(self.tickTime)&&(type(self.tickTime)in[int]||!self.tickTime.matches(r'\D|^$'))?int(self.tickTime):2000)<=2147483647
-                - message: 'config.syncLimit: multiplied by tickTime, it overflows
-                    ZooKeeper''s 32-bit timeout; use a number of ticks, not milliseconds'
-                  rule: (has(self.syncLimit)&&(type(self.syncLimit)in[int]||!self.syncLimit.matches(r'\D|^$'))?int(self.syncLimit):1)*(has(self.tickTime)&&(type(self.tickTime)in[int]||!self.tickTime.matches(r'\D|^$'))?int(self.tickTime):2000)<=2147483647
-                - message: 'config.initLimit: less than syncLimit; raise initLimit
-                    or lower syncLimit (the defaults are 10 and 5)'
-                  rule: (has(self.initLimit)&&(type(self.initLimit)in[int]||!self.initLimit.matches(r'\D|^$'))?int(self.initLimit):10)>=(has(self.syncLimit)&&(type(self.syncLimit)in[int]||!self.syncLimit.matches(r'\D|^$'))?int(self.syncLimit):5)
-                - message: 'config.maxSessionTimeout: less than minSessionTimeout;
-                    raise maxSessionTimeout or lower minSessionTimeout (the defaults
-                    are 20 and 2 times tickTime)'
-                  rule: '[(has(self.tickTime)&&(type(self.tickTime)in[int]||!self.tickTime.matches(r''\D|^$''))?int(self.tickTime):2000)].all(t,(has(self.maxSessionTimeout)&&(type(self.maxSessionTimeout)in[int]||!self.maxSessionTimeout.matches(r''\D|^$''))?int(self.maxSessionTimeout):20*t)>=(has(self.minSessionTimeout)&&(type(self.minSessionTimeout)in[int]||!self.minSessionTimeout.matches(r''\D|^$''))?int(self.minSessionTimeout):2*t))'
               diagnosis:
                 properties:
                   performanceProbe:
@@ -4946,49 +4203,9 @@ spec:
                               type: object
                             type: array
                           limits:
-                            properties:
-                              cpu:
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                                x-kubernetes-preserve-unknown-fields: true
-                              ephemeral-storage:
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                                x-kubernetes-preserve-unknown-fields: true
-                              memory:
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                                maxLength: 30
-                                x-kubernetes-int-or-string: true
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
                           requests:
-                            properties:
-                              cpu:
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                                x-kubernetes-preserve-unknown-fields: true
-                              ephemeral-storage:
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                                x-kubernetes-preserve-unknown-fields: true
-                              memory:
-                                anyOf:
-                                - enum:
-                                  - a quantity such as 500m for cpu or 1Gi for memory
-                                - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                                maxLength: 30
-                                x-kubernetes-int-or-string: true
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
                         type: object
@@ -5062,185 +4279,6 @@ spec:
                         maxLength: 253
                         type: string
                       template:
-                        properties:
-                          metadata:
-                            properties:
-                              labels:
-                                additionalProperties:
-                                  maxLength: 63
-                                  type: string
-                                maxProperties: 50
-                                type: object
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                          spec:
-                            properties:
-                              activeDeadlineSeconds:
-                                type: integer
-                              affinity:
-                                type: object
-                                x-kubernetes-preserve-unknown-fields: true
-                              automountServiceAccountToken:
-                                type: boolean
-                              containers:
-                                items:
-                                  properties:
-                                    args:
-                                      items:
-                                        type: string
-                                      type: array
-                                    command:
-                                      items:
-                                        type: string
-                                      type: array
-                                    env:
-                                      items:
-                                        properties:
-                                          name:
-                                            maxLength: 128
-                                            type: string
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                      maxItems: 200
-                                      type: array
-                                    envFrom:
-                                      items:
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                      type: array
-                                    image:
-                                      type: string
-                                    livenessProbe:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    name:
-                                      maxLength: 63
-                                      type: string
-                                    ports:
-                                      items:
-                                        properties:
-                                          containerPort:
-                                            x-kubernetes-int-or-string: true
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                      maxItems: 100
-                                      type: array
-                                    readinessProbe:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    resources:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    securityContext:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    startupProbe:
-                                      type: object
-                                      x-kubernetes-preserve-unknown-fields: true
-                                    volumeDevices:
-                                      items:
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                      type: array
-                                    volumeMounts:
-                                      items:
-                                        properties:
-                                          mountPath:
-                                            maxLength: 512
-                                            type: string
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                      maxItems: 100
-                                      type: array
-                                    workingDir:
-                                      type: string
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                maxItems: 20
-                                type: array
-                              ephemeralContainers:
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                type: array
-                              hostIPC:
-                                type: boolean
-                              hostNetwork:
-                                type: boolean
-                              hostPID:
-                                type: boolean
-                              hostname:
-                                type: string
-                              imagePullSecrets:
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                type: array
-                              initContainers:
-                                items:
-                                  properties:
-                                    name:
-                                      maxLength: 63
-                                      type: string
-                                    ports:
-                                      items:
-                                        properties:
-                                          containerPort:
-                                            x-kubernetes-int-or-string: true
-                                        type: object
-                                        x-kubernetes-preserve-unknown-fields: true
-                                      maxItems: 100
-                                      type: array
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                maxItems: 20
-                                type: array
-                              nodeName:
-                                type: string
-                              nodeSelector:
-                                type: object
-                                x-kubernetes-preserve-unknown-fields: true
-                              priority:
-                                type: integer
-                              priorityClassName:
-                                type: string
-                              restartPolicy:
-                                type: string
-                              securityContext:
-                                type: object
-                                x-kubernetes-preserve-unknown-fields: true
-                              serviceAccount:
-                                type: string
-                              serviceAccountName:
-                                type: string
-                              setHostnameAsFQDN:
-                                type: boolean
-                              subdomain:
-                                type: string
-                              terminationGracePeriodSeconds:
-                                type: integer
-                              tolerations:
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                type: array
-                              topologySpreadConstraints:
-                                items:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                type: array
-                              volumes:
-                                items:
-                                  properties:
-                                    name:
-                                      maxLength: 63
-                                      type: string
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                maxItems: 100
-                                type: array
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       terminationGracePeriodSeconds:
@@ -5317,6 +4355,16 @@ spec:
                         type: boolean
                       data:
                         properties:
+                          annotations:
+                            additionalProperties:
+                              type: string
+                            maxProperties: 50
+                            type: object
+                          labels:
+                            additionalProperties:
+                              type: string
+                            maxProperties: 50
+                            type: object
                           maxSize:
                             maxLength: 20
                             type: string
@@ -5335,6 +4383,9 @@ spec:
                             - message: invalid object name; use lowercase letters,
                                 digits, dashes and dots
                               rule: self==''||self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')
+                          volumeAttributesClassName:
+                            maxLength: 253
+                            type: string
                         required:
                         - size
                         type: object
@@ -5344,6 +4395,16 @@ spec:
                           rule: '!has(self.maxSize)||!isQuantity(string(self.size))||isQuantity(self.maxSize)&&quantity(self.maxSize).compareTo(quantity(string(self.size)))>=0'
                       log:
                         properties:
+                          annotations:
+                            additionalProperties:
+                              type: string
+                            maxProperties: 50
+                            type: object
+                          labels:
+                            additionalProperties:
+                              type: string
+                            maxProperties: 50
+                            type: object
                           maxSize:
                             maxLength: 20
                             type: string
@@ -5362,6 +4423,9 @@ spec:
                             - message: invalid object name; use lowercase letters,
                                 digits, dashes and dots
                               rule: self==''||self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')
+                          volumeAttributesClassName:
+                            maxLength: 253
+                            type: string
                         required:
                         - size
                         type: object
@@ -5709,66 +4773,12 @@ spec:
                           type: object
                         type: array
                       limits:
-                        properties:
-                          cpu:
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                            x-kubernetes-preserve-unknown-fields: true
-                          ephemeral-storage:
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                            x-kubernetes-preserve-unknown-fields: true
-                          memory:
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                            maxLength: 30
-                            x-kubernetes-int-or-string: true
-                            x-kubernetes-validations:
-                            - message: less than 128Mi, which is too little for ZooKeeper
-                                to start; use a value such as 1Gi
-                              optionalOldSelf: true
-                              reason: FieldValueForbidden
-                              rule: self in[?oldSelf]||(type(self)in[int]?self>=134217728:!isQuantity(self)||quantity(self).compareTo(quantity('128Mi'))>=0)
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       requests:
-                        properties:
-                          cpu:
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                            x-kubernetes-preserve-unknown-fields: true
-                          ephemeral-storage:
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                            x-kubernetes-preserve-unknown-fields: true
-                          memory:
-                            anyOf:
-                            - enum:
-                              - a quantity such as 500m for cpu or 1Gi for memory
-                            - pattern: ^[+]?(\d+[.]?\d*|[.]\d+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$
-                            maxLength: 30
-                            x-kubernetes-int-or-string: true
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                     type: object
-                    x-kubernetes-validations:
-                    - fieldPath: .requests.memory
-                      message: the request exceeds the limit; lower the request or
-                        raise the limit
-                      optionalOldSelf: true
-                      reason: FieldValueForbidden
-                      rule: type(self.?requests.?memory.orValue(0))in[int]||!isQuantity(self.requests.memory)||type(self.?limits.?memory.orValue(0))in[int]||!isQuantity(self.limits.memory)||quantity(self.requests.memory).compareTo(quantity(self.limits.memory))<1||self.requests.memory
-                        in[?oldSelf.?requests.?memory]&&self.limits.memory in[?oldSelf.?limits.?memory]
                   securityContext:
                     properties:
                       appArmorProfile:
@@ -5843,247 +4853,6 @@ spec:
                         dashes and dots
                       rule: self==''||self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')
                   template:
-                    properties:
-                      metadata:
-                        properties:
-                          labels:
-                            additionalProperties:
-                              maxLength: 63
-                              type: string
-                            maxProperties: 50
-                            type: object
-                            x-kubernetes-validations:
-                            - message: a key is reserved for the operator; remove
-                                it or use a different key
-                              optionalOldSelf: true
-                              reason: FieldValueForbidden
-                              rule: self in[?oldSelf]||self.all(k,!k.startsWith('zookeeper.quorate.dev/'))
-                        type: object
-                        x-kubernetes-preserve-unknown-fields: true
-                      spec:
-                        properties:
-                          activeDeadlineSeconds:
-                            type: integer
-                          affinity:
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                          automountServiceAccountToken:
-                            type: boolean
-                          containers:
-                            items:
-                              properties:
-                                args:
-                                  items:
-                                    type: string
-                                  type: array
-                                command:
-                                  items:
-                                    type: string
-                                  type: array
-                                env:
-                                  items:
-                                    properties:
-                                      name:
-                                        maxLength: 128
-                                        type: string
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                  maxItems: 200
-                                  type: array
-                                envFrom:
-                                  items:
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                  type: array
-                                image:
-                                  type: string
-                                livenessProbe:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                name:
-                                  maxLength: 63
-                                  type: string
-                                ports:
-                                  items:
-                                    properties:
-                                      containerPort:
-                                        x-kubernetes-int-or-string: true
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                  maxItems: 100
-                                  type: array
-                                readinessProbe:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                resources:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                securityContext:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                startupProbe:
-                                  type: object
-                                  x-kubernetes-preserve-unknown-fields: true
-                                volumeDevices:
-                                  items:
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                  type: array
-                                volumeMounts:
-                                  items:
-                                    properties:
-                                      mountPath:
-                                        maxLength: 512
-                                        type: string
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                  maxItems: 100
-                                  type: array
-                                workingDir:
-                                  type: string
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                            maxItems: 20
-                            type: array
-                            x-kubernetes-validations:
-                            - message: the zookeeper container accepts only env, volumeMounts,
-                                lifecycle, imagePullPolicy and terminationMessage*;
-                                remove other fields, and set resources in spec.pod
-                              optionalOldSelf: true
-                              reason: FieldValueForbidden
-                              rule: self in[?oldSelf]||self.all(c,!has(c.name)||c.name!='zookeeper'||!(has(c.args)||has(c.command)||has(c.envFrom)||has(c.image)||has(c.livenessProbe)||has(c.readinessProbe)||has(c.resources)||has(c.securityContext)||has(c.startupProbe)||has(c.volumeDevices)||has(c.workingDir)||has(c.ports)))
-                            - message: an env variable of the zookeeper container
-                                has an empty or reserved name; remove it and use spec.config,
-                                spec.jvm or spec.logging
-                              optionalOldSelf: true
-                              reason: FieldValueForbidden
-                              rule: self in[?oldSelf]||self.all(c,!has(c.name)||c.name!='zookeeper'||!has(c.env)||c.env.all(e,has(e.name)&&!e.name.matches('^(QUORATE_.*|POD_.*|ZOO.*|ZK_.*|JMX.*|JAVA_.*|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|JVMFLAGS|SERVER_JVMFLAGS|CLIENT_JVMFLAGS|CLASSPATH|PATH|BASH_ENV|LD_.*|HOSTNAME)?$')))
-                            - message: a mountPath of the zookeeper container is relative
-                                or hides ZooKeeper's files; use a different mountPath,
-                                for example under /mnt
-                              optionalOldSelf: true
-                              reason: FieldValueForbidden
-                              rule: self in[?oldSelf]||self.all(c,!has(c.name)||c.name!='zookeeper'||!has(c.volumeMounts)||c.volumeMounts.all(m,has(m.mountPath)&&m.mountPath.matches('^/+[^/]')&&!m.mountPath.matches('^/+(data|datalog|quorate|tmp|logs|bin|usr|lib|etc)(/|$)')))
-                            - message: a container uses one of ZooKeeper's ports [2181,
-                                2888, 3888, 7000, 8080]; use a different port
-                              optionalOldSelf: true
-                              reason: FieldValueForbidden
-                              rule: self in[?oldSelf]||self.all(c,(!has(c.ports)||c.ports.all(p,!has(p.containerPort)||!(p.containerPort
-                                in[2181,2888,3888,7000,8080]))))
-                          ephemeralContainers:
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                            type: array
-                          hostIPC:
-                            type: boolean
-                          hostNetwork:
-                            type: boolean
-                          hostPID:
-                            type: boolean
-                          hostname:
-                            type: string
-                          imagePullSecrets:
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                            type: array
-                          initContainers:
-                            items:
-                              properties:
-                                name:
-                                  maxLength: 63
-                                  type: string
-                                ports:
-                                  items:
-                                    properties:
-                                      containerPort:
-                                        x-kubernetes-int-or-string: true
-                                    type: object
-                                    x-kubernetes-preserve-unknown-fields: true
-                                  maxItems: 100
-                                  type: array
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                            maxItems: 20
-                            type: array
-                            x-kubernetes-validations:
-                            - message: each init container needs a name other than
-                                zookeeper, and must not use ZooKeeper's ports [2181,
-                                2888, 3888, 7000, 8080]
-                              optionalOldSelf: true
-                              reason: FieldValueForbidden
-                              rule: self in[?oldSelf]||self.all(c,has(c.name)&&c.name!='zookeeper'&&(!has(c.ports)||c.ports.all(p,!has(p.containerPort)||!(p.containerPort
-                                in[2181,2888,3888,7000,8080]))))
-                          nodeName:
-                            type: string
-                          nodeSelector:
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                          priority:
-                            type: integer
-                          priorityClassName:
-                            type: string
-                          restartPolicy:
-                            type: string
-                          securityContext:
-                            type: object
-                            x-kubernetes-preserve-unknown-fields: true
-                          serviceAccount:
-                            type: string
-                          serviceAccountName:
-                            type: string
-                          setHostnameAsFQDN:
-                            type: boolean
-                          subdomain:
-                            type: string
-                          terminationGracePeriodSeconds:
-                            type: integer
-                          tolerations:
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                            type: array
-                          topologySpreadConstraints:
-                            items:
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                            type: array
-                          volumes:
-                            items:
-                              properties:
-                                name:
-                                  maxLength: 63
-                                  type: string
-                              type: object
-                              x-kubernetes-preserve-unknown-fields: true
-                            maxItems: 100
-                            type: array
-                            x-kubernetes-validations:
-                            - message: a volume has no name, or a name that the operator
-                                uses; use a different name
-                              optionalOldSelf: true
-                              reason: FieldValueForbidden
-                              rule: self in[?oldSelf]||self.all(v,has(v.name)&&!(v.name
-                                in['config','data','datalog','logs','membership','superuser','tmp']))
-                        type: object
-                        x-kubernetes-preserve-unknown-fields: true
-                        x-kubernetes-validations:
-                        - message: 'set these fields in spec.pod, not in the pod template:
-                            nodeSelector, affinity, tolerations, topologySpreadConstraints,
-                            priorityClassName, serviceAccountName, imagePullSecrets,
-                            securityContext, terminationGracePeriodSeconds'
-                          optionalOldSelf: true
-                          reason: FieldValueForbidden
-                          rule: self in[?oldSelf]||!(has(self.nodeSelector)||has(self.affinity)||has(self.tolerations)||has(self.topologySpreadConstraints)||has(self.priorityClassName)||has(self.serviceAccountName)||has(self.imagePullSecrets)||has(self.securityContext)||has(self.terminationGracePeriodSeconds)||has(self.serviceAccount))
-                        - message: 'the operator manages these fields; remove them
-                            from the pod template: activeDeadlineSeconds, automountServiceAccountToken,
-                            ephemeralContainers, hostIPC, hostNetwork, hostPID, hostname,
-                            nodeName, priority, restartPolicy, setHostnameAsFQDN,
-                            subdomain'
-                          optionalOldSelf: true
-                          reason: FieldValueForbidden
-                          rule: self in[?oldSelf]||!(has(self.activeDeadlineSeconds)||has(self.automountServiceAccountToken)||has(self.ephemeralContainers)||has(self.hostIPC)||has(self.hostNetwork)||has(self.hostPID)||has(self.hostname)||has(self.nodeName)||has(self.priority)||has(self.restartPolicy)||has(self.setHostnameAsFQDN)||has(self.subdomain))
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   terminationGracePeriodSeconds:
@@ -6362,6 +5131,16 @@ spec:
                     type: boolean
                   data:
                     properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
                       maxSize:
                         maxLength: 20
                         type: string
@@ -6380,6 +5159,9 @@ spec:
                         - message: invalid object name; use lowercase letters, digits,
                             dashes and dots
                           rule: self==''||self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')
+                      volumeAttributesClassName:
+                        maxLength: 253
+                        type: string
                     required:
                     - size
                     type: object
@@ -6389,6 +5171,16 @@ spec:
                       rule: '!has(self.maxSize)||!isQuantity(string(self.size))||isQuantity(self.maxSize)&&quantity(self.maxSize).compareTo(quantity(string(self.size)))>=0'
                   log:
                     properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
                       maxSize:
                         maxLength: 20
                         type: string
@@ -6407,6 +5199,9 @@ spec:
                         - message: invalid object name; use lowercase letters, digits,
                             dashes and dots
                           rule: self==''||self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')
+                      volumeAttributesClassName:
+                        maxLength: 253
+                        type: string
                     required:
                     - size
                     type: object
@@ -6561,21 +5356,6 @@ spec:
             - message: 'stopped: not allowed with Ephemeral storage, because all data
                 would be lost; remove stopped, or delete the ZookeeperCluster'
               rule: '!has(self.stopped)||!self.stopped||!has(self.storage)||self.storage.type!=''Ephemeral'''
-            - fieldPath: .jvm.heap
-              message: does not fit into the memory limit in spec.pod.resources; use
-                at most 60% of the limit, or raise the limit
-              optionalOldSelf: true
-              reason: FieldValueForbidden
-              rule: type(self.?jvm.?heap.orValue(0))in[int]||!isQuantity(self.jvm.heap)||type(self.?pod.?resources.?limits.?memory.orValue(0))in[int]||!isQuantity(self.pod.resources.limits.memory)||quantity(self.jvm.heap).compareTo(quantity(self.pod.resources.limits.memory))<0||self.jvm.heap
-                in[?oldSelf.?jvm.?heap]&&self.pod.resources.limits.memory in[?oldSelf.?pod.?resources.?limits.?memory]
-            - fieldPath: .jvm.heap
-              message: does not fit into the memory limit in spec.observers.pod.resources;
-                use at most 60% of the limit, or raise the limit
-              optionalOldSelf: true
-              reason: FieldValueForbidden
-              rule: type(self.?jvm.?heap.orValue(0))in[int]||!isQuantity(self.jvm.heap)||type(self.?observers.?pod.?resources.?limits.?memory.orValue(0))in[int]||!isQuantity(self.observers.pod.resources.limits.memory)||quantity(self.jvm.heap).compareTo(quantity(self.observers.pod.resources.limits.memory))<0||self.jvm.heap
-                in[?oldSelf.?jvm.?heap]&&self.observers.pod.resources.limits.memory
-                in[?oldSelf.?observers.?pod.?resources.?limits.?memory]
           status:
             properties:
               advisories:

@@ -3,7 +3,7 @@
 keep: true
 # -- Annotations to add to the CRDs, for example an Argo CD sync wave.
 annotations: {}
-# -- Installs admission policies that warn about unknown keys in spec.config and reject invalid values of the operator's
+# -- Installs admission policies that warn about mistakes in the spec and reject invalid values of the operator's
 # annotations when you run kubectl apply. Requires permission to create a ValidatingAdmissionPolicy.
 warnings: false
 protection:

@@ -599,3 +599,11 @@
     runbook_url: SaslLoginFailures.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member rejects SASL logins"
     description: "These clients cannot use the ensemble. A Java client does not try again until it is restarted. Find the cause and the client's address in the member's log. Correct the password, principal, keytab or clock, and restart the client. For the evidence and the next command, run kubectl describe zkc."
+- alert: ZookeeperMemoryLimit
+  expr: max by (namespace, cluster) (quorate_cluster_problem{rule="MemoryLimit"}) > 0
+  labels:
+    severity: warning
+  annotations:
+    runbook_url: MemoryLimit.md
+    summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a memory limit that is too low for its JVM heap"
+    description: "The kernel kills the member (OOMKilled) when the JVM uses its heap. Raise the pod's memory limit. If a Vertical Pod Autoscaler (VPA) has lowered it, set controlledValues: RequestsOnly in the VPA. For the evidence and the next command, run kubectl describe zkc."

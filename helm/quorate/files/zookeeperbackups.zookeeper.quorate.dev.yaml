@@ -183,6 +183,8 @@ spec:
                 type: string
             type: object
             description: The observed state. Only the operator writes it.
+            default:
+              observedGeneration: -1
         type: object
         x-kubernetes-validations:
         - message: "metadata.name: must have at most 63 characters, because it is used as a label value; choose a shorter name"
@@ -359,6 +361,8 @@ spec:
               zxid:
                 type: string
             type: object
+            default:
+              observedGeneration: -1
         type: object
         x-kubernetes-validations:
         - message: "metadata.name: must have at most 63 characters, because it is used as a label value; choose a shorter name"

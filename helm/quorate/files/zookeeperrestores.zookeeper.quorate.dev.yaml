@@ -244,6 +244,8 @@ spec:
                 type: string
             type: object
             description: The observed state. Only the operator writes it.
+            default:
+              observedGeneration: -1
         type: object
         x-kubernetes-validations:
         - message: "metadata.name: must have at most 50 characters, because the name of a backup is derived from it; choose a shorter name"
@@ -468,6 +470,8 @@ spec:
               pod:
                 type: string
             type: object
+            default:
+              observedGeneration: -1
         type: object
         x-kubernetes-validations:
         - message: "metadata.name: must have at most 50 characters, because the name of a backup is derived from it; choose a shorter name"

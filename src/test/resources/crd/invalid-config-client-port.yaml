@@ -1,4 +1,5 @@
-# api server: spec.config.clientPort: Unsupported value: "2182": supported values: "none: this key is fixed, because Services and members depend on client port 2181; remove it"
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.config.clientPort: is fixed, because Services and members depend on client port 2181; remove it
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

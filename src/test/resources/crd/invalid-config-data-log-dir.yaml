@@ -1,4 +1,5 @@
-# api server: spec.config.dataLogDir: Unsupported value: "/tmp": supported values: "none: this key controls the data directories, which the operator manages; remove it and set spec.storage"
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.config.dataLogDir: controls the data directories, which the operator manages; remove it and set spec.storage
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

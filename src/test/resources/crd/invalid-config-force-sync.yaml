@@ -1,5 +1,5 @@
-# api server: "spec.config.forceSync" must validate at least one schema (anyOf)
-# api server: spec.config.forceSync: Unsupported value: "no": supported values: "any value except no, which can lose acknowledged writes if a node crashes; remove the key"
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.config.forceSync: "no" can lose acknowledged writes if a node crashes; remove the key
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

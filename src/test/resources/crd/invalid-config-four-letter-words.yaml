@@ -1,4 +1,5 @@
-# api server: spec.config.4lw.commands.whitelist: config.4lw.commands.whitelist: is not a list of the allowed four-letter-word commands: conf, cons, dirs, dump, envi, gtmk, hash, isro, mntr, ruok, srvr, stat, wchs; use a comma-separated list of these commands
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.config.4lw.commands.whitelist: "*" is not a list of the allowed four-letter-word commands: conf, cons, dirs, dump, envi, gtmk, hash, isro, mntr, ruok, srvr, stat, wchs; use a comma-separated list of these commands
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

@@ -1,5 +1,6 @@
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # syncLimit is 5 by default
-# api server: spec.config: config.initLimit: less than syncLimit; raise initLimit or lower syncLimit (the defaults are 10 and 5)
 # operator: spec.config.initLimit: 4 is less than syncLimit, which is 5; raise initLimit or lower syncLimit (the defaults are 10 and 5)
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

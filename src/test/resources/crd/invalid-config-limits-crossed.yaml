@@ -1,4 +1,5 @@
-# api server: spec.config: config.initLimit: less than syncLimit; raise initLimit or lower syncLimit (the defaults are 10 and 5)
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.config.initLimit: 3 is less than syncLimit, which is 5; raise initLimit or lower syncLimit (the defaults are 10 and 5)
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

@@ -1,5 +1,6 @@
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # ZooKeeper would not start
-# api server: spec.config.snapCount: Forbidden: use an integer from 2 to 999999999
 # operator: spec.config.snapCount: "many" is not an integer in the allowed range; use an integer from 2 to 999999999
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

@@ -1,6 +1,6 @@
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # pasted from a zoo.cfg: all invalid keys are reported together
-# api server: spec.config.syncLimit: spec.config.syncLimit in body should be greater than or equal to 1
-# api server: spec.config.4lw.commands.whitelist: config.4lw.commands.whitelist: is not a list of the allowed four-letter-word commands: conf, cons, dirs, dump, envi, gtmk, hash, isro, mntr, ruok, srvr, stat, wchs; use a comma-separated list of these commands
 # operator: spec.config.admin.enableServer: configures the admin server or the metrics endpoint, which the operator manages; remove it
 # operator: spec.config.admin.serverPort: configures the admin server or the metrics endpoint, which the operator manages; remove it
 # operator: spec.config.standaloneEnabled: controls the ensemble's membership, which the operator manages; remove it and set spec.replicas or spec.observers

@@ -1,4 +1,5 @@
-# api server: spec.config.server.1: Unsupported value: "zk-0:2888:3888": supported values: "none: this key controls the ensemble's membership, which the operator manages; remove it and set spec.replicas or spec.observers"
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.config.server.1: controls the ensemble's membership, which the operator manages; remove it and set spec.replicas or spec.observers
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

@@ -1,4 +1,5 @@
-# api server: spec.config.skipACL: Unsupported value: "yes": supported values: "none: this key could let a member serve clients without its data or without ACL checks; remove it"
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.config.skipACL: could let a member serve clients without its data or without ACL checks; remove it
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

@@ -1,4 +1,5 @@
-# api server: spec.config.syncLimit: Forbidden: use an integer from 1 to 999999999
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.config.syncLimit: "0" is not an integer in the allowed range; use an integer from 1 to 999999999
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

@@ -1,5 +1,6 @@
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # ZooKeeper multiplies the limit by tickTime in a 32-bit integer, which would overflow
-# api server: spec.config: config.initLimit: multiplied by tickTime, it overflows ZooKeeper's 32-bit timeout; use a number of ticks, not milliseconds
 # operator: spec.config.initLimit: 2000000 ticks of 2000 ms overflow ZooKeeper's 32-bit timeout; use at most 1073741 (the value is a number of ticks, not milliseconds)
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

@@ -1,4 +1,5 @@
-# api server: spec.pod.resources.limits.memory: Forbidden: less than 128Mi, which is too little for ZooKeeper to start; use a value such as 1Gi
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.pod.resources.limits.memory: is less than 128Mi, which is too little for ZooKeeper to start; use a value such as 1Gi
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

@@ -1,10 +1,6 @@
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # units and commas that are common outside Kubernetes
-# api server: "spec.pod.resources.limits.memory" must validate at least one schema (anyOf)
-# api server: spec.pod.resources.limits.memory: Unsupported value: "1GB": supported values: "a quantity such as 500m for cpu or 1Gi for memory"
-# api server: "spec.pod.resources.requests.memory" must validate at least one schema (anyOf)
-# api server: spec.pod.resources.requests.memory: Unsupported value: "1 Gi": supported values: "a quantity such as 500m for cpu or 1Gi for memory"
-# api server: "spec.pod.resources.requests.cpu" must validate at least one schema (anyOf)
-# api server: spec.pod.resources.requests.cpu: Unsupported value: "0,5": supported values: "a quantity such as 500m for cpu or 1Gi for memory"
 # operator: spec.pod.resources.limits.memory: "1GB" is not a valid quantity; use a value such as 500m for cpu or 1Gi for memory
 # operator: spec.pod.resources.requests.cpu: "0,5" is not a valid quantity; use a value such as 500m for cpu or 1Gi for memory
 # operator: spec.pod.resources.requests.memory: "1 Gi" is not a valid quantity; use a value such as 500m for cpu or 1Gi for memory

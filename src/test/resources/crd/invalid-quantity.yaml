@@ -1,5 +1,5 @@
-# api server: "spec.pod.resources.limits.memory" must validate at least one schema (anyOf)
-# api server: spec.pod.resources.limits.memory: Unsupported value: "lots": supported values: "a quantity such as 500m for cpu or 1Gi for memory"
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.pod.resources.limits.memory: "lots" is not a valid quantity; use a value such as 500m for cpu or 1Gi for memory
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

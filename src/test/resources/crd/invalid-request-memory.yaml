@@ -1,4 +1,5 @@
-# api server: spec.pod.resources.requests.memory: Forbidden: the request exceeds the limit; lower the request or raise the limit
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.pod.resources.requests.memory: "2Gi" exceeds the limit; lower the request or raise the limit
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

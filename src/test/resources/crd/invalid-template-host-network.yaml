@@ -1,4 +1,5 @@
-# api server: spec.pod.template.spec: Forbidden: the operator manages these fields; remove them from the pod template: activeDeadlineSeconds, automountServiceAccountToken, ephemeralContainers, hostIPC, hostNetwork, hostPID, hostname, nodeName, priority, restartPolicy, setHostnameAsFQDN, subdomain
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.pod.template.spec.hostNetwork: cannot be set in the pod template, because the operator manages this field; remove it
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

@@ -1,4 +1,5 @@
-# api server: spec.pod.template.spec.containers: Forbidden: an env variable of the zookeeper container has an empty or reserved name; remove it and use spec.config, spec.jvm or spec.logging
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.pod.template.spec.containers[0].env: "ZOO_CFG_EXTRA" is reserved for the operator and ZooKeeper's start script; remove it and set spec.config
 # operator: spec.pod.template.spec.containers[0].env: "ZOO_TICK_TIME" is reserved for the operator and ZooKeeper's start script; remove it and set spec.config.tickTime
 # operator: spec.pod.template.spec.containers[0].env: "ZOO_MY_ID" is reserved for the operator and ZooKeeper's start script; remove it

@@ -1,4 +1,5 @@
-# api server: spec.pod.template.spec.containers: Forbidden: the zookeeper container accepts only env, volumeMounts, lifecycle, imagePullPolicy and terminationMessage*; remove other fields, and set resources in spec.pod
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.pod.template.spec.containers[0].image: cannot be set for the zookeeper container, because the operator manages this field; remove it
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

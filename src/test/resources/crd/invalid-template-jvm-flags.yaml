@@ -1,4 +1,5 @@
-# api server: spec.pod.template.spec.containers: Forbidden: an env variable of the zookeeper container has an empty or reserved name; remove it and use spec.config, spec.jvm or spec.logging
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.pod.template.spec.containers[0].env: "SERVER_JVMFLAGS" is reserved for the operator and ZooKeeper's start script; remove it and set spec.jvm.options
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

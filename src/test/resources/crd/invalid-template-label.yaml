@@ -1,4 +1,5 @@
-# api server: spec.pod.template.metadata.labels: Forbidden: a key is reserved for the operator; remove it or use a different key
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.pod.template.metadata.labels.zookeeper.quorate.dev/cluster: is reserved for the operator or Kubernetes; remove it or use a different key
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

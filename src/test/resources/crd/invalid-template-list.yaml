@@ -1,4 +1,5 @@
-# api server: spec.pod.template.spec.containers: spec.pod.template.spec.containers in body must be of type array: "object"
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.pod.template: contains a value of the wrong type for a pod template; compare the types with kubectl explain pod.spec
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

@@ -1,4 +1,5 @@
-# api server: spec.pod.template.spec.containers: Forbidden: a mountPath of the zookeeper container is relative or hides ZooKeeper's files; use a different mountPath, for example under /mnt
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.pod.template.spec.containers[0].volumeMounts: "/data/version-2" would hide files that ZooKeeper needs; use a different mountPath, for example under /mnt
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

@@ -1,4 +1,5 @@
-# api server: spec.pod.template.spec.containers: Forbidden: a container uses one of ZooKeeper's ports [2181, 2888, 3888, 7000, 8080]; use a different port
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.pod.template.spec.containers[0].ports: 2181 is a port that ZooKeeper uses; use a different port
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

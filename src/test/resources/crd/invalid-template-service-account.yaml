@@ -1,4 +1,5 @@
-# api server: spec.pod.template.spec: Forbidden: set these fields in spec.pod, not in the pod template: nodeSelector, affinity, tolerations, topologySpreadConstraints, priorityClassName, serviceAccountName, imagePullSecrets, securityContext, terminationGracePeriodSeconds
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.pod.template.spec.serviceAccountName: cannot be set in the pod template, because the operator manages this field; remove it and set spec.pod.serviceAccountName
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

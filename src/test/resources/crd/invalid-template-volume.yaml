@@ -1,4 +1,5 @@
-# api server: spec.pod.template.spec.volumes: Forbidden: a volume has no name, or a name that the operator uses; use a different name
+# api server: accepted
+# differs: the CRD declares no fields here, so the admission policy warns
 # operator: spec.pod.template.spec.volumes[0]: "data" is the name of a volume that the operator manages; use a different name
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

@@ -13,7 +13,7 @@ import java.io.IOException;
 
 /**
  * A lenient Jackson deserializer for a status. A status that cannot be read is treated as absent,
- * because the operator writes it again.
+ * because the operator writes it again. So is the placeholder that the CRDs give a new resource.
  */
 abstract class StatusReader<S> extends JsonDeserializer<S> {
   private final Class<S> type;
@@ -35,6 +35,9 @@ abstract class StatusReader<S> extends JsonDeserializer<S> {
   @Override
   public S deserialize(JsonParser parser, DeserializationContext context) throws IOException {
     JsonNode tree = context.readTree(parser);
+    if (tree.size() == 1 && tree.path("observedGeneration").asLong() < 0) {
+      return null;
+    }
     try {
       return mapper.treeToValue(tree, type);
     } catch (JsonMappingException _) {

@@ -40,7 +40,7 @@ class ChartSchemaTest {
     var crd = YAML.readTree(Path.of("crds/zookeeperclusters.zookeeper.quorate.dev.yaml").toFile());
     var schema = (ObjectNode) JSON.readTree(file.toFile());
     var properties = (ObjectNode) schema.path("properties");
-    properties.set("spec", PlainJsonSchema.of(crd.at(SPEC)));
+    properties.set("spec", PlainJsonSchema.ofResource(crd).at("/properties/spec"));
     properties.set("users", specsByName("zookeeperusers"));
     properties.set("znodes", specsByName("zookeeperznodes"));
     properties.set("backups", specsByName("zookeeperbackupschedules"));

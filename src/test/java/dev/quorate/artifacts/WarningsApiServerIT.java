@@ -2,17 +2,24 @@ package dev.quorate.artifacts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.quorate.apiserver.ControlPlane;
 import dev.quorate.model.Labels;
 import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Kubectl;
+import dev.quorate.testing.ValidationCorpusFile;
+import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests that the admission policies in {@code deploy/warnings} report mistakes that the CRD's
@@ -108,6 +115,32 @@ class WarningsApiServerIT {
             apply(
                 "{admin.serverAddress: 0.0.0.0, autopurge.purgeInterval: 30m, cnxTimeout: '0x10', maxCnxns: null, preAllocSize: '64', pathStats.sampleRate: 0.00001}"))
         .doesNotContain("Warning");
+  }
+
+  static Stream<ValidationCorpusFile> newResourcesThatTheCrdAccepts() {
+    return ValidationCorpusFile.all()
+        .filter(file ->
+            file.before().isEmpty() && file.expectedFromApiServer().equals(List.of("accepted")))
+        .filter(file ->
+            !file.isInvalid()
+                || file.reasonForDifference().orElse("").contains("admission policy"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("newResourcesThatTheCrdAccepts")
+  void policyPredictsARejectionOnlyForInvalidResources(ValidationCorpusFile file)
+      throws IOException {
+    var resource = new YAMLMapper().readValue(file.after(), ObjectNode.class);
+    resource.withObject("/metadata").put("name", "corpus");
+
+    Eventually.passes(() -> {
+      var output =
+          kubectl.runOrFail(
+              resource.toString(), "create", "--dry-run=server", "--validate=false", "-f", "-");
+      assertThat(output.contains("The operator will reject this spec"))
+          .as(output)
+          .isEqualTo(file.isInvalid());
+    });
   }
 
   /** The messages are those that the operator would report later. */

@@ -2,6 +2,8 @@ package dev.quorate.artifacts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.api.crd.ConfigSchema;
+import dev.quorate.tables.BundledTables;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,6 +13,26 @@ final class PlainJsonSchema {
   private static final String PRESERVE_UNKNOWN_FIELDS = EXTENSION + "preserve-unknown-fields";
 
   private PlainJsonSchema() {}
+
+  /**
+   * Returns the schema of a manifest. It fits every served version, because all have the same
+   * fields.
+   */
+  static JsonNode ofResource(JsonNode crd) {
+    var schema = (ObjectNode) of(crd.at("/spec/versions/0/schema/openAPIV3Schema"));
+    var fields = schema.withObject("/properties");
+    var versions = fields.putObject("apiVersion").putArray("enum");
+    crd.at("/spec/versions")
+        .forEach(version ->
+            versions.add(crd.at("/spec/group").asText() + "/" + version.path("name").asText()));
+    fields.putObject("kind").putArray("enum").add(crd.at("/spec/names/kind"));
+    fields.putObject("metadata").put("type", "object");
+    fields.putObject("status").put("type", "object");
+    if (fields.at("/spec/properties/config") instanceof ObjectNode config) {
+      new ConfigSchema(BundledTables.read().configKeys()).apply(config);
+    }
+    return schema.put("$schema", "http://json-schema.org/draft-07/schema#");
+  }
 
   static JsonNode of(JsonNode schema) {
     var plain = (ObjectNode) schema.deepCopy();

@@ -3,6 +3,7 @@ package dev.quorate.api.crd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.GoldenFile;
@@ -94,6 +95,40 @@ class CrdFilesTest {
         .toString()
         .replaceAll("\"description\":\"(?:[^\"\\\\]++|\\\\.)*+\",?", "")
         .replace(",}", "}");
+  }
+
+  /**
+   * Terraform treats every object with declared fields as closed, and silently drops the others.
+   */
+  @ParameterizedTest
+  @MethodSource("definitions")
+  void everyObjectDeclaresAllItsFieldsOrNone(ObjectNode crd) {
+    assertThat(findPartlyDeclared("", crd.at("/spec/versions/0/schema/openAPIV3Schema"))).isEmpty();
+  }
+
+  private static Stream<String> findPartlyDeclared(String path, JsonNode schema) {
+    boolean isOpen =
+        schema.has("x-kubernetes-preserve-unknown-fields") || schema.has("additionalProperties");
+    return Stream.concat(
+        isOpen && schema.has("properties") ? Stream.of(path) : Stream.empty(),
+        schema
+            .propertyStream()
+            .flatMap(child -> findPartlyDeclared(path + "/" + child.getKey(), child.getValue())));
+  }
+
+  /**
+   * Flux and Helm 4 would count a new resource as ready until the operator has written a status.
+   */
+  @ParameterizedTest
+  @MethodSource("definitions")
+  void newResourceHasAStatusThatIsOutdatedAndThatTheOperatorIgnores(ObjectNode crd)
+      throws ClassNotFoundException {
+    var placeholder = crd.at("/spec/versions/0/schema/openAPIV3Schema/properties/status/default");
+    var type =
+        Class.forName("dev.quorate.api.%sStatus".formatted(crd.at("/spec/names/kind").asText()));
+
+    assertThat(placeholder.path("observedGeneration").asLong()).isNegative();
+    assertThat(new ObjectMapper().convertValue(placeholder, type)).isNull();
   }
 
   /** Kustomize applies only the listed files. */

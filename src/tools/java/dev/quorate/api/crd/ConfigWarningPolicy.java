@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Generates the ValidatingAdmissionPolicy that warns about mistakes in {@code spec.config} that the
- * CRD accepts: unknown keys, and forbidden keys and invalid values that the operator will reject.
- * Rules that compare several keys, and the bounds of hexadecimal numbers, are left to the operator.
+ * Generates the ValidatingAdmissionPolicy that warns about mistakes that the CRD accepts: unknown
+ * keys in {@code spec.config}, forbidden keys and invalid values that the operator will reject, and
+ * the {@link OpenObjectRules}. The bounds of hexadecimal numbers are left to the operator.
  */
 final class ConfigWarningPolicy {
   private static final String POLICY =
@@ -55,7 +55,8 @@ final class ConfigWarningPolicy {
   private static final String VALUE = "object.spec.config[k]";
 
   private static final String TEXT = "string(" + VALUE + ")";
-  private static final String PREFIX = "The operator will reject this spec: spec.config.";
+  private static final String REJECTION = "The operator will reject this spec: ";
+  private static final String PREFIX = REJECTION + "spec.config.";
 
   private final ConfigKeys keys;
   private final ObjectNode policy = Serialization.unmarshal(POLICY, ObjectNode.class);
@@ -73,6 +74,7 @@ final class ConfigWarningPolicy {
     generator.warnAboutIntegers();
     generator.warnAboutOtherValues();
     generator.warnAboutUnknownKeys();
+    OpenObjectRules.all(keys).forEach(generator::warnUnless);
     return CrdYamlWriter.write(generator.policy) + BINDING;
   }
 
@@ -183,6 +185,16 @@ final class ConfigWarningPolicy {
     addValidation(
         "unknown",
         "'spec.config: unknown keys are not written to zoo.cfg: ' + variables.unknown.join(', ') + (variables.meant.size() == 0 ? '; check the spelling' : '; did you mean ' + variables.meant.join(', ') + '?')");
+  }
+
+  private void warnUnless(OpenObjectRules.Rule rule) {
+    String expression =
+        "!object.%s.hasValue() || [object.%s].all(self, %s)"
+            .formatted(rule.path().replace(".", ".?"), rule.path(), rule.expression());
+    validations
+        .addObject()
+        .put("expression", expression)
+        .put("message", REJECTION + rule.path() + ": " + rule.message());
   }
 
   private void warnAboutValues(

@@ -38,16 +38,18 @@ public final class QuorateCrdGenerator {
     FieldDescriptions.apply(schema);
     StringLengthLimits.apply(spec);
     UnquotedNumberSchema.apply(spec);
-    new MemorySchema(spec).apply();
     makeSchemaless(spec.at("/properties/pod/properties/affinity/properties/podAffinity"));
     makeSchemaless(spec.at("/properties/observers/properties/pod/properties/affinity"));
     makeSchemaless(spec.at("/properties/pod/properties/template"));
     makeSchemaless(spec.at("/properties/observers/properties/pod/properties/template"));
-    new PodTemplateSchema("spec.pod").apply(spec);
-    new PodTemplateSchema("spec.observers.pod").apply(spec);
+    makeSchemaless(spec.at("/properties/config"));
+    for (String pod : List.of("/properties/pod", "/properties/observers/properties/pod")) {
+      makeSchemaless(spec.at(pod + "/properties/resources/properties/limits"));
+      makeSchemaless(spec.at(pod + "/properties/resources/properties/requests"));
+    }
     removeCelRules(spec.at("/properties/observers/properties/pod"));
-    StatusListTypes.apply(status);
-    new VersionAndConfigRules(validationTables).apply(spec);
+    StatusSchema.applyToCluster(status);
+    new VersionSchema(validationTables.versions()).apply(spec);
     CrdKubectlSettings.applyToCluster(crd, version, schema);
     return crd;
   }
@@ -136,21 +138,21 @@ public final class QuorateCrdGenerator {
     ((ObjectNode) schema.at("/properties/spec")).put("description", "The desired state.");
     ((ObjectNode) schema.at("/properties/status"))
         .put("description", "The observed state. Only the operator writes it.");
-    StatusListTypes.applyToConditions((ObjectNode) schema.at("/properties/status"));
+    StatusSchema.applyToAnyKind((ObjectNode) schema.at("/properties/status"));
     CrdKubectlSettings.applyToSimpleKind(crd, version, columns, wideColumn);
     schema.putArray("required").add("spec");
     return crd;
   }
 
   /**
-   * Replaces a schema with an object that accepts any content. Pod templates declare types for only
-   * some fields. The observers' affinity would add a fifth to the size of the file, and {@code
-   * podAffinity}, which is rarely used, would add a third of that. The operator parses both with
-   * the Kubernetes types and rejects what it cannot parse.
+   * Replaces a schema with an object that accepts any content, which the operator validates.
+   * Terraform drops the undeclared fields of an object that declares some, and rejects a map whose
+   * values have different types, such as {@code config}. The pod template and the affinity rules
+   * are too large to declare.
    */
   private static void makeSchemaless(JsonNode field) {
     var schema = (ObjectNode) field;
-    schema.remove("properties");
+    schema.remove(List.of("properties", "additionalProperties"));
     schema.put("type", "object");
     schema.put("x-kubernetes-preserve-unknown-fields", true);
   }

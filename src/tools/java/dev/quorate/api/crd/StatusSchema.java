@@ -3,20 +3,22 @@ package dev.quorate.api.crd;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
- * Marks the lists in a CRD's status that server-side apply merges by key. All other lists are
- * replaced as a whole.
+ * Completes the schema of a status. It marks the lists that server-side apply merges by key; all
+ * other lists are replaced as a whole. It also gives a new resource a placeholder status, because
+ * Flux and Helm 4 count a resource without a status as ready.
  */
-final class StatusListTypes {
+final class StatusSchema {
   private static final String LIST_TYPE = "x-kubernetes-list-type";
 
-  private StatusListTypes() {}
+  private StatusSchema() {}
 
-  static void apply(ObjectNode status) {
-    applyToConditions(status);
+  static void applyToCluster(ObjectNode status) {
+    applyToAnyKind(status);
     mergeByKey(status, "members", "name");
   }
 
-  static void applyToConditions(ObjectNode status) {
+  static void applyToAnyKind(ObjectNode status) {
+    status.putObject("default").put("observedGeneration", -1);
     mergeByKey(status, "conditions", "type");
     ObjectNode condition = (ObjectNode) status.at("/properties/conditions/items/properties");
     ((ObjectNode) condition.path("lastTransitionTime")).put("format", "date-time");

@@ -2,8 +2,6 @@ package dev.quorate.api.crd;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.ensemble.validation.context.ConfigKeys;
-import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.ensemble.validation.context.VersionTable;
 import dev.quorate.ensemble.validation.context.VersionTable.ReleaseSeries;
 import dev.quorate.model.ZooKeeperVersion;
@@ -13,26 +11,22 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Adds CEL rules for {@code spec.version} and {@code spec.config} to the ZookeeperCluster CRD. They
- * are derived from the same tables of versions and zoo.cfg keys that the operator's validation
- * uses.
+ * Adds CEL rules for {@code spec.version} to the ZookeeperCluster CRD. They are derived from the
+ * same table of versions that the operator's validation uses.
  */
-final class VersionAndConfigRules {
+final class VersionSchema {
   private static final String VALIDATIONS = "x-kubernetes-validations";
   private static final String IS_RELEASE = "self.matches('^[0-9]{1,2}[.][0-9]{1,2}[.][0-9]{1,3}$')";
 
   private final VersionTable versions;
-  private final ConfigKeys keys;
 
-  VersionAndConfigRules(ValidationTables validationTables) {
-    versions = validationTables.versions();
-    keys = validationTables.configKeys();
+  VersionSchema(VersionTable versions) {
+    this.versions = versions;
   }
 
   void apply(ObjectNode spec) {
     ObjectNode version = (ObjectNode) spec.at("/properties/version");
     addVersionRules(version.withArray(VALIDATIONS));
-    new ConfigSchema(keys).apply((ObjectNode) spec.at("/properties/config"));
   }
 
   private void addVersionRules(ArrayNode rules) {
