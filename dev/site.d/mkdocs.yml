@@ -34,7 +34,7 @@ nav:
       - "Watch only some namespaces": docs/install/namespaces.md
       - "Air-gapped installation": docs/install/air-gapped.md
       - "OpenShift, IPv6, service meshes": docs/install/platforms.md
-      - "GitOps: Flux and Argo CD": docs/install/gitops.md
+      - "GitOps: Flux, Argo CD, Terraform": docs/install/gitops.md
       - "Verify a release": docs/install/verify-release.md
       - "Upgrade the operator": docs/install/upgrade.md
       - "Uninstall": docs/install/uninstall.md
@@ -121,6 +121,7 @@ nav:
       - docs/runbooks/LeaderFlapping.md
       - docs/runbooks/LongPauses.md
       - docs/runbooks/MemberMissing.md
+      - docs/runbooks/MemoryLimit.md
       - docs/runbooks/NameUnresolved.md
       - docs/runbooks/NoQuorum.md
       - docs/runbooks/NotInPeerList.md

@@ -19,6 +19,7 @@ clientService.annotations: {from: {a: b}, to: {a: c}}
 clientService.labels: {from: {a: b}, to: {c: d}}
 clientService.loadBalancerSourceRanges: {from: [10.0.0.0/8], to: ["2001:db8::/32"], given: {clientService: {type: LoadBalancer}}}
 clientService.externalTrafficPolicy: {from: Cluster, to: Local, given: {clientService: {type: LoadBalancer}}}
+clientService.trafficDistribution: {from: PreferClose, to: PreferSameNode}
 clientService.perMember.type: {from: NodePort, to: LoadBalancer, given: {clientService: {perMember: {host: "{member}.example.com"}}}}
 clientService.perMember.host: {from: "{member}.example.com", to: "{member}.example.org", given: {clientService: {perMember: {type: LoadBalancer}}, tls: {clients: Accepted}}}
 clientService.perMember.annotations: {from: {a: b}, to: {a: "{member}"}, given: {clientService: {perMember: {type: LoadBalancer}}}}
@@ -38,6 +39,12 @@ storage.data.size: {from: 10Gi, to: 20Gi}
 storage.data.storageClassName: {from: fast, to: slow}
 storage.data.maxSize: {from: 100Gi, to: 200Gi}
 storage.log.maxSize: {from: 10Gi, to: 20Gi, given: {storage: {log: {size: 1Gi}}}}
+storage.data.labels: {from: {team: a}, to: {team: b}}
+storage.data.annotations: {from: {backup: daily}, to: {backup: never}}
+storage.data.volumeAttributesClassName: {from: silver, to: gold}
+storage.log.labels: {from: {team: a}, to: {team: b}, given: {storage: {log: {size: 1Gi}}}}
+storage.log.annotations: {from: {backup: daily}, to: {backup: never}, given: {storage: {log: {size: 1Gi}}}}
+storage.log.volumeAttributesClassName: {from: silver, to: gold, given: {storage: {log: {size: 1Gi}}}}
 storage.log.size: {from: 1Gi, to: 2Gi}
 storage.log.storageClassName: {from: fast, to: slow, given: {storage: {log: {size: 1Gi}}}}
 storage.retention.whenDeleted: {from: Delete, to: Retain}

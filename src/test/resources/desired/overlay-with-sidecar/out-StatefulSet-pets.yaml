@@ -36,6 +36,7 @@ spec:
         zookeeper.quorate.dev/revision: "tqdtqkpfmd"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,logs"
         kubectl.kubernetes.io/default-container: "zookeeper"
+        zookeeper.quorate.dev/init-containers: "tune"
       labels:
         app.kubernetes.io/component: "server"
         app.kubernetes.io/managed-by: "quorate"

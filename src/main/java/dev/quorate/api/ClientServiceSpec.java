@@ -59,7 +59,31 @@ public record ClientServiceSpec(
                 + " preserves client IP addresses, but only nodes that run a member accept traffic."
                 + " Default: Cluster.")
         @Change(Cost.LIVE)
-        TrafficPolicy externalTrafficPolicy) {
+        TrafficPolicy externalTrafficPolicy,
+    @JsonPropertyDescription(
+            "Routes new connections of the client Service to a nearby member: PreferClose or"
+                + " PreferSameZone for the client's zone, or PreferSameNode. PreferClose requires"
+                + " Kubernetes 1.31, and the others 1.34. If unset, connections go to any member.")
+        @Change(Cost.LIVE)
+        TrafficDistribution trafficDistribution) {
+
+  /** Creates a spec that routes connections to any member. */
+  public ClientServiceSpec(
+      ServiceType type,
+      Map<String, String> annotations,
+      Map<String, String> labels,
+      List<String> loadBalancerSourceRanges,
+      PerMemberSpec perMember,
+      TrafficPolicy externalTrafficPolicy) {
+    this(
+        type,
+        annotations,
+        labels,
+        loadBalancerSourceRanges,
+        perMember,
+        externalTrafficPolicy,
+        null);
+  }
 
   /** Creates a spec with the default traffic policy. */
   public ClientServiceSpec(

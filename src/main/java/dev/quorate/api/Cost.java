@@ -15,6 +15,8 @@ public enum Cost {
   MEMBERSHIP_CHANGE("membership change", "adds or removes members, one at a time"),
   /** PVCs change; the members keep running. */
   VOLUME_CHANGE("volume expansion", "expands the volumes one at a time, while members run"),
+  /** The volume claim templates and the existing PVCs change; the members keep running. */
+  ALL_VOLUMES("live update", "updates the PVCs without a restart"),
   /** The volume claim templates change; existing PVCs do not. */
   NEW_VOLUMES("new PVCs only", "affects only new PVCs; replace a member to give it a new PVC"),
   /** All pods stop or start. */

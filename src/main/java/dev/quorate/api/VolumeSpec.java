@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import java.util.Map;
 
 /** The size and StorageClass of a volume that each member has. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -48,7 +49,26 @@ public record VolumeSpec(
                 + " allowVolumeExpansion. If unset, automatic expansion is disabled.")
         @Size(max = 20)
         @Change(Cost.NOTHING)
-        String maxSize) {
+        String maxSize,
+    @JsonPropertyDescription("Additional labels of the PVCs. Default: none.")
+        @Size(max = 50)
+        @Change(Cost.ALL_VOLUMES)
+        Map<String, String> labels,
+    @JsonPropertyDescription("Annotations of the PVCs. Default: none.")
+        @Size(max = 50)
+        @Change(Cost.ALL_VOLUMES)
+        Map<String, String> annotations,
+    @JsonPropertyDescription(
+            "VolumeAttributesClass of the PVCs, which sets their IOPS or throughput. Requires"
+                + " Kubernetes 1.34 and support by the CSI driver. If unset, existing PVCs keep their class.")
+        @Size(max = 253)
+        @Change(Cost.ALL_VOLUMES)
+        String volumeAttributesClassName) {
+
+  /** Creates a spec without labels, annotations and VolumeAttributesClass. */
+  public VolumeSpec(String size, String storageClassName, String maxSize) {
+    this(size, storageClassName, maxSize, null, null, null);
+  }
 
   /** Creates a spec without automatic expansion. */
   public VolumeSpec(String size, String storageClassName) {

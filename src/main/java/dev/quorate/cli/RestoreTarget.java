@@ -35,7 +35,7 @@ record RestoreTarget(ApiConnection apiConnection, ZookeeperCluster cluster) {
         podSpecs()
             .flatMap(pod -> pod.getContainers().stream())
             .flatMap(container -> container.getEnv().stream())
-            .filter(variable -> variable.getName().equals("ZK_SERVER_HEAP"))
+            .filter(variable -> variable.getName().equals(ResourceKeys.HEAP_VARIABLE))
             .map(EnvVar::getValue)
             .filter(value -> value != null && value.matches("\\d{1,9}"))
             .mapToInt(Integer::parseInt)

@@ -39,6 +39,18 @@ public final class Labels {
    */
   public static final String START_WAIT_TIME = GROUP + "/start-awaited";
 
+  /** Appended to the revision of a pod whose host aliases no longer reach the other members. */
+  public static final String STALE_ADDRESSES_SUFFIX = "-former-addresses";
+
+  /** Appended to the revision of a pod that was created from a manually edited StatefulSet. */
+  public static final String EDITED_SUFFIX = "-edited";
+
+  /** Pod annotation: the init containers that come from the pod template in the spec. */
+  public static final String INIT_CONTAINERS = GROUP + "/init-containers";
+
+  /** PVC annotation: the record of {@link PvcSettings}. */
+  public static final String PVC_SETTINGS = GROUP + "/settings";
+
   /** Pod annotation: the server's {@link TlsStage}; absent for plaintext. */
   public static final String TLS = GROUP + "/tls";
 

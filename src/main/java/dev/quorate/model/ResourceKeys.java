@@ -10,6 +10,9 @@ public final class ResourceKeys {
    */
   public static final String SERVER_CONTAINER = "zookeeper";
 
+  /** The environment variable with the size of the JVM heap in MiB. */
+  public static final String HEAP_VARIABLE = "ZK_SERVER_HEAP";
+
   /**
    * The init container that reports the contents of the volumes. Pods have it until the ensemble
    * has formed.

@@ -24,10 +24,14 @@ public sealed interface StorageSettings {
    *     StorageClass
    * @param maxSize the limit for automatic expansion; empty if automatic expansion is disabled
    */
-  record Volume(String size, Optional<String> storageClassName, Optional<String> maxSize) {
+  record Volume(
+      String size,
+      Optional<String> storageClassName,
+      Optional<String> maxSize,
+      PvcSettings settings) {
     /** Creates a volume without automatic expansion. */
     public Volume(String size, Optional<String> storageClassName) {
-      this(size, storageClassName, Optional.empty());
+      this(size, storageClassName, Optional.empty(), PvcSettings.NONE);
     }
   }
 

@@ -106,7 +106,8 @@ record SimStateCollector(
                     set.replicas(),
                     desired.voters().getSpec().getVolumeClaimTemplates(),
                     List.of(),
-                    Optional.of(TEMPLATES.get(SimState.tls(set.template())))))
+                    Optional.of(TEMPLATES.get(SimState.tls(set.template()))),
+                    List.of()))
             .map(set -> Map.of(Role.VOTER, set))
             .orElseGet(Map::of),
         superuser(),
@@ -199,6 +200,7 @@ record SimStateCollector(
         Optional.of(address(id)),
         new Placement(Optional.of("node"), Optional.empty()),
         OptionalDouble.empty(),
+        Optional.empty(),
         OptionalLong.empty(),
         runs
             ? new ContainerState.Running(true)
@@ -216,6 +218,7 @@ record SimStateCollector(
         SimState.tls(pod.template()),
         false,
         true,
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         AuthStage.NONE);

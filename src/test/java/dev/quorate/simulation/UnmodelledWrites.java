@@ -42,6 +42,11 @@ interface UnmodelledWrites extends ClusterWriter {
   }
 
   @Override
+  default WriteResult updatePvc(Action.UpdatePvc action) {
+    throw new AssertionError("the simulation has no PVC settings");
+  }
+
+  @Override
   default WriteResult expandPvc(Action.GrowClaim action) {
     throw new AssertionError("volumes keep their size here");
   }

@@ -98,6 +98,8 @@ public final class ObservedMemberBuilder {
   public String node;
   public Optional<String> zone = Optional.empty();
   public OptionalDouble cpuLimit = OptionalDouble.empty();
+  public Optional<PodFacts.Memory> memory = Optional.empty();
+  public Optional<String> injectedInitContainer = Optional.empty();
   public OptionalLong requestLimit = OptionalLong.empty();
 
   ObservedMemberBuilder(ResourceNames resourceNames, MemberId id) {
@@ -248,6 +250,7 @@ public final class ObservedMemberBuilder {
                 ip,
                 new Placement(Optional.of(node), zone),
                 cpuLimit,
+                memory,
                 requestLimit,
                 container,
                 runningSince,
@@ -264,6 +267,7 @@ public final class ObservedMemberBuilder {
                 rejectsPlaintext,
                 false,
                 podReadinessIssue,
+                injectedInitContainer,
                 problem,
                 auth))
         : Optional.empty();

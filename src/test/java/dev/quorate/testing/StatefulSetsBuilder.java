@@ -68,7 +68,7 @@ public final class StatefulSetsBuilder {
       Role role, int replicas, List<PersistentVolumeClaim> templates) {
     var identity =
         new StatefulSetFacts.ObjectVersion("uid-of-set-of-" + role.label() + "s", "200", false);
-    return new StatefulSetFacts(identity, replicas, templates, List.of(), pods);
+    return new StatefulSetFacts(identity, replicas, templates, List.of(), pods, List.of());
   }
 
   private static int highestVoter(Collection<ObservedMemberBuilder> members) {

@@ -6,6 +6,7 @@ import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.ensemble.state.VolumeFacts.Expansion;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.PvcSettings;
 import dev.quorate.model.Role;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -58,7 +59,8 @@ public final class VolumeStateBuilder {
             Optional.of("standard"),
             size,
             Optional.of(size),
-            Expansion.none()));
+            Expansion.none(),
+            PvcSettings.NONE));
   }
 
   /** Sets the requested size of the PVC and leaves its capacity unchanged. */
@@ -92,7 +94,8 @@ public final class VolumeStateBuilder {
                 Optional.of(storageClass),
                 v.requested(),
                 v.capacity(),
-                v.expansion()));
+                v.expansion(),
+                v.settings()));
   }
 
   /** Gives the StatefulSet the PVC templates that the given ensemble asks for. */
@@ -130,7 +133,8 @@ public final class VolumeStateBuilder {
         volume.storageClass(),
         requested,
         capacity,
-        expansion);
+        expansion,
+        volume.settings());
   }
 
   /** Marks the StatefulSet as being deleted. */

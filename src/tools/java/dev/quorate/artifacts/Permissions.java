@@ -122,7 +122,7 @@ public final class Permissions {
               "pods",
               "list watch create patch delete",
               "Create backup pods. Patch member pods to tell a new member whether it may start with an"
-                  + " empty database, and to make the kubelet retry a pod that is stuck starting. Delete pods that"
+                  + " empty database, to mark a pod as outdated, and to make the kubelet retry a pod that is stuck starting. Delete pods that"
                   + " have failed or stay stuck."),
           Permission.of(
               CORE,
@@ -141,7 +141,7 @@ public final class Permissions {
               CORE,
               "persistentvolumeclaims",
               "list watch patch delete",
-              "Expand PVCs, and record on each PVC the configuration in which its member is up to date."
+              "Expand and label PVCs, and record on each PVC the configuration in which its member is up to date."
                   + " Delete the PVCs of a member that you asked to replace, after the member has left the"
                   + " ensemble."),
           Permission.of(

@@ -148,7 +148,7 @@ record PreviousSettings(ZookeeperCluster cluster, Pod pod, Optional<ConfigMap> c
     if (field.equals(HEAP)) {
       return serverContainer().stream()
           .flatMap(server -> server.getEnv().stream())
-          .filter(variable -> variable.getName().equals("ZK_SERVER_HEAP"))
+          .filter(variable -> variable.getName().equals(ResourceKeys.HEAP_VARIABLE))
           .findFirst()
           .map(variable -> TextNode.valueOf(variable.getValue() + "Mi"));
     }

@@ -15,6 +15,8 @@ final class ActionDescription {
       case Action.CopyCredentials _ -> "copy the credentials for the members";
       case Action.AdvanceCaRotation _ -> "advance the CA rotation";
       case Action.AnnotatePvc a -> "annotate PVC " + a.pvc();
+      case Action.UpdatePvc u ->
+          "update the labels, annotations and VolumeAttributesClass of PVC " + u.pvc();
       case Action.SaveForRollback _ -> "save the previous StatefulSet and Services for a rollback";
       case Action.AdoptObject t ->
           "label %s %s as managed by the operator".formatted(t.kind(), t.name());

@@ -23,6 +23,8 @@ public interface ClusterWriter {
 
   WriteResult annotatePvc(Action.AnnotatePvc action);
 
+  WriteResult updatePvc(Action.UpdatePvc action);
+
   WriteResult saveForRollback(Action.SaveForRollback action);
 
   WriteResult adopt(Action.AdoptObject action);

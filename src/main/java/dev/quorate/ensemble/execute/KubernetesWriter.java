@@ -2,7 +2,8 @@ package dev.quorate.ensemble.execute;
 
 import dev.quorate.ensemble.desired.AuthSecrets;
 import dev.quorate.ensemble.desired.SuperuserSecret;
-import dev.quorate.ensemble.execute.apply.AdoptionLabelWriter;
+import dev.quorate.ensemble.execute.apply.ManualEditReverter;
+import dev.quorate.ensemble.execute.apply.ObjectAdopter;
 import dev.quorate.ensemble.execute.voters.RemainingVotersCheck;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.AdmissionRemedies;
@@ -30,6 +31,7 @@ import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.utils.ApiVersionUtil;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,11 +110,35 @@ final class KubernetesWriter implements ClusterWriter {
   @Override
   public WriteResult apply(Action.Apply action) {
     var object = action.desired();
-    var result = attempt(action, () -> applier.apply(object, live(object), client, matcher));
+    var result =
+        attempt(action, () -> applier.apply(object, withoutManualEdits(object), client, matcher));
     if (definesMembership(object) && !(result instanceof WriteResult.Failed)) {
       applied.add(object);
     }
     return result;
+  }
+
+  /** Returns the live object, after preparing the removal of what a person has added to it. */
+  private Optional<HasMetadata> withoutManualEdits(HasMetadata object) {
+    return live(object)
+        .map(current ->
+            current instanceof StatefulSet set && ManualEditReverter.isNeeded(set)
+                ? new ManualEditReverter(client, Labels.MANAGER)
+                    .takeOver(set, editedAt -> markPodsAsOutdated(set, editedAt))
+                : current);
+  }
+
+  /** An edit may be the reason why a newer pod is not ready. The planner replaces outdated pods. */
+  private void markPodsAsOutdated(StatefulSet set, Instant editedAt) {
+    String revision =
+        set.getSpec().getTemplate().getMetadata().getAnnotations().get(Labels.REVISION);
+    state.members().values().stream()
+        .filter(member ->
+            ensemble.names().statefulSet(member.id().role()).equals(set.getMetadata().getName()))
+        .flatMap(member -> member.pod().stream())
+        .filter(pod -> pod.readySince().isEmpty() && !pod.createdAt().isBefore(editedAt))
+        .forEach(pod ->
+            annotatePod(pod.name(), pod.uid(), Labels.REVISION, revision + Labels.EDITED_SUFFIX));
   }
 
   private boolean definesMembership(HasMetadata object) {
@@ -167,6 +193,11 @@ final class KubernetesWriter implements ClusterWriter {
   }
 
   @Override
+  public WriteResult updatePvc(Action.UpdatePvc action) {
+    return attempt(action, () -> new VolumeWriter(client, namespace()).update(action));
+  }
+
+  @Override
   public WriteResult saveForRollback(Action.SaveForRollback action) {
     return attempt(
         action, () -> new RollbackSecretWriter(client, ensemble).save(action.statefulSetUid()));
@@ -174,7 +205,7 @@ final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public WriteResult adopt(Action.AdoptObject action) {
-    return attempt(action, () -> new AdoptionLabelWriter(client, namespace()).adopt(action));
+    return attempt(action, () -> new ObjectAdopter(client, ensemble).adopt(action));
   }
 
   /**

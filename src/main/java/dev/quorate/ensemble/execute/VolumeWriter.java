@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.WriteResult;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.runtime.write.ApiRejection;
+import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -15,14 +16,15 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Writes the annotations and the size of the members' PVCs. It also deletes a StatefulSet without
- * its pods, which is needed to change a PVC template.
+ * Writes the metadata and the size of the members' PVCs. It also deletes a StatefulSet without its
+ * pods, which is needed to change a PVC template.
  */
 record VolumeWriter(KubernetesClient client, String namespace) {
   private static final int UNPROCESSABLE = 422;
@@ -80,6 +82,37 @@ record VolumeWriter(KubernetesClient client, String namespace) {
             PatchContext.of(PatchType.JSON_MERGE),
             "{\"metadata\":{\"resourceVersion\":\"%s\",\"annotations\":{%s}}}"
                 .formatted(pvc.getMetadata().getResourceVersion(), nullEntries));
+  }
+
+  /**
+   * Uses a patch, because an apply cannot remove what a PVC has got from its template. Kubernetes
+   * does not remove a VolumeAttributesClass from a volume.
+   */
+  WriteResult update(Action.UpdatePvc action) {
+    var metadata =
+        Map.of(
+            "uid", action.uid(),
+            "labels", changes(action.from().labels(), action.to().labels()),
+            "annotations",
+                changes(
+                    action.from().annotationsWithRecord(), action.to().annotationsWithRecord()));
+    var spec = action.to().attributesClass().map(name -> Map.of("volumeAttributesClassName", name));
+    new ObjectWriter(client)
+        .mergePatch(
+            new PersistentVolumeClaimBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace)
+                .withName(action.pvc())
+                .endMetadata()
+                .build(),
+            Map.of("metadata", metadata, "spec", spec.orElse(Map.of())));
+    return WriteResult.changed();
+  }
+
+  private static Map<String, String> changes(Map<String, String> from, Map<String, String> to) {
+    var changes = new TreeMap<>(to);
+    from.keySet().forEach(key -> changes.putIfAbsent(key, null));
+    return changes;
   }
 
   /**

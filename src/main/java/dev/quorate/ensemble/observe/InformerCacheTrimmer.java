@@ -1,7 +1,10 @@
 package dev.quorate.ensemble.observe;
 
 import dev.quorate.model.AdminServerAddress;
+import dev.quorate.model.FieldSets;
 import dev.quorate.model.Labels;
+import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RestartMarkers;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.FieldsV1;
@@ -12,6 +15,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.lang.ref.WeakReference;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -21,7 +25,7 @@ import java.util.WeakHashMap;
 /**
  * Reduces the memory use of the informer caches by removing the fields that reconciliation does not
  * read. Most of an object's size is its {@code managedFields}, of which only the operator's own
- * entry is ever compared.
+ * entry and the edits of a StatefulSet are ever compared.
  */
 public final class InformerCacheTrimmer {
   /**
@@ -38,7 +42,7 @@ public final class InformerCacheTrimmer {
         object instanceof Secret
             ? meta.getManagedFields().stream().map(InformerCacheTrimmer::keepOnlyTime).toList()
             : meta.getManagedFields().stream()
-                .filter(InformerCacheTrimmer::isOperatorEntry)
+                .filter(entry -> isOperatorEntry(entry) || isStatefulSetEdit(object, entry))
                 .map(this::compact)
                 .toList());
     if (object instanceof Pod pod && pod.getSpec() != null) {
@@ -49,6 +53,10 @@ public final class InformerCacheTrimmer {
 
   private static boolean isOperatorEntry(ManagedFieldsEntry entry) {
     return Labels.MANAGER.equals(entry.getManager()) && entry.getSubresource() == null;
+  }
+
+  private static boolean isStatefulSetEdit(HasMetadata object, ManagedFieldsEntry entry) {
+    return object instanceof StatefulSet && FieldSets.of(entry).containsKey("f:spec");
   }
 
   /**
@@ -99,7 +107,6 @@ public final class InformerCacheTrimmer {
         .withVolumes(spec.getVolumes().stream().filter(v -> v.getConfigMap() != null).toList())
         .withInitContainers(
             spec.getInitContainers().stream()
-                .filter(PodReadinessIssueFinder::isSidecar)
                 .map(c ->
                     new ContainerBuilder()
                         .withName(c.getName())
@@ -122,9 +129,11 @@ public final class InformerCacheTrimmer {
                 container.getEnv().stream()
                     .filter(variable ->
                         PodReader.juteMaxBuffer(variable).isPresent()
+                            || ResourceKeys.HEAP_VARIABLE.equals(variable.getName())
+                            || RestartMarkers.isMarker(variable)
                             || AdminServerAddress.isLoopbackVariable(variable))
                     .toList());
-    return PodReader.cpuLimit(container).isEmpty()
+    return container.getResources() == null || container.getResources().getLimits().isEmpty()
         ? kept.build()
         : kept.withNewResources()
             .withLimits(container.getResources().getLimits())

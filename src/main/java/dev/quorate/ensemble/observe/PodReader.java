@@ -19,8 +19,11 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Locale;
@@ -33,12 +36,6 @@ import java.util.stream.Stream;
 
 /** Converts a member's Kubernetes pod to {@link PodFacts}. */
 final class PodReader {
-  /**
-   * Appended to the revision of a pod whose host aliases are stale, so that the pod counts as
-   * outdated. Such a pod can no longer reach the other members.
-   */
-  private static final String STALE_ADDRESSES_SUFFIX = "-former-addresses";
-
   private static final String ZONE = "topology.kubernetes.io/zone";
 
   private static final Pattern JUTE_MAX_BUFFER =
@@ -73,11 +70,12 @@ final class PodReader {
         meta.getDeletionTimestamp() != null,
         annotation(pod, Labels.REVISION)
             .map(revision ->
-                hostAliases.areStaleOn(pod) ? revision + STALE_ADDRESSES_SUFFIX : revision),
+                hostAliases.areStaleOn(pod) ? revision + Labels.STALE_ADDRESSES_SUFFIX : revision),
         configMap(pod),
         Optional.ofNullable(pod.getStatus()).map(s -> s.getPodIP()).filter(ip -> !ip.isEmpty()),
         placement(pod),
         cpuLimit(pod),
+        serverContainer(pod).findFirst().flatMap(PodReader::memory),
         juteMaxBuffer(pod),
         container.map(c -> serverState(pod, c)).orElseGet(ContainerState.NotReported::new),
         container.flatMap(PodReader::runningSince),
@@ -94,6 +92,7 @@ final class PodReader {
         annotation(pod, Labels.PLAINTEXT).filter(Labels.REFUSED::equals).isPresent(),
         AdminServerAddress.isLoopback(pod.getSpec()),
         PodReadinessIssueFinder.find(pod),
+        InjectedInitContainer.findUnfinished(pod, statefulSet),
         problem(pod),
         AuthStage.of(NullSafe.annotations(meta)));
   }
@@ -161,13 +160,28 @@ final class PodReader {
         .filter(c -> ResourceKeys.SERVER_CONTAINER.equals(c.getName()));
   }
 
-  static OptionalDouble cpuLimit(Container container) {
-    return Optional.ofNullable(container.getResources()).stream()
-        .flatMap(r -> Optional.ofNullable(r.getLimits()).stream())
-        .flatMap(limits -> Optional.ofNullable(limits.get("cpu")).stream())
-        .mapToDouble(limit -> limit.getNumericalAmount().doubleValue())
-        .filter(cores -> cores > 0)
-        .findFirst();
+  private static OptionalDouble cpuLimit(Container container) {
+    return limit(container, "cpu").stream().mapToDouble(BigDecimal::doubleValue).findFirst();
+  }
+
+  private static Optional<PodFacts.Memory> memory(Container container) {
+    var heap =
+        container.getEnv().stream()
+            .filter(variable -> ResourceKeys.HEAP_VARIABLE.equals(variable.getName()))
+            .flatMap(variable -> Stream.ofNullable(variable.getValue()))
+            .filter(value -> value.matches("[0-9]{1,9}"))
+            .map(Long::parseLong)
+            .findFirst();
+    return limit(container, "memory")
+        .flatMap(limit -> heap.map(size -> new PodFacts.Memory(size, limit.longValue() >> 20)));
+  }
+
+  private static Optional<BigDecimal> limit(Container container, String resource) {
+    return Optional.ofNullable(container.getResources())
+        .map(ResourceRequirements::getLimits)
+        .map(limits -> limits.get(resource))
+        .map(Quantity::getNumericalAmount)
+        .filter(amount -> amount.signum() > 0);
   }
 
   private static Optional<ContainerStatus> serverContainerStatus(Pod pod) {

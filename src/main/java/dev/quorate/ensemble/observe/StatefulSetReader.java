@@ -3,9 +3,11 @@ package dev.quorate.ensemble.observe;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.VolumeFacts;
+import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
+import dev.quorate.model.StatefulSetEdit;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -23,9 +25,17 @@ final class StatefulSetReader {
     Map<Role, StatefulSetFacts> sets = new EnumMap<>(Role.class);
     for (var role : Role.values()) {
       live.get(StatefulSet.class, resourceNames.statefulSet(role))
+          .filter(set -> belongsToEnsemble(set, role, resourceNames))
           .ifPresent(set -> sets.put(role, toFacts(set, role, resourceNames, live)));
     }
     return sets;
+  }
+
+  /** Only the voters' StatefulSet can be adopted, and it has no label until then. */
+  private static boolean belongsToEnsemble(
+      StatefulSet set, Role role, ResourceNames resourceNames) {
+    String cluster = NullSafe.labels(set.getMetadata()).get(Labels.CLUSTER);
+    return cluster == null ? role == Role.VOTER : cluster.equals(resourceNames.cluster());
   }
 
   private static StatefulSetFacts toFacts(
@@ -40,7 +50,8 @@ final class StatefulSetReader {
         resourceNames.serverIdMapping().idsOfOrdinalRange(role, 0, replicas).stream()
             .flatMap(member -> readVolumes(set, member, resourceNames, live))
             .toList(),
-        Optional.ofNullable(set.getSpec().getTemplate()).map(pod -> readTemplate(pod, live)));
+        Optional.ofNullable(set.getSpec().getTemplate()).map(pod -> readTemplate(pod, live)),
+        StatefulSetEdit.findAll(set));
   }
 
   /** The replica count of a StatefulSet, which defaults to 1. */

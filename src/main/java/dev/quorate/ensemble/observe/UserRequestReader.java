@@ -2,6 +2,7 @@ package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.Labels;
+import dev.quorate.model.RestartMarkers;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -40,18 +41,14 @@ final class UserRequestReader {
                     .isPresent()
                 && !NO.equals(podAnnotations.get(Labels.REPLACE))),
         isRequested(Labels.RESTART, podAnnotations, templateAnnotations)
-            || predatesRolloutRestart(podAnnotations, templateAnnotations));
+            || statefulSet
+                .map(set -> set.getSpec().getTemplate())
+                .filter(template -> RestartMarkers.isRestartRequested(template, pod))
+                .isPresent());
   }
 
   private static boolean isRequested(
       String key, Map<String, String> podAnnotations, Map<String, String> templateAnnotations) {
     return YES.equals(podAnnotations.get(key)) && !YES.equals(templateAnnotations.get(key));
-  }
-
-  /** Whether a restart of the StatefulSet was requested after the pod was created. */
-  private static boolean predatesRolloutRestart(
-      Map<String, String> podAnnotations, Map<String, String> templateAnnotations) {
-    String restartedAt = templateAnnotations.get(Labels.RESTARTED_AT);
-    return restartedAt != null && !restartedAt.equals(podAnnotations.get(Labels.RESTARTED_AT));
   }
 }

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.observe;
 import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.ensemble.state.VolumeFacts.Expansion;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.PvcSettings;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimCondition;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatus;
@@ -36,7 +37,8 @@ final class VolumeReader {
         Optional.ofNullable(pvc.getSpec().getStorageClassName()),
         pvc.getSpec().getResources().getRequests().get(STORAGE),
         status.map(PersistentVolumeClaimStatus::getCapacity).map(VolumeReader::size),
-        status.map(VolumeReader::readExpansion).orElseGet(Expansion::none));
+        status.map(VolumeReader::readExpansion).orElseGet(Expansion::none),
+        PvcSettings.of(pvc));
   }
 
   private static Quantity size(Map<String, Quantity> capacity) {

@@ -5,6 +5,7 @@ import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.MembershipChange;
+import dev.quorate.model.PvcSettings;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -76,11 +77,15 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
   /** Writes the operator's annotations to a member's PVC. */
   record AnnotatePvc(String pvc, String uid, Map<String, String> annotations) implements Harmless {}
 
+  /** Changes the labels, annotations and VolumeAttributesClass that a PVC has from the spec. */
+  record UpdatePvc(String pvc, String uid, PvcSettings from, PvcSettings to) implements Harmless {}
+
   /** Saves the objects that an adoption is about to change, for a rollback. */
   record SaveForRollback(String statefulSetUid) implements Harmless {}
 
   /**
-   * Labels a pod or PVC of a previous operator as managed by this operator.
+   * Labels a pod or PVC of a previous operator as managed by this operator, or gives a Secret or
+   * ConfigMap of this ensemble its owner back.
    *
    * @param obsoleteLabels the labels to remove
    */

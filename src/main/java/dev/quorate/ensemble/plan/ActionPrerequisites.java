@@ -49,7 +49,11 @@ public record ActionPrerequisites(
   /** These actions do not start a pod, change the membership or admit clients. */
   private static boolean isIndependent(Action action) {
     return switch (action) {
-      case Action.GrowClaim _, Action.AutoExpandPvc _, Action.AnnotatePvc _, Action.RetryStart _ ->
+      case Action.GrowClaim _,
+          Action.AutoExpandPvc _,
+          Action.AnnotatePvc _,
+          Action.UpdatePvc _,
+          Action.RetryStart _ ->
           true;
       case Action.Apply(var object) ->
           object instanceof PodDisruptionBudget || object instanceof NetworkPolicy;

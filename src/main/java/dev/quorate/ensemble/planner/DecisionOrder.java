@@ -48,6 +48,7 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -193,6 +194,11 @@ final class DecisionOrder {
     objects.removeAll(desired.voterServices());
     if (AdoptionPlanner.isPending(input.ensemble(), input.state())) {
       objects.remove(desired.voters());
+    }
+    if (desired.observers().isEmpty() && input.ensemble().observers().replicas() > 0) {
+      // The observers are rendered only after the first quorum, but their name must be free.
+      String name = input.ensemble().names().observersStatefulSet();
+      objects.add(new StatefulSetBuilder().withNewMetadata().withName(name).endMetadata().build());
     }
     if (input.ensemble().tls().isPresent()) {
       objects.addAll(CertificateSecrets.emptySecrets(input.ensemble()));

@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -54,6 +55,12 @@ final class RoutineActions {
         .filter(object -> !(object instanceof NetworkPolicy) || !hasUnmanagedServers(input))
         .map(object -> keepClaimTemplates(input, object))
         .map(Action.Apply::new)
+        .forEach(actions::add);
+    ownerlessObjects(input).forEach(actions::add);
+    PvcTemplates.all(input)
+        .flatMap(templates ->
+            templates.updatesOf(
+                input.state().statefulSet(templates.role()).orElseThrow().volumes()))
         .forEach(actions::add);
     RestorePreflight.actions(input).forEach(actions::add);
     // The answer precedes the optional objects, so that a rejection of those cannot delay it.
@@ -94,6 +101,36 @@ final class RoutineActions {
       actions.add(new Action.CopyCredentials());
     }
     return actions;
+  }
+
+  /**
+   * Adopts the objects that the operator does not apply in every reconciliation. They have no owner
+   * after {@code kubectl delete --cascade=orphan} or a restore, and would outlive the ensemble.
+   */
+  private static Stream<Action> ownerlessObjects(PlanInput input) {
+    var names = input.ensemble().names();
+    var secrets =
+        Set.of(
+            names.superuserSecret(),
+            names.caSecret(),
+            names.tlsSecret(),
+            names.clientTlsSecret(),
+            names.saslUsersSecret(),
+            names.credentialsSecret(),
+            names.rollbackSecret());
+    String currentConfig = input.desired().configuration().getMetadata().getName();
+    return input.state().objects().stream()
+        .filter(o -> o.managed() && o.controllerUid().isEmpty() && !o.terminating())
+        .filter(o ->
+            o.kind().equals("Secret")
+                ? secrets.contains(o.name())
+                : isRevisionConfigMap(input, o) && !o.name().equals(currentConfig))
+        .map(o -> new Action.AdoptObject(o.kind(), o.name(), o.uid(), Map.of(), Set.of()));
+  }
+
+  private static boolean isRevisionConfigMap(PlanInput input, LiveObject object) {
+    return object.kind().equals("ConfigMap")
+        && object.name().startsWith(input.ensemble().names().revisionConfigMapPrefix());
   }
 
   /** A NetworkPolicy would cut unmanaged servers off from the ensemble. */
@@ -186,7 +223,6 @@ final class RoutineActions {
 
   /** Deletes the configuration ConfigMaps that neither the pod template nor any pod refers to. */
   private static Stream<Action> pruneConfigMaps(PlanInput input) {
-    var resourceNames = input.ensemble().names();
     Set<String> used =
         input
             .state()
@@ -199,9 +235,7 @@ final class RoutineActions {
             .map(o -> o.getMetadata().getName())
             .collect(Collectors.toSet());
     return input.state().objects().stream()
-        .filter(o ->
-            o.kind().equals("ConfigMap")
-                && o.name().startsWith(resourceNames.revisionConfigMapPrefix()))
+        .filter(o -> isRevisionConfigMap(input, o))
         .filter(o ->
             isOwnedByCluster(input, o) && !used.contains(o.name()) && !desired.contains(o.name()))
         .map(o -> new Action.Prune(o.kind(), o.name(), o.uid()));

@@ -8,12 +8,16 @@ import dev.quorate.ensemble.validation.context.SpecWarning;
 import dev.quorate.model.ClientServiceSettings;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberMount;
+import dev.quorate.model.PvcSettings;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Role;
+import dev.quorate.model.StatefulSetEdit;
 import dev.quorate.model.TlsSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -22,9 +26,9 @@ import java.util.stream.Stream;
 
 /**
  * Computes the spec warnings that depend on the live pods, PVCs and certificate of an ensemble,
- * which validation of the spec alone cannot produce. They cover local volumes that a node
- * autoscaler could delete, external host names that the certificate lacks, and a missing load
- * balancer readiness gate.
+ * which validation of the spec alone cannot produce. They cover additions to the StatefulSets, PVCs
+ * without their VolumeAttributesClass, local volumes that a node autoscaler could delete, external
+ * host names that the certificate lacks, and a missing load balancer readiness gate.
  *
  * @param objects looks up a cached object by kind and name
  */
@@ -50,11 +54,49 @@ record LiveStateWarnings(
   List<SpecWarning> all() {
     var volumes = new LocalVolumeWarnings(ensemble, pvcs());
     return Stream.of(
+            additionsByControllers(Role.VOTER),
+            additionsByControllers(Role.OBSERVER),
+            ignoredAttributesClass(),
             ensemble.stopped() ? volumes.forStoppedEnsemble() : volumes.forRunningEnsemble(pods()),
             hostsMissingFromCertificate(),
             missingReadinessGate())
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /** The operator removes a person's additions, but a controller would add them again. */
+  private Optional<SpecWarning> additionsByControllers(Role role) {
+    String name = ensemble.names().statefulSet(role);
+    String additions =
+        objects.apply("StatefulSet", name).stream()
+            .flatMap(set -> StatefulSetEdit.findAll((StatefulSet) set).stream())
+            .filter(edit -> !edit.isManual() && !edit.additions().isEmpty())
+            .map(edit -> "%s has added %s".formatted(edit.manager(), edit.describeAdditions()))
+            .collect(Collectors.joining(", and "));
+    return specWarning(
+        additions,
+        role == Role.VOTER ? "spec.pod" : "spec.observers.pod",
+        ("StatefulSet %1$s differs from the spec, and members get the difference at their next restart: %2$s."
+                + " Set it in the spec instead, or stop that program and remove it with kubectl edit statefulset %1$s -n %3$s")
+            .formatted(name, additions, ensemble.names().namespace()));
+  }
+
+  private Optional<SpecWarning> ignoredAttributesClass() {
+    String differing =
+        pvcs().stream()
+            .filter(pvc ->
+                PvcSettings.of(pvc)
+                    .attributesClass()
+                    .filter(name -> !name.equals(pvc.getSpec().getVolumeAttributesClassName()))
+                    .isPresent())
+            .map(pvc -> pvc.getMetadata().getName())
+            .collect(Collectors.joining(", "));
+    return specWarning(
+        differing,
+        "spec.storage",
+        ("the volumeAttributesClassName in the spec is not set on PVC %s. Kubernetes before 1.34 drops the"
+                + " field unless its feature gate is enabled; remove it from the spec, or set it on the PVC")
+            .formatted(differing));
   }
 
   private List<Pod> pods() {

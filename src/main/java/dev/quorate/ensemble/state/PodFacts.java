@@ -21,6 +21,7 @@ import java.util.OptionalLong;
  *     from; empty if its annotation was removed
  * @param configMap name of the configuration ConfigMap that the pod mounts
  * @param cpuLimit CPU limit of the ZooKeeper container in cores; empty if there is none
+ * @param memory empty if the ZooKeeper container has no memory limit
  * @param juteMaxBuffer the {@code jute.maxbuffer} that the server is started with; empty for
  *     ZooKeeper's default
  * @param ready whether the ZooKeeper container passes its readiness probe; the pod as a whole may
@@ -43,6 +44,7 @@ import java.util.OptionalLong;
  * @param adminOnLoopback whether the AdminServer listens only on the loopback interface
  * @param readinessIssue what the pod is waiting for, or last waited for, other than the ZooKeeper
  *     container
+ * @param injectedInitContainer an unfinished init container that is not from the pod template
  * @param problem why the pod cannot run, for example {@code Unschedulable: 0/3 nodes…}
  * @param auth the SASL stage of the server, and what it does with the credentials of adopted
  *     servers
@@ -61,6 +63,7 @@ public record PodFacts(
     Optional<String> ip,
     Placement placement,
     OptionalDouble cpuLimit,
+    Optional<Memory> memory,
     OptionalLong juteMaxBuffer,
     ContainerState container,
     Optional<Instant> runningSince,
@@ -77,6 +80,7 @@ public record PodFacts(
     boolean rejectsPlaintext,
     boolean adminOnLoopback,
     Optional<PodReadinessIssue> readinessIssue,
+    Optional<String> injectedInitContainer,
     Optional<String> problem,
     AuthStage auth) {
 
@@ -90,6 +94,9 @@ public record PodFacts(
   public record Placement(Optional<String> node, Optional<String> zone) {
     public static final Placement UNKNOWN = new Placement(Optional.empty(), Optional.empty());
   }
+
+  /** The JVM heap and the memory limit that the pod has now, which may differ from the spec. */
+  public record Memory(long heapMebibytes, long limitMebibytes) {}
 
   /**
    * The handshake between the operator and a member that may have to start with an empty database.

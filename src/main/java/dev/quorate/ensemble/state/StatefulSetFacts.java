@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.state;
 
+import dev.quorate.model.StatefulSetEdit;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;
 import java.util.Optional;
@@ -10,13 +11,15 @@ import java.util.Optional;
  * @param claimTemplates the volume claim templates, which cannot be changed in place
  * @param volumes the existing PVCs of its members
  * @param template the pod template; empty for a StatefulSet that is only simulated
+ * @param edits what others have written to its spec
  */
 public record StatefulSetFacts(
     ObjectVersion version,
     int replicas,
     List<PersistentVolumeClaim> claimTemplates,
     List<VolumeFacts> volumes,
-    Optional<ObservedPodTemplate> template) {
+    Optional<ObservedPodTemplate> template,
+    List<StatefulSetEdit> edits) {
   public StatefulSetFacts {
     claimTemplates = List.copyOf(claimTemplates);
     volumes = List.copyOf(volumes);
@@ -28,7 +31,7 @@ public record StatefulSetFacts(
       int replicas,
       List<PersistentVolumeClaim> claimTemplates,
       List<VolumeFacts> volumes) {
-    this(objectVersion, replicas, claimTemplates, volumes, Optional.empty());
+    this(objectVersion, replicas, claimTemplates, volumes, Optional.empty(), List.of());
   }
 
   /**

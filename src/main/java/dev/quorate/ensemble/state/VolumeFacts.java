@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.state;
 
 import dev.quorate.model.MemberId;
+import dev.quorate.model.PvcSettings;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Instant;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param storageClass empty if the PVC names none
  * @param requested the storage request of the PVC
  * @param capacity the actual capacity; empty while the PVC is not bound
+ * @param settings the labels, annotations and VolumeAttributesClass that come from the spec
  */
 public record VolumeFacts(
     MemberId member,
@@ -22,7 +24,8 @@ public record VolumeFacts(
     Optional<String> storageClass,
     Quantity requested,
     Optional<Quantity> capacity,
-    Expansion expansion) {
+    Expansion expansion,
+    PvcSettings settings) {
 
   /**
    * What Kubernetes reports about a volume expansion in progress.

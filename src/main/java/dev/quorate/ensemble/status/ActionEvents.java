@@ -2,10 +2,14 @@ package dev.quorate.ensemble.status;
 
 import dev.quorate.api.Condition;
 import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Role;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +23,8 @@ import java.util.stream.Stream;
 final class ActionEvents {
   private ActionEvents() {}
 
-  static Stream<ClusterEvent> of(StatusView before, StatusView after, List<Action> done) {
+  static Stream<ClusterEvent> of(
+      StatusView before, StatusView after, ObservedState observed, List<Action> done) {
     boolean steadyState =
         before.isTrue(ConditionType.READY)
             && after.isTrue(ConditionType.READY)
@@ -27,9 +32,46 @@ final class ActionEvents {
             && conditionMessages(before).equals(conditionMessages(after));
     return done.stream()
         .flatMap(action ->
-            action instanceof Action.CreateSuperuser
-                ? superuserRecreatedEvent(before.formed().isPresent() && !isAdopting(before))
-                : of(action, steadyState));
+            switch (action) {
+              case Action.CreateSuperuser _ ->
+                  superuserRecreatedEvent(before.formed().isPresent() && !isAdopting(before));
+              case Action.Apply(StatefulSet set) when !revertedEdits(set, observed).isEmpty() ->
+                  revertedEdits(set, observed).stream();
+              default -> of(action, steadyState);
+            });
+  }
+
+  /** These are reported in any state, because the edit itself may have ended the steady state. */
+  private static List<ClusterEvent> revertedEdits(StatefulSet set, ObservedState observed) {
+    String name = set.getMetadata().getName();
+    var role =
+        Role.OBSERVER.label().equals(set.getSpec().getSelector().getMatchLabels().get(Labels.ROLE))
+            ? Role.OBSERVER
+            : Role.VOTER;
+    List<String> messages = new ArrayList<>();
+    observed
+        .statefulSet(role)
+        .ifPresent(live -> {
+          for (var edit : live.edits()) {
+            if (edit.scaled()) {
+              messages.add(
+                  "%s scaled StatefulSet %s to %d; the operator restores the replica count. To scale the ensemble, set %s"
+                      .formatted(
+                          edit.manager(),
+                          name,
+                          live.replicas(),
+                          role == Role.VOTER ? "spec.replicas" : "spec.observers.replicas"));
+            }
+            if (edit.isManual() && !edit.additions().isEmpty()) {
+              messages.add(
+                  "The operator removed what %s had added to StatefulSet %s. To keep it, set it in spec.pod: %s"
+                      .formatted(edit.manager(), name, edit.describeAdditions()));
+            }
+          }
+        });
+    return messages.stream()
+        .map(message -> ClusterEvent.of(Reason.OBJECT_REPAIRED, message))
+        .toList();
   }
 
   /**
@@ -119,6 +161,7 @@ final class ActionEvents {
           Action.CreateCertificates _,
           Action.CopyCredentials _,
           Action.AnnotatePvc _,
+          Action.UpdatePvc _,
           Action.SaveForRollback _,
           Action.AdoptObject _,
           Action.AnswerBootstrap _,

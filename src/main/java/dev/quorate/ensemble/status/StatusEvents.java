@@ -51,7 +51,7 @@ public final class StatusEvents {
     var before = StatusView.of(previous);
     var after = StatusView.of(current);
     return Stream.of(
-            ActionEvents.of(before, after, done),
+            ActionEvents.of(before, after, observed, done),
             SpecEvents.of(before, after),
             CanaryEvents.of(before, after),
             PlanEvents.of(before, after),

@@ -47,10 +47,18 @@ record ClientServiceMapper(
           .idsOfOrdinalRange(Role.VOTER, 0, voters)
           .forEach(id -> external.put(id, externalService(id)));
     }
-    return new ClientServiceSettings(
-        service(spec.type(), SpecValues.sortedMapOrEmpty(spec.annotations())),
-        external,
-        adoptedPorts());
+    var shared = service(spec.type(), SpecValues.sortedMapOrEmpty(spec.annotations()));
+    shared.getSpec().setTrafficDistribution(trafficDistribution());
+    return new ClientServiceSettings(shared, external, adoptedPorts());
+  }
+
+  private String trafficDistribution() {
+    return switch (spec.trafficDistribution()) {
+      case null -> null;
+      case PREFER_CLOSE -> "PreferClose";
+      case PREFER_SAME_ZONE -> "PreferSameZone";
+      case PREFER_SAME_NODE -> "PreferSameNode";
+    };
   }
 
   private Map<String, Integer> adoptedPorts() {

@@ -33,6 +33,7 @@ import dev.quorate.model.NetworkAccess;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.PodSecurityDefaults;
 import dev.quorate.model.PodSettings;
+import dev.quorate.model.PvcSettings;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.RestoreSource;
 import dev.quorate.model.Role;
@@ -223,7 +224,11 @@ final class EnsembleMapper {
     return new StorageSettings.Volume(
         spec.size(),
         Optional.ofNullable(spec.storageClassName()),
-        Optional.ofNullable(spec.maxSize()));
+        Optional.ofNullable(spec.maxSize()),
+        new PvcSettings(
+            SpecValues.sortedMapOrEmpty(spec.labels()),
+            SpecValues.sortedMapOrEmpty(spec.annotations()),
+            Optional.ofNullable(spec.volumeAttributesClassName()).filter(name -> !name.isEmpty())));
   }
 
   private static StorageSettings.ReclaimPolicy reclaimPolicy(RetentionPolicy policy) {

@@ -120,6 +120,7 @@ public final class EnsembleValidator {
           StorageRules::checkVolumeSizes,
           StorageRules::checkMaxSizes,
           StorageRules::checkStorageClassNames,
+          StorageRules::checkPvcSettings,
           TlsRules::checkCertificateSource,
           TlsRules::checkCaRenewalAnnotation,
           TlsRules::checkClientsModePresent,

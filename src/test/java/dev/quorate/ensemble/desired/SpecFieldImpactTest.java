@@ -55,7 +55,8 @@ class SpecFieldImpactTest {
   }
 
   static Stream<FieldCase> volumeFields() {
-    return Stream.of(Cost.VOLUME_CHANGE, Cost.NEW_VOLUMES).flatMap(FieldCases::of);
+    return Stream.of(Cost.VOLUME_CHANGE, Cost.ALL_VOLUMES, Cost.NEW_VOLUMES)
+        .flatMap(FieldCases::of);
   }
 
   @ParameterizedTest

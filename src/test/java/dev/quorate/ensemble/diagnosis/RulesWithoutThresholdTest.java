@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.diagnosis.rule.Evaluation;
 import dev.quorate.ensemble.diagnosis.rule.Severity;
 import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
+import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.PerformanceProbeResult;
@@ -311,6 +312,19 @@ class RulesWithoutThresholdTest {
             .withMember(3, m -> m.recordExit(new Exit(137, "OOMKilled", "", ended)));
     assertThat(
             RuleEvaluations.severityOf(RuleEvaluations.evaluate("KilledForMemory", back, 3))
+                .isPresent())
+        .isEqualTo(expectedMatch);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"384, false", "288, false", "287, true", "200, true"})
+  void heapIsComparedWithTheMemoryLimitOfThePod(int limit, boolean expectedMatch) {
+    var resized =
+        EnsembleSampleBuilder.healthy()
+            .withMember(3, m -> m.memory = Optional.of(new PodFacts.Memory(230, limit)));
+
+    assertThat(
+            RuleEvaluations.severityOf(RuleEvaluations.evaluate("MemoryLimit", resized, 3))
                 .isPresent())
         .isEqualTo(expectedMatch);
   }

@@ -227,6 +227,11 @@ class PlanExecutorTest {
     }
 
     @Override
+    public WriteResult updatePvc(Action.UpdatePvc action) {
+      return answer("update");
+    }
+
+    @Override
     public WriteResult answerBootstrap(Action.AnswerBootstrap action) {
       return answer("answer");
     }

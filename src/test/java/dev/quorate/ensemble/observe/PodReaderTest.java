@@ -96,6 +96,40 @@ class PodReaderTest {
   }
 
   @Test
+  void memoryLimitIsTheOneThatThePodHasNow() {
+    var container =
+        "env: [{name: ZK_SERVER_HEAP, value: '230'}], resources: {limits: {memory: 200Mi}}";
+
+    assertThat(readWithServerContainer(container).memory()).contains(new PodFacts.Memory(230, 200));
+    assertThat(readWithServerContainer("env: [{name: ZK_SERVER_HEAP, value: '230'}]").memory())
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          restore-wait | running: {}               |                                              | true
+          restore-wait | waiting: {}               |                                              | true
+          restore-wait | terminated: {exitCode: 0} |                                              | false
+          copy         | running: {}               |                                              | true
+          istio-init   | waiting: {}               |                                              | false
+          copy         | running: {}               | zookeeper.quorate.dev/init-containers: copy  | false
+          copy         | running: {}               | zookeeper.quorate.dev/revision: abcde-edited | false
+          """)
+  void initContainerThatIsNotFromTheTemplateIsFoundWhileItHasWorkToDo(
+      String name, String state, String annotation, boolean isFound) {
+    var pod =
+        read(
+            "annotations: {%s}".formatted(annotation == null ? "" : annotation),
+            "spec: {initContainers: [{name: %s}]}\nstatus: {initContainerStatuses: [{name: %s, state: {%s}}]}"
+                .formatted(name, name, state));
+
+    assertThat(pod.injectedInitContainer().isPresent()).isEqualTo(isFound);
+  }
+
+  @Test
   void juteMaxBufferComesFromTheJvmFlags() {
     var flags = "env: [{name: SERVER_JVMFLAGS, value: -Xms96m %s -XX:+UseG1GC}]";
 

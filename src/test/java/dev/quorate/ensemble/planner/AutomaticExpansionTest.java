@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.state.VolumeFacts.Expansion;
+import dev.quorate.model.PvcSettings;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
 import dev.quorate.model.StorageSettings;
@@ -30,7 +31,8 @@ class AutomaticExpansionTest {
     return Ensembles.of(3)
         .storage(
             new StorageSettings.Persistent(
-                new StorageSettings.Volume("10Gi", Optional.empty(), Optional.of(maxSize)),
+                new StorageSettings.Volume(
+                    "10Gi", Optional.empty(), Optional.of(maxSize), PvcSettings.NONE),
                 Optional.empty(),
                 Ensembles.persistent("10Gi").retention()));
   }
@@ -131,7 +133,9 @@ class AutomaticExpansionTest {
     "10Gi, 10Gi, wait for VolumeCannotGrow zk-2"
   })
   void infeasibleRequestIsLoweredToTheSizeInTheSpec(String size, String maxSize, String next) {
-    var data = new StorageSettings.Volume(size, Optional.empty(), Optional.ofNullable(maxSize));
+    var data =
+        new StorageSettings.Volume(
+            size, Optional.empty(), Optional.ofNullable(maxSize), PvcSettings.NONE);
     var storage =
         new StorageSettings.Persistent(
             data, Optional.empty(), Ensembles.persistent(size).retention());

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.model.Labels;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;
@@ -65,6 +66,33 @@ class BrokenPodsTest {
     assertThat(next(unready(states, 61))).containsExactly("delete zk-2");
     assertThat(next(states.revision(3, DESIRED).change(3, m -> m.served = true)))
         .allMatch(step -> step.startsWith("wait for "));
+  }
+
+  /** Velero copies the volume's files while its init container runs. */
+  @Test
+  void keepsAnOutdatedPodUntilItsInjectedInitContainerHasFinished() {
+    var states =
+        ObservedStates.healthy(3)
+            .revision(DESIRED)
+            .revision(3, OLD)
+            .change(3, m -> m.setWaiting("PodInitializing", ""));
+
+    assertThat(next(states)).containsExactly("delete zk-2");
+    assertThat(next(states.change(3, m -> m.injectedInitContainer = Optional.of("restore-wait"))))
+        .allMatch(step -> step.startsWith("wait for "));
+  }
+
+  /**
+   * After a restore of the namespace, the Services have new addresses and no member finds another.
+   */
+  @Test
+  void replacesAStartedPodWithoutAQuorumIfOnlyItsAddressesAreStale() {
+    var states = ObservedStates.healthy(3).justStarted(1).justStarted(2).justStarted(3);
+
+    assertThat(next(states.revision(OLD + Labels.STALE_ADDRESSES_SUFFIX)))
+        .allMatch(step -> step.startsWith("wait for "));
+    assertThat(next(states.revision(DESIRED + Labels.STALE_ADDRESSES_SUFFIX)))
+        .containsExactly("delete zk-0");
   }
 
   private static ObservedStates unready(ObservedStates states, int seconds) {

@@ -90,7 +90,8 @@ class ConfigurationHistoryTest {
                 set.replicas(),
                 set.claimTemplates(),
                 set.volumes(),
-                Optional.of(template))));
+                Optional.of(template),
+                List.of())));
     return VolumeStateBuilder.withStatefulSets(state, sets);
   }
 

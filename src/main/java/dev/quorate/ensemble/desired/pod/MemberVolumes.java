@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Builds the PVC templates, pod volumes and volume mounts of a member. */
 public final class MemberVolumes {
@@ -47,11 +48,14 @@ public final class MemberVolumes {
     return new PersistentVolumeClaimBuilder()
         .withNewMetadata()
         .withName(memberMount.volume())
-        .withLabels(labels)
+        .withLabels(new TreeMap<>(volume.settings().labels()))
+        .addToLabels(labels)
+        .withAnnotations(volume.settings().annotationsWithRecord())
         .endMetadata()
         .withNewSpec()
         .withAccessModes("ReadWriteOnce")
         .withStorageClassName(volume.storageClassName().orElse(null))
+        .withVolumeAttributesClassName(volume.settings().attributesClass().orElse(null))
         .withNewResources()
         .addToRequests("storage", new Quantity(volume.size()))
         .endResources()

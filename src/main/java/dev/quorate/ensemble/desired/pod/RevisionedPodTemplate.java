@@ -70,6 +70,11 @@ public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
     if (!annotations.has(Labels.DEFAULT_CONTAINER)) {
       annotations.put(Labels.DEFAULT_CONTAINER, ResourceKeys.SERVER_CONTAINER);
     }
+    var initContainers =
+        tree.at("/spec/initContainers").valueStream().map(c -> c.path("name").asText()).toList();
+    if (!initContainers.isEmpty()) {
+      annotations.put(Labels.INIT_CONTAINERS, String.join(",", initContainers));
+    }
     if (TlsConfig.rejectsPlaintext(ensemble, topology.tls())) {
       annotations.put(Labels.PLAINTEXT, Labels.REFUSED);
     }

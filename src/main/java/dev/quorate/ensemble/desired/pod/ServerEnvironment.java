@@ -2,6 +2,7 @@ package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberMount;
+import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -44,7 +45,7 @@ final class ServerEnvironment {
     env.add(envVar("QUORATE_RUN_DIR", MemberMount.TMP.path()));
     env.add(envVar("ZOO_LOG_DIR", MemberMount.LOGS.path()));
     env.add(envVar("JMXDISABLE", "true"));
-    env.add(envVar("ZK_SERVER_HEAP", Integer.toString(ensemble.jvm().heapMebibytes())));
+    env.add(envVar(ResourceKeys.HEAP_VARIABLE, Integer.toString(ensemble.jvm().heapMebibytes())));
     env.add(envVar("SERVER_JVMFLAGS", JvmFlags.of(ensemble)));
     if (role == Role.VOTER && ensemble.names().origin().isAdoptedStatefulSet()) {
       env.add(envVar("QUORATE_ADOPTED", "true"));

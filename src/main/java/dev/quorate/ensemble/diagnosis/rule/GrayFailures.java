@@ -41,10 +41,10 @@ final class GrayFailures {
         "the server is running but is not connected to the leader " + leader.get().pod();
     var advice =
         new Evaluation.AdviceOverride(
-            "cannot reach the leader",
+            "cannot reach the leader, or a majority of the voters",
             "Check that the network and all NetworkPolicies allow ports 2888 and 3888"
-                + " between the two pods, in both directions. If they do, check whether the"
-                + " member's disk hangs");
+                + " between this pod and every other voter, in both directions. If they do,"
+                + " check whether the member's disk hangs");
     return new Evaluation.Match(Severity.WARNING, evidence, evidence, Optional.of(advice));
   }
 

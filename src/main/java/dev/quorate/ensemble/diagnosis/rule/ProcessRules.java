@@ -19,6 +19,9 @@ public final class ProcessRules {
   /** How much longer than requested a sleep of the JVM pause monitor normally takes. */
   private static final double NORMAL_OVERSLEEP_MILLIS = 2;
 
+  /** The JVM needs the rest of the memory for metaspace, code, threads and buffers. */
+  private static final double MAX_HEAP_SHARE = 0.8;
+
   public static final List<DiagnosticRule> ALL =
       List.of(
           rule("D15", "ProcessorLimit", ProblemArea.PROCESS, Severity.WARNING)
@@ -91,6 +94,17 @@ public final class ProcessRules {
                   "HeapPressure",
                   "LongPauses",
                   "KilledForMemory"),
+          rule("D60", "MemoryLimit", ProblemArea.PROCESS, Severity.WARNING)
+              .withAdvice(
+                  "has a memory limit that is too low for its JVM heap",
+                  "The kernel kills the member (OOMKilled) when the JVM uses its heap",
+                  "Raise the pod's memory limit. If a Vertical Pod Autoscaler (VPA) has lowered it,"
+                      + " set controlledValues: RequestsOnly in the VPA",
+                  SuggestedCommands.POD)
+              .firesWhen(
+                  ConsecutiveSamples.FIRST_SAMPLE.endingWithPod(),
+                  new RuleCheck.PerMember((_, member) -> checkMemoryLimit(member)),
+                  "KilledForMemory"),
           rule("D17", "LongPauses", ProblemArea.PROCESS, Severity.WARNING)
               .withAdvice(
                   "had long pauses, caused by garbage collection (GC) or by its node",
@@ -139,6 +153,21 @@ public final class ProcessRules {
                   "ConnectionLimit"));
 
   private ProcessRules() {}
+
+  /** Uses the pod's own limit, which an autoscaler or an in-place resize may have changed. */
+  private static Evaluation checkMemoryLimit(MemberSample member) {
+    return member
+        .observed()
+        .pod()
+        .flatMap(PodFacts::memory)
+        .filter(memory -> memory.heapMebibytes() > memory.limitMebibytes() * MAX_HEAP_SHARE)
+        .map(memory ->
+            Evaluation.match(
+                Severity.WARNING,
+                "the heap is %d MiB, and the pod's memory limit is %d MiB"
+                    .formatted(memory.heapMebibytes(), memory.limitMebibytes())))
+        .orElseGet(Evaluation::noMatch);
+  }
 
   /** Returns 0 if the container has no CPU limit. */
   private static OptionalDouble cpuPercentOfLimit(RecentSamples samples, MemberSample member) {

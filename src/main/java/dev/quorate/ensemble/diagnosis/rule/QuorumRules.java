@@ -106,8 +106,8 @@ public final class QuorumRules {
               .withAdvice(
                   "has repeated unplanned leader elections",
                   "Each election pauses writes for seconds, and clients must reconnect",
-                  "Check the members for JVM pauses and slow disks. Then check for packet loss"
-                      + " between the members, in each direction",
+                  "Unless nodes are being drained, check the members for JVM pauses and slow disks."
+                      + " Then check for packet loss between the members, in each direction",
                   SuggestedCommands.ALL_LOGS)
               .firesWhen(
                   ConsecutiveSamples.FIRST_SAMPLE.withWindow(WINDOW),

@@ -1,10 +1,10 @@
 package dev.quorate.ensemble.execute.apply;
 
+import dev.quorate.model.FieldSets;
 import dev.quorate.model.Labels;
-import io.fabric8.kubernetes.api.model.FieldsV1;
+import dev.quorate.model.StatefulSetEdit;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
-import io.fabric8.kubernetes.api.model.ManagedFieldsEntryBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,26 +29,27 @@ public record FieldOwnershipTakeover(KubernetesClient client, String fieldManage
    */
   public Optional<HasMetadata> takeOver(List<ManagedFieldsEntry> before, HasMetadata applied) {
     var entries = applied.getMetadata().getManagedFields();
-    var creators = entries.stream().filter(this::isCreator).toList();
-    var ownEntry = entries.stream().filter(this::isOwnApplyEntry).findFirst();
+    var creators = entries.stream().filter(FieldOwnershipTakeover::isCreator).toList();
+    var ownEntry = entries.stream().filter(FieldSets::isOperatorApply).findFirst();
     if (creators.isEmpty() || ownEntry.isEmpty()) {
       return Optional.empty();
     }
-    var taken = fields(ownEntry.get());
+    var taken = FieldSets.of(ownEntry.get());
     for (ManagedFieldsEntry entry : before) {
-      taken = isOwnApplyEntry(entry) ? FieldSets.union(taken, fields(entry)) : taken;
+      taken =
+          FieldSets.isOperatorApply(entry) ? FieldSets.union(taken, FieldSets.of(entry)) : taken;
     }
     for (ManagedFieldsEntry creator : creators) {
-      taken = FieldSets.union(taken, fullyManagedFields(fields(creator)));
+      taken = FieldSets.union(taken, fullyManagedFields(FieldSets.of(creator)));
     }
     List<ManagedFieldsEntry> owners = new ArrayList<>();
     for (ManagedFieldsEntry entry : entries) {
-      if (isOwnApplyEntry(entry)) {
-        owners.add(withFields(taken, entry));
+      if (FieldSets.isOperatorApply(entry)) {
+        owners.add(FieldSets.with(entry, taken));
       } else if (creators.contains(entry)) {
-        var remaining = FieldSets.difference(fields(entry), taken);
+        var remaining = FieldSets.difference(FieldSets.of(entry), taken);
         if (!remaining.isEmpty()) {
-          owners.add(withFields(remaining, entry));
+          owners.add(FieldSets.with(entry, remaining));
         }
       } else {
         owners.add(entry);
@@ -61,35 +62,17 @@ public record FieldOwnershipTakeover(KubernetesClient client, String fieldManage
 
   /** Returns the fields that are derived entirely from the spec: the pod template and the data. */
   private static Map<String, Object> fullyManagedFields(Map<String, Object> fields) {
-    return FieldSets.union(
-        FieldSets.subtree(fields, "f:spec", "f:template"), FieldSets.subtree(fields, "f:data"));
-  }
-
-  private boolean isOwnApplyEntry(ManagedFieldsEntry entry) {
-    return entry.getManager().equals(fieldManager)
-        && entry.getOperation().equals("Apply")
-        && entry.getSubresource() == null;
+    return FieldSets.union(StatefulSetEdit.podFields(fields), FieldSets.subtree(fields, "f:data"));
   }
 
   /**
    * A manager that only edited the object owns just the fields that it changed. Only the creator
    * owns the cluster label, because that label never changes.
    */
-  private boolean isCreator(ManagedFieldsEntry entry) {
-    return !isOwnApplyEntry(entry)
+  private static boolean isCreator(ManagedFieldsEntry entry) {
+    return !FieldSets.isOperatorApply(entry)
         && entry.getSubresource() == null
-        && !FieldSets.subtree(fields(entry), "f:metadata", "f:labels", "f:" + Labels.CLUSTER)
+        && !FieldSets.subtree(FieldSets.of(entry), "f:metadata", "f:labels", "f:" + Labels.CLUSTER)
             .isEmpty();
-  }
-
-  private static Map<String, Object> fields(ManagedFieldsEntry entry) {
-    return entry.getFieldsV1() == null ? Map.of() : entry.getFieldsV1().getAdditionalProperties();
-  }
-
-  private static ManagedFieldsEntry withFields(
-      Map<String, Object> fields, ManagedFieldsEntry entry) {
-    var set = new FieldsV1();
-    set.setAdditionalProperties(fields);
-    return new ManagedFieldsEntryBuilder(entry).withFieldsV1(set).build();
   }
 }

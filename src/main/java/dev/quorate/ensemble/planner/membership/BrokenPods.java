@@ -8,6 +8,7 @@ import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
+import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
@@ -18,7 +19,8 @@ import java.util.Set;
 /**
  * Finds a broken pod that can be deleted without disrupting the ensemble: one that has terminated,
  * or one that is stuck on a pod template that has since been corrected. A StatefulSet does not
- * replace such a pod automatically. A pod whose server is serving never counts as broken.
+ * replace such a pod automatically. A pod never counts as broken while its server is serving, or
+ * while a backup tool's init container restores its files.
  */
 public final class BrokenPods {
   /** A server that can restart with its current template and data does so within this time. */
@@ -45,6 +47,9 @@ public final class BrokenPods {
       PlanInput input, MemberId id, PodFacts pod) {
     if (pod.isInTerminalPhase()) {
       return Optional.of("the pod has terminated: " + pod.problem().orElse("no reason reported"));
+    }
+    if (pod.injectedInitContainer().isPresent()) {
+      return Optional.empty();
     }
     var desired = input.desired().revisions().forMember(id);
     boolean outdated = desired.isPresent() && !pod.revision().equals(desired);
@@ -141,7 +146,18 @@ public final class BrokenPods {
     }
     return input.state().quorum().isAvailable()
         ? Set.of(id).containsAll(input.state().quorum().unsyncedVoters())
-        : isTemplateProven(input, id);
+        : isTemplateProven(input, id) || differsOnlyInAddresses(input, id);
+  }
+
+  /** The new pod has the same settings as the old one, so it cannot break anything. */
+  private static boolean differsOnlyInAddresses(PlanInput input, MemberId id) {
+    var desired = input.desired().revisions().forMember(id);
+    return input
+        .state()
+        .member(id)
+        .pod()
+        .flatMap(PodFacts::revision)
+        .equals(desired.map(revision -> revision + Labels.STALE_ADDRESSES_SUFFIX));
   }
 
   private static boolean isTemplateProven(PlanInput input, MemberId id) {

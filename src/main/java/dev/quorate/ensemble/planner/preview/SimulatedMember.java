@@ -99,6 +99,7 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
         ip,
         PodFacts.Placement.UNKNOWN,
         OptionalDouble.empty(),
+        Optional.empty(),
         OptionalLong.empty(),
         new ContainerState.Running(true),
         Optional.of(Instant.EPOCH),
@@ -114,6 +115,7 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
         tls,
         false,
         false,
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         input.topology().auth());

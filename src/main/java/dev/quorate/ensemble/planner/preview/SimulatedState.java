@@ -118,6 +118,7 @@ record SimulatedState(PlanInput input, ObservedState state) {
           Action.AdvanceCaRotation _,
           Action.CopyCredentials _,
           Action.AnnotatePvc _,
+          Action.UpdatePvc _,
           Action.SaveForRollback _,
           Action.AdoptObject _,
           Action.AnswerBootstrap _,

@@ -103,7 +103,8 @@ final class SimulatedStatefulSet {
         storageClass,
         size,
         Optional.of(capacity),
-        Expansion.none());
+        Expansion.none(),
+        volume.settings());
   }
 
   private static List<VolumeFacts> volumes(

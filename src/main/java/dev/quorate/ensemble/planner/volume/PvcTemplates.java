@@ -1,10 +1,12 @@
 package dev.quorate.ensemble.planner.volume;
 
+import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.model.MemberMount;
+import dev.quorate.model.PvcSettings;
 import dev.quorate.model.Role;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -47,7 +49,7 @@ public record PvcTemplates(
 
   /** Returns the live templates, unless the desired ones differ only in notation. */
   List<PersistentVolumeClaim> applicableTemplates() {
-    return findLayoutViolations().isEmpty() && !hasStorageClassChanged() && !hasSizeChanged()
+    return findLayoutViolations().isEmpty() && !hasCreationSettingChanged() && !hasSizeChanged()
         ? desired
         : live;
   }
@@ -82,9 +84,26 @@ public record PvcTemplates(
                     specField(), size(find(live, MemberMount.DATALOG.volume()).orElseThrow())));
   }
 
-  /** Whether a new member would get a different storage class than the spec requires. */
-  boolean hasStorageClassChanged() {
-    return pairs().anyMatch(p -> !storageClass(p.desired()).equals(storageClass(p.live())));
+  /** Whether a new PVC would get a different storage class or other settings than the spec has. */
+  boolean hasCreationSettingChanged() {
+    return pairs()
+        .anyMatch(p ->
+            !storageClass(p.desired()).equals(storageClass(p.live()))
+                || !PvcSettings.of(p.desired()).equals(PvcSettings.of(p.live())));
+  }
+
+  /** Updates the settings of existing PVCs. Kubernetes accepts a new class only for a bound PVC. */
+  public Stream<Action> updatesOf(List<VolumeFacts> volumes) {
+    return volumes.stream()
+        .filter(volume -> volume.capacity().isPresent())
+        .flatMap(volume ->
+            find(desired, volume.template())
+                .map(PvcSettings::of)
+                .filter(settings -> !settings.equals(volume.settings()))
+                .map(settings ->
+                    new Action.UpdatePvc(
+                        volume.pvcName(), volume.uid(), volume.settings(), settings))
+                .stream());
   }
 
   /** Whether a new member would get a different volume size than the spec requires. */

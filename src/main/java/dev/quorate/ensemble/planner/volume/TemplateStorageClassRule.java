@@ -7,15 +7,15 @@ import dev.quorate.model.MemberId;
 import java.util.Optional;
 
 /**
- * Replaces the StatefulSet if its volumeClaimTemplates have a different storage class than the
- * spec. This happens before any member gets a new volume, because a PVC cannot change its class
- * later. Existing volumes are not touched.
+ * Replaces the StatefulSet if its volumeClaimTemplates have a different storage class, labels,
+ * annotations or VolumeAttributesClass than the spec. This happens before any member gets a new
+ * volume, because a PVC cannot change its class later. Existing volumes are not touched.
  */
 public final class TemplateStorageClassRule implements PlanningRule {
   @Override
   public RuleResult evaluate(PlanInput input) {
     return PvcTemplates.all(input)
-        .filter(PvcTemplates::hasStorageClassChanged)
+        .filter(PvcTemplates::hasCreationSettingChanged)
         .filter(templates -> new VolumeExpansion(input, templates).findViolations().isEmpty())
         .flatMap(
             templates -> nextStep(input, new StatefulSetReplacement(input, templates)).stream())

@@ -62,8 +62,8 @@ public enum CrashCause {
       "No space left on device",
       "Disk quota exceeded"),
   VOLUME_NOT_WRITABLE(
-      "a volume is mounted read-only or is owned by a different user; check"
-          + " the node, and securityContext.fsGroup in spec.pod",
+      "a volume is read-only or is owned by a different user; replace the member if its disk has failed,"
+          + " or check securityContext.fsGroup in spec.pod",
       "Read-only file system",
       "Cannot write to data directory",
       "Cannot write to snap directory",

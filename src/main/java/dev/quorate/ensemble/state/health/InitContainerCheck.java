@@ -51,7 +51,7 @@ final class InitContainerCheck {
         .or(() ->
             isVolumesContainer(otherContainer)
                 ? Optional.empty()
-                : findUnfinished(member, otherContainer, name));
+                : findUnfinished(member, pod, otherContainer, name));
   }
 
   /**
@@ -68,14 +68,19 @@ final class InitContainerCheck {
   }
 
   private static Optional<MemberHealth> findUnfinished(
-      MemberId member, PodReadinessIssue.OtherContainer otherContainer, String name) {
+      MemberId member, PodFacts pod, PodReadinessIssue.OtherContainer otherContainer, String name) {
+    String protection =
+        pod.injectedInitContainer().isPresent()
+            ? "; it is not from the pod template and may be restoring files, so the operator does not replace the pod until it has finished"
+            : "";
     return switch (otherContainer.state()) {
       case ContainerState.Running _ ->
           Optional.of(
               new MemberHealth(
                   member,
                   Reason.POD_STARTING,
-                  "the server is waiting for %s, which is still running".formatted(name)));
+                  "the server is waiting for %s, which is still running%s"
+                      .formatted(name, protection)));
       case ContainerState.Waiting(String reason, String message)
           when MemberHealthCheck.CONTAINER_PROBLEMS.contains(reason) ->
           Optional.of(

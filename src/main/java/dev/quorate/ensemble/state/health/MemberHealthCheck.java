@@ -6,6 +6,7 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.PodFacts.Exit;
+import dev.quorate.ensemble.state.PodReadinessIssue;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.ensemble.state.ServerFacts;
@@ -149,7 +150,8 @@ public final class MemberHealthCheck {
 
   private Optional<Assessment> findPodProblem(PodFacts pod) {
     if (pod.terminating()) {
-      return optionalAssessment(Reason.POD_TERMINATING, "the pod is being deleted");
+      return optionalAssessment(
+          Reason.POD_TERMINATING, "the pod is being deleted" + describeLostNode(pod));
     }
     if (pod.isInTerminalPhase()) {
       return optionalAssessment(
@@ -172,6 +174,20 @@ public final class MemberHealthCheck {
             Reason.POD_PENDING,
             pod.problem().orElse("the pod is waiting to be scheduled on a node"))
         : Optional.empty();
+  }
+
+  /** Only the node controller marks a pod with ready containers as not ready, without a reason. */
+  private static String describeLostNode(PodFacts pod) {
+    return pod.placement()
+        .node()
+        .filter(_ ->
+            pod.readinessIssue()
+                .equals(Optional.of(new PodReadinessIssue.NotReadyCondition("", ""))))
+        .map(node ->
+            (", but its node %1$s does not respond. Repair the node, or power it off and run kubectl taint"
+                    + " node %1$s node.kubernetes.io/out-of-service=nodeshutdown:NoExecute")
+                .formatted(node))
+        .orElse("");
   }
 
   private Optional<Assessment> assessWaitingContainer(

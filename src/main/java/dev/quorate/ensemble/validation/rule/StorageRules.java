@@ -5,6 +5,7 @@ import dev.quorate.api.StorageType;
 import dev.quorate.api.VolumeSpec;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.QuantityParser;
+import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.model.Reason;
@@ -21,6 +22,8 @@ public final class StorageRules {
   private static final int MAX_QUANTITY_LENGTH = 20;
   private static final Pattern STORAGE_CLASS_NAME =
       Pattern.compile("([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?)?");
+  private static final Pattern BINDING_ANNOTATION =
+      Pattern.compile("(pv|volume|volume\\.beta)\\.kubernetes\\.io/.*");
 
   private StorageRules() {}
 
@@ -146,6 +149,31 @@ public final class StorageRules {
                 MessageValues.quote(name) + " is not a valid StorageClass name",
                 "use a name from kubectl get storageclass, omit the field for the default"
                     + " class, or use \"\" for PVs without a class");
+          }
+        });
+  }
+
+  public static void checkPvcSettings(ValidationInput input, ValidationReport report) {
+    forEachVolume(
+        input,
+        (field, volume) -> {
+          MetadataRules.checkLabels(
+              field + ".labels", SpecValues.sortedMapOrEmpty(volume.labels()), report);
+          var annotations = SpecValues.sortedMapOrEmpty(volume.annotations());
+          MetadataRules.checkAnnotations(field + ".annotations", annotations, report);
+          annotations.keySet().stream()
+              .filter(BINDING_ANNOTATION.asMatchPredicate())
+              .forEach(key ->
+                  report.reject(
+                      field + ".annotations." + MessageValues.pathSegment(key),
+                      "is reserved for Kubernetes, which uses it to bind the PVC",
+                      "remove it"));
+          String name = volume.volumeAttributesClassName();
+          if (name != null && !STORAGE_CLASS_NAME.matcher(name).matches()) {
+            report.reject(
+                field + ".volumeAttributesClassName",
+                MessageValues.quote(name) + " is not a valid VolumeAttributesClass name",
+                "use a name from kubectl get volumeattributesclass");
           }
         });
   }

@@ -48,7 +48,8 @@ class AdminAddressDefaultTest {
             3,
             List.of(),
             List.of(),
-            Optional.of(new ObservedPodTemplate(template, Map.of())));
+            Optional.of(new ObservedPodTemplate(template, Map.of())),
+            List.of());
     return new ObservedState(
         state.now(),
         state.objects(),

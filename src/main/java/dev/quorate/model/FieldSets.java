@@ -1,8 +1,13 @@
-package dev.quorate.ensemble.execute.apply;
+package dev.quorate.model;
 
+import io.fabric8.kubernetes.api.model.FieldsV1;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntryBuilder;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Set operations on the field sets in {@code metadata.managedFields}. A field set is a map from
@@ -11,6 +16,37 @@ import java.util.Map;
  */
 public final class FieldSets {
   private FieldSets() {}
+
+  public static Map<String, Object> of(ManagedFieldsEntry entry) {
+    return entry.getFieldsV1() == null ? Map.of() : entry.getFieldsV1().getAdditionalProperties();
+  }
+
+  /** Returns a copy of the entry with different fields. */
+  public static ManagedFieldsEntry with(ManagedFieldsEntry entry, Map<String, Object> fields) {
+    var set = new FieldsV1();
+    set.setAdditionalProperties(fields);
+    return new ManagedFieldsEntryBuilder(entry).withFieldsV1(set).build();
+  }
+
+  /** Whether the entry has the fields that the operator has applied. */
+  public static boolean isOperatorApply(ManagedFieldsEntry entry) {
+    return Labels.MANAGER.equals(entry.getManager())
+        && "Apply".equals(entry.getOperation())
+        && entry.getSubresource() == null;
+  }
+
+  /** Removes the matching keys at any depth, and the maps and items that had only those. */
+  static Map<String, Object> without(Map<?, ?> fields, Predicate<String> isRemoved) {
+    Map<String, Object> remaining = new LinkedHashMap<>();
+    fields.forEach((key, children) -> {
+      var rest = without((Map<?, ?>) children, isRemoved);
+      boolean isEmptied = !rest.equals(children) && Set.of(".").containsAll(rest.keySet());
+      if (!isRemoved.test((String) key) && !isEmptied) {
+        remaining.put((String) key, rest);
+      }
+    });
+    return remaining;
+  }
 
   public static Map<String, Object> union(Map<?, ?> first, Map<?, ?> second) {
     Map<String, Object> all = new LinkedHashMap<>();
