@@ -38,6 +38,11 @@ final class InstalledOperator {
     return install(cluster, "-f", manifest.toString());
   }
 
+  /** Returns the operator that a different tool has installed in the cluster. */
+  static InstalledOperator existingIn(RealCluster cluster) {
+    return new InstalledOperator(cluster);
+  }
+
   private static InstalledOperator install(RealCluster cluster, String... manifests) {
     var operator = new InstalledOperator(cluster);
     awaitEndOfUninstallation(cluster);

@@ -49,6 +49,10 @@ abstract class NodeTestBase {
     }
   }
 
+  final String namespace() {
+    return namespace;
+  }
+
   final void await(String description, Callable<Boolean> condition) {
     cluster.await(description, namespace, condition);
   }

@@ -5,6 +5,7 @@ import dev.quorate.backup.storage.DirectoryStorage;
 import dev.quorate.backup.storage.StoredBackup;
 import dev.quorate.testing.S3TestServer;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -69,6 +70,10 @@ final class TestBucket implements AutoCloseable {
   String storageSpec() {
     return "{path: prod/zk, keySecretName: backup-key, s3: {bucket: backups, secretName: store, endpoint: '%s'}}"
         .formatted(store.address());
+  }
+
+  URI address() {
+    return store.address();
   }
 
   /** Copies the files to a different path of the bucket, as a replication would. */

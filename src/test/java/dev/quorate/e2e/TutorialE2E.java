@@ -1,6 +1,5 @@
 package dev.quorate.e2e;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.apiserver.ControlPlaneBinaries;
@@ -75,17 +74,13 @@ class TutorialE2E {
     Files.writeString(folder.resolve(name.group(1)), block.text());
   }
 
-  private String run(String commands) throws IOException, InterruptedException {
+  private String run(String commands) {
     var shell = new ProcessBuilder("bash", "-ec", commands).directory(folder.toFile());
-    var environment = shell.redirectErrorStream(true).environment();
+    var environment = shell.environment();
     environment.put("PATH", pathWithHelm());
     environment.put("KUBECONFIG", folder.resolve("kubeconfig").toString());
     environment.put("KUBECACHEDIR", folder.resolve("cache").toString());
-    var process = shell.start();
-    process.getOutputStream().close();
-    var output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertThat(process.waitFor()).as("exit code of%n%s%n%s", commands, output).isZero();
-    return output;
+    return Command.run(shell);
   }
 
   private static String pathWithHelm() {

@@ -35,6 +35,15 @@ public record CodeBlock(Path page, int line, String language, String text, Strin
     return blocks;
   }
 
+  /** Returns the text of the first block of the page that contains this part. */
+  public static String containing(Path page, String part) {
+    return readAll(page).stream()
+        .map(CodeBlock::text)
+        .filter(text -> text.contains(part))
+        .findFirst()
+        .orElseThrow();
+  }
+
   private static String read(Path page) {
     try {
       return Files.readString(page);

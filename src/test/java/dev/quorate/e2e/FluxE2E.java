@@ -1,0 +1,165 @@
+package dev.quorate.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.testing.GoPrograms;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+
+/** Flux's real source, kustomize and Helm controllers install the operator and ensembles. */
+@Tag("flux")
+class FluxE2E extends GitOpsTestBase {
+  private static final String FLUX = "flux-system";
+  private static final String READY =
+      "{.status.conditions[?(@.type=='Ready')]['status','reason','message']}";
+
+  private final Path flux = GoPrograms.ensureBuilt("neighbour", "flux");
+
+  @Override
+  void startTool(Path folder) throws IOException {
+    cluster.kubectl("create", "namespace", FLUX);
+    cluster.kubectl("apply", "--server-side", "-f", flux.resolve("crds").toString());
+    cluster.kubectl("wait", "--for=condition=Established", "crd", "--all");
+    var storage = Files.createDirectory(folder.resolve("artifacts"));
+    startController(
+        "source-controller",
+        folder,
+        "--storage-path=" + storage,
+        "--storage-addr=127.0.0.1:9790",
+        "--storage-adv-addr=127.0.0.1:9790");
+    startController("kustomize-controller", folder);
+    startController("helm-controller", folder);
+    git.commit("infrastructure/quorate/quorate.yaml", fromManual("kind: HelmRelease"));
+    apply(
+        """
+        apiVersion: source.toolkit.fluxcd.io/v1
+        kind: GitRepository
+        metadata: {name: flux-system, namespace: flux-system}
+        spec: {interval: 5s, url: '%s', ref: {branch: main}}
+        """
+            .formatted(git.configUrl()));
+    apply(
+        fromManual("kind: Kustomization")
+            .replace("targetNamespace: default", "targetNamespace: " + NAMESPACE));
+  }
+
+  private void startController(String name, Path folder, String... options) throws IOException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                flux.resolve(name).toString(),
+                "--metrics-addr=0",
+                "--health-addr=0",
+                "--requeue-dependency=2s"));
+    command.addAll(List.of(options));
+    var kubeconfig = BackgroundPrograms.kubeconfigFor(cluster, FLUX, name, folder);
+    programs.start(
+        name,
+        Map.of("KUBECONFIG", kubeconfig.toString(), "RUNTIME_NAMESPACE", FLUX),
+        command.toArray(String[]::new));
+  }
+
+  private void apply(String manifest) {
+    cluster.kubectlWithInput(manifest, "apply", "-f", "-");
+  }
+
+  @Override
+  void awaitSuccess(String commit) {
+    cluster.await(
+        NAMESPACE, () -> assertThat(kustomization(READY)).startsWith("True").contains(commit));
+  }
+
+  @Override
+  String awaitFailure(String commit) {
+    cluster.await(
+        NAMESPACE,
+        () ->
+            assertThat(kustomization(READY + " {.status.lastAttemptedRevision}"))
+                .startsWith("False HealthCheckFailed")
+                .contains("ZookeeperCluster", commit));
+    return kustomization(READY);
+  }
+
+  private String kustomization(String path) {
+    return cluster.kubectlIn(FLUX, "get", "kustomization/zookeeper", "-o=jsonpath=" + path);
+  }
+
+  @Test
+  @Order(4)
+  void onlyThePatchWithFluxsFieldManagerSurvivesASync() {
+    cluster.kubectlIn(
+        NAMESPACE,
+        "annotate",
+        "zkc/zk",
+        "example.com/kept=yes",
+        "--field-manager=flux-client-side-apply");
+    cluster.kubectlIn(NAMESPACE, "annotate", "zkc/zk", "example.com/removed=yes");
+
+    cluster.kubectlIn(
+        FLUX,
+        "annotate",
+        "kustomization/zookeeper",
+        "reconcile.fluxcd.io/requestedAt=" + Instant.now());
+
+    cluster.await(
+        NAMESPACE,
+        () ->
+            assertThat(zk.resource().get().getMetadata().getAnnotations())
+                .containsKey("example.com/kept")
+                .doesNotContainKey("example.com/removed"));
+  }
+
+  @Test
+  @Order(5)
+  void helmReleaseOfAnEnsembleRollsBackAStalledUpgrade(TestReporter reporter) {
+    var orders = new EnsembleOnCluster(cluster, NAMESPACE, "orders");
+    var release =
+        """
+        apiVersion: helm.toolkit.fluxcd.io/v2
+        kind: HelmRelease
+        metadata: {name: orders, namespace: %s}
+        spec:
+          interval: 5s
+          driftDetection: {mode: enabled}
+          upgrade: {timeout: 1m, remediation: {remediateLastFailure: true}}
+          chart:
+            spec: {chart: ./helm/zookeeper-cluster, sourceRef: {kind: GitRepository, name: quorate, namespace: quorate-system}}
+          values:
+            spec: {replicas: 1, jvm: {heap: 96Mi}, storage: {data: {size: 1Gi}}, %s}
+        """;
+    apply(release.formatted(NAMESPACE, ""));
+    cluster.await(
+        NAMESPACE, () -> assertThat(helmRelease(READY)).startsWith("True InstallSucceeded"));
+    assertThat(orders.condition("Ready")).isEqualTo("True EnsembleReady");
+
+    apply(release.formatted(NAMESPACE, "image: '%s'".formatted(MISSING_IMAGE)));
+
+    cluster.await(
+        NAMESPACE, () -> assertThat(helmRelease(READY)).startsWith("False RollbackSucceeded"));
+    reporter.publishEntry("HelmRelease", helmRelease("{.status.conditions[*].message}"));
+    orders.awaitReady();
+    assertThat(orders.resource().get().getSpec().image()).isNull();
+    assertThat(orders.resource().get().getMetadata().getGeneration())
+        .as("install, upgrade, rollback")
+        .isEqualTo(3);
+  }
+
+  private String helmRelease(String path) {
+    return cluster.kubectlIn(NAMESPACE, "get", "helmrelease/orders", "-o=jsonpath=" + path);
+  }
+
+  @Override
+  void removeTool() {
+    deleteCrdsIn(flux.resolve("crds"), "gitrepositories,helmcharts,kustomizations,helmreleases");
+    cluster.kubectl("delete", "namespace", FLUX);
+  }
+}
