@@ -40,4 +40,4 @@ spec: {clusterRef: {name: open-objects}, schedule: "0 3 * * *", storage: {claimN
 ---
 apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperRestore
-spec: {clusterRef: {name: open-objects}, path: /orders, until: "2026-01-01T00:00:00Z"}
+spec: {clusterRef: {name: open-objects}, path: /orders, until: "2026-01-01T00:00:00Z", storage: {claimName: backups}}

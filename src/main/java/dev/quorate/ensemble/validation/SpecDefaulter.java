@@ -93,7 +93,7 @@ final class SpecDefaulter {
         spec.pod() == null ? null : pod(spec.pod()));
   }
 
-  /** A null value means unset. The API server prunes it only for the keys that the CRD declares. */
+  /** A null value means unset. The API server keeps it, because the CRD declares no keys here. */
   private static Map<String, String> config(Map<String, String> given) {
     var config = new TreeMap<>(sortedMapOrEmpty(given));
     config.values().removeIf(Objects::isNull);
