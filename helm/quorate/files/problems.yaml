@@ -70,7 +70,7 @@
   annotations:
     runbook_url: LeaderFlapping.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has repeated unplanned leader elections"
-    description: "Each election pauses writes for seconds, and clients must reconnect. Check the members for JVM pauses and slow disks. Then check for packet loss between the members, in each direction. For the evidence and the next command, run kubectl describe zkc."
+    description: "Each election pauses writes for seconds, and clients must reconnect. Unless nodes are being drained, check the members for JVM pauses and slow disks. Then check for packet loss between the members, in each direction. For the evidence and the next command, run kubectl describe zkc."
 - alert: ZookeeperLeaderFlapping
   expr: max by (namespace, cluster) (quorate_cluster_problem{rule="LeaderFlapping"}) == 2
   labels:
@@ -78,7 +78,7 @@
   annotations:
     runbook_url: LeaderFlapping.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has repeated unplanned leader elections"
-    description: "Each election pauses writes for seconds, and clients must reconnect. Check the members for JVM pauses and slow disks. Then check for packet loss between the members, in each direction. For the evidence and the next command, run kubectl describe zkc."
+    description: "Each election pauses writes for seconds, and clients must reconnect. Unless nodes are being drained, check the members for JVM pauses and slow disks. Then check for packet loss between the members, in each direction. For the evidence and the next command, run kubectl describe zkc."
 - alert: ZookeeperSlowElection
   expr: max by (namespace, cluster) (quorate_cluster_problem{rule="SlowElection"}) == 1
   labels:

@@ -54,8 +54,7 @@ class VolumeFaultsE2E extends WorkersTestBase {
           Command.run(
               "dev/node/break-volume",
               kubectl("get", "pvc", "data-" + member, "-o=jsonpath={.spec.volumeName}"));
-          zk.awaitMessage("Ready", member, "read-only", "replace the member");
-          reporter.publishEntry("Ready", zk.message("Ready"));
+          awaitDoctor(reporter, member, "volume is read-only", "replace the member");
           awaitMoreWrites(clients);
           kubectl("annotate", "pod", member, Labels.REPLACE + "=true");
         });

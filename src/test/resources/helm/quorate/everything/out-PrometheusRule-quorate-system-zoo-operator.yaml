@@ -1087,3 +1087,16 @@ spec:
         }) > 0"
       labels:
         severity: "warning"
+    - alert: "ZookeeperMemoryLimit"
+      annotations:
+        description: "The kernel kills the member (OOMKilled) when the JVM uses its\
+          \ heap. Raise the pod's memory limit. If a Vertical Pod Autoscaler (VPA)\
+          \ has lowered it, set controlledValues: RequestsOnly in the VPA. For the\
+          \ evidence and the next command, run kubectl describe zkc."
+        runbook_url: "https://git.example.com/quorate/docs/runbooks/MemoryLimit.md"
+        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a memory\
+          \ limit that is too low for its JVM heap"
+      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"MemoryLimit\"\
+        }) > 0"
+      labels:
+        severity: "warning"

@@ -103,6 +103,211 @@ spec:
     messageExpression: "'spec.config: unknown keys are not written to zoo.cfg: ' +\
       \ variables.unknown.join(', ') + (variables.meant.size() == 0 ? '; check the\
       \ spelling' : '; did you mean ' + variables.meant.join(', ') + '?')"
+  - expression: "!object.spec.?config.hasValue() || [object.spec.config].all(self,\
+      \ string(self[?'4lw.commands.whitelist'].orValue('conf')).matches('^(conf|cons|dirs|dump|envi|gtmk|hash|isro|mntr|ruok|srvr|stat|wchs)(\
+      \ *, *(conf|cons|dirs|dump|envi|gtmk|hash|isro|mntr|ruok|srvr|stat|wchs))*$'))"
+    message: "The operator will reject this spec: spec.config: 4lw.commands.whitelist\
+      \ is not a list of the allowed four-letter-word commands: conf, cons, dirs,\
+      \ dump, envi, gtmk, hash, isro, mntr, ruok, srvr, stat, wchs; use a comma-separated\
+      \ list of these commands"
+  - expression: "!object.spec.?config.hasValue() || [object.spec.config].all(self,\
+      \ int(self.?initLimit.orValue(1)) * int(self.?tickTime.orValue(2000)) <= 2147483647)"
+    message: "The operator will reject this spec: spec.config: initLimit multiplied\
+      \ by tickTime overflows ZooKeeper's 32-bit timeout; use a number of ticks, not\
+      \ milliseconds"
+  - expression: "!object.spec.?config.hasValue() || [object.spec.config].all(self,\
+      \ int(self.?syncLimit.orValue(1)) * int(self.?tickTime.orValue(2000)) <= 2147483647)"
+    message: "The operator will reject this spec: spec.config: syncLimit multiplied\
+      \ by tickTime overflows ZooKeeper's 32-bit timeout; use a number of ticks, not\
+      \ milliseconds"
+  - expression: "!object.spec.?config.hasValue() || [object.spec.config].all(self,\
+      \ int(self.?initLimit.orValue(10)) >= int(self.?syncLimit.orValue(5)))"
+    message: "The operator will reject this spec: spec.config: initLimit is less than\
+      \ syncLimit; raise initLimit or lower syncLimit (the defaults are 10 and 5)"
+  - expression: "!object.spec.?config.hasValue() || [object.spec.config].all(self,\
+      \ int(self.?maxSessionTimeout.orValue(20 * int(self.?tickTime.orValue(2000))))\
+      \ >= int(self.?minSessionTimeout.orValue(2 * int(self.?tickTime.orValue(2000)))))"
+    message: "The operator will reject this spec: spec.config: maxSessionTimeout is\
+      \ less than minSessionTimeout; raise maxSessionTimeout or lower minSessionTimeout\
+      \ (the defaults are 20 and 2 times tickTime)"
+  - expression: "!object.spec.?pod.?resources.?limits.hasValue() || [object.spec.pod.resources.limits].all(self,\
+      \ self.all(k, isQuantity(string(self[k]))))"
+    message: "The operator will reject this spec: spec.pod.resources.limits: a value\
+      \ is not a quantity; use a value such as 500m for cpu or 1Gi for memory"
+  - expression: "!object.spec.?pod.?resources.?requests.hasValue() || [object.spec.pod.resources.requests].all(self,\
+      \ self.all(k, isQuantity(string(self[k]))))"
+    message: "The operator will reject this spec: spec.pod.resources.requests: a value\
+      \ is not a quantity; use a value such as 500m for cpu or 1Gi for memory"
+  - expression: "!object.spec.?pod.?resources.?limits.?memory.hasValue() || [object.spec.pod.resources.limits.memory].all(self,\
+      \ !quantity(string(object.spec.pod.resources.limits.memory)).isLessThan(quantity('128Mi')))"
+    message: "The operator will reject this spec: spec.pod.resources.limits.memory:\
+      \ is less than 128Mi, which is too little for ZooKeeper to start; use a value\
+      \ such as 1Gi"
+  - expression: "!object.spec.?pod.?resources.?requests.?memory.hasValue() || [object.spec.pod.resources.requests.memory].all(self,\
+      \ !object.spec.?pod.?resources.?limits.?memory.hasValue() || !quantity(string(object.spec.pod.resources.limits.memory)).isLessThan(quantity(string(self))))"
+    message: "The operator will reject this spec: spec.pod.resources.requests.memory:\
+      \ exceeds the limit; lower the request or raise the limit"
+  - expression: "!object.spec.?jvm.?heap.hasValue() || [object.spec.jvm.heap].all(self,\
+      \ !object.spec.?pod.?resources.?limits.?memory.hasValue() || quantity(string(object.spec.pod.resources.limits.memory)).isGreaterThan(quantity(string(self))))"
+    message: "The operator will reject this spec: spec.jvm.heap: does not fit into\
+      \ the memory limit in spec.pod.resources; use at most 60% of the limit, or raise\
+      \ the limit"
+  - expression: "!object.spec.?pod.?template.?spec.hasValue() || [object.spec.pod.template.spec].all(self,\
+      \ !(has(self.nodeSelector) || has(self.affinity) || has(self.tolerations) ||\
+      \ has(self.topologySpreadConstraints) || has(self.priorityClassName) || has(self.serviceAccountName)\
+      \ || has(self.imagePullSecrets) || has(self.securityContext) || has(self.terminationGracePeriodSeconds)\
+      \ || has(self.serviceAccount)))"
+    message: "The operator will reject this spec: spec.pod.template.spec: set these\
+      \ fields in spec.pod, not in the pod template: nodeSelector, affinity, tolerations,\
+      \ topologySpreadConstraints, priorityClassName, serviceAccountName, imagePullSecrets,\
+      \ securityContext, terminationGracePeriodSeconds"
+  - expression: "!object.spec.?pod.?template.?spec.hasValue() || [object.spec.pod.template.spec].all(self,\
+      \ !(has(self.activeDeadlineSeconds) || has(self.automountServiceAccountToken)\
+      \ || has(self.ephemeralContainers) || has(self.hostIPC) || has(self.hostNetwork)\
+      \ || has(self.hostPID) || has(self.hostname) || has(self.nodeName) || has(self.priority)\
+      \ || has(self.restartPolicy) || has(self.setHostnameAsFQDN) || has(self.subdomain)))"
+    message: "The operator will reject this spec: spec.pod.template.spec: the operator\
+      \ manages these fields; remove them from the pod template: activeDeadlineSeconds,\
+      \ automountServiceAccountToken, ephemeralContainers, hostIPC, hostNetwork, hostPID,\
+      \ hostname, nodeName, priority, restartPolicy, setHostnameAsFQDN, subdomain"
+  - expression: "!object.spec.?pod.?template.?metadata.?labels.hasValue() || [object.spec.pod.template.metadata.labels].all(self,\
+      \ self.all(k, !k.startsWith('zookeeper.quorate.dev/')))"
+    message: "The operator will reject this spec: spec.pod.template.metadata.labels:\
+      \ a key is reserved for the operator; remove it or use a different key"
+  - expression: "!object.spec.?pod.?template.?spec.?volumes.hasValue() || [object.spec.pod.template.spec.volumes].all(self,\
+      \ self.all(v, has(v.name) && !v.name.matches('^(config|data|datalog|logs|membership|superuser|tmp)$')))"
+    message: "The operator will reject this spec: spec.pod.template.spec.volumes:\
+      \ a volume has no name, or a name that the operator uses; use a different name"
+  - expression: "!object.spec.?pod.?template.?spec.?initContainers.hasValue() || [object.spec.pod.template.spec.initContainers].all(self,\
+      \ self.all(c, has(c.name) && c.name != 'zookeeper' && (!has(c.ports) || c.ports.all(p,\
+      \ !has(p.containerPort) || !(p.containerPort in [2181, 2888, 3888, 7000, 8080])))))"
+    message: "The operator will reject this spec: spec.pod.template.spec.initContainers:\
+      \ each init container needs a name other than zookeeper, and must not use ZooKeeper's\
+      \ ports [2181, 2888, 3888, 7000, 8080]"
+  - expression: "!object.spec.?pod.?template.?spec.?containers.hasValue() || [object.spec.pod.template.spec.containers].all(self,\
+      \ type(self) == list)"
+    message: "The operator will reject this spec: spec.pod.template.spec.containers:\
+      \ is not a list; use a list of items that each have a name"
+  - expression: "!object.spec.?pod.?template.?spec.?containers.hasValue() || [object.spec.pod.template.spec.containers].all(self,\
+      \ self.all(c, !has(c.name) || c.name != 'zookeeper' || !(has(c.args) || has(c.command)\
+      \ || has(c.envFrom) || has(c.image) || has(c.livenessProbe) || has(c.ports)\
+      \ || has(c.readinessProbe) || has(c.resources) || has(c.securityContext) ||\
+      \ has(c.startupProbe) || has(c.volumeDevices) || has(c.workingDir))))"
+    message: "The operator will reject this spec: spec.pod.template.spec.containers:\
+      \ the zookeeper container accepts only env, volumeMounts, lifecycle, imagePullPolicy\
+      \ and terminationMessage*; remove other fields, and set resources in spec.pod"
+  - expression: "!object.spec.?pod.?template.?spec.?containers.hasValue() || [object.spec.pod.template.spec.containers].all(self,\
+      \ self.all(c, !has(c.name) || c.name != 'zookeeper' || !has(c.env) || c.env.all(e,\
+      \ has(e.name) && !e.name.matches('^(QUORATE_.*|POD_.*|ZOO.*|ZK_.*|JMX.*|JAVA_.*|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|JVMFLAGS|SERVER_JVMFLAGS|CLIENT_JVMFLAGS|CLASSPATH|PATH|BASH_ENV|LD_.*|HOSTNAME)?$'))))"
+    message: "The operator will reject this spec: spec.pod.template.spec.containers:\
+      \ an env variable of the zookeeper container has an empty or reserved name;\
+      \ remove it and use spec.config, spec.jvm or spec.logging"
+  - expression: "!object.spec.?pod.?template.?spec.?containers.hasValue() || [object.spec.pod.template.spec.containers].all(self,\
+      \ self.all(c, !has(c.name) || c.name != 'zookeeper' || !has(c.volumeMounts)\
+      \ || c.volumeMounts.all(m, has(m.mountPath) && m.mountPath.matches('^/+[^/]')\
+      \ && !m.mountPath.matches('^/+(data|datalog|quorate|tmp|logs|bin|usr|lib|etc)(/|$)'))))"
+    message: "The operator will reject this spec: spec.pod.template.spec.containers:\
+      \ a mountPath of the zookeeper container is relative or hides ZooKeeper's files;\
+      \ use a different mountPath, for example under /mnt"
+  - expression: "!object.spec.?pod.?template.?spec.?containers.hasValue() || [object.spec.pod.template.spec.containers].all(self,\
+      \ self.all(c, (!has(c.ports) || c.ports.all(p, !has(p.containerPort) || !(p.containerPort\
+      \ in [2181, 2888, 3888, 7000, 8080])))))"
+    message: "The operator will reject this spec: spec.pod.template.spec.containers:\
+      \ a container uses one of ZooKeeper's ports [2181, 2888, 3888, 7000, 8080];\
+      \ use a different port"
+  - expression: "!object.spec.?observers.?pod.?resources.?limits.hasValue() || [object.spec.observers.pod.resources.limits].all(self,\
+      \ self.all(k, isQuantity(string(self[k]))))"
+    message: "The operator will reject this spec: spec.observers.pod.resources.limits:\
+      \ a value is not a quantity; use a value such as 500m for cpu or 1Gi for memory"
+  - expression: "!object.spec.?observers.?pod.?resources.?requests.hasValue() || [object.spec.observers.pod.resources.requests].all(self,\
+      \ self.all(k, isQuantity(string(self[k]))))"
+    message: "The operator will reject this spec: spec.observers.pod.resources.requests:\
+      \ a value is not a quantity; use a value such as 500m for cpu or 1Gi for memory"
+  - expression: "!object.spec.?observers.?pod.?resources.?limits.?memory.hasValue()\
+      \ || [object.spec.observers.pod.resources.limits.memory].all(self, !quantity(string(object.spec.observers.pod.resources.limits.memory)).isLessThan(quantity('128Mi')))"
+    message: "The operator will reject this spec: spec.observers.pod.resources.limits.memory:\
+      \ is less than 128Mi, which is too little for ZooKeeper to start; use a value\
+      \ such as 1Gi"
+  - expression: "!object.spec.?observers.?pod.?resources.?requests.?memory.hasValue()\
+      \ || [object.spec.observers.pod.resources.requests.memory].all(self, !object.spec.?observers.?pod.?resources.?limits.?memory.hasValue()\
+      \ || !quantity(string(object.spec.observers.pod.resources.limits.memory)).isLessThan(quantity(string(self))))"
+    message: "The operator will reject this spec: spec.observers.pod.resources.requests.memory:\
+      \ exceeds the limit; lower the request or raise the limit"
+  - expression: "!object.spec.?jvm.?heap.hasValue() || [object.spec.jvm.heap].all(self,\
+      \ !object.spec.?observers.?pod.?resources.?limits.?memory.hasValue() || quantity(string(object.spec.observers.pod.resources.limits.memory)).isGreaterThan(quantity(string(self))))"
+    message: "The operator will reject this spec: spec.jvm.heap: does not fit into\
+      \ the memory limit in spec.observers.pod.resources; use at most 60% of the limit,\
+      \ or raise the limit"
+  - expression: "!object.spec.?observers.?pod.?template.?spec.hasValue() || [object.spec.observers.pod.template.spec].all(self,\
+      \ !(has(self.nodeSelector) || has(self.affinity) || has(self.tolerations) ||\
+      \ has(self.topologySpreadConstraints) || has(self.priorityClassName) || has(self.serviceAccountName)\
+      \ || has(self.imagePullSecrets) || has(self.securityContext) || has(self.terminationGracePeriodSeconds)\
+      \ || has(self.serviceAccount)))"
+    message: "The operator will reject this spec: spec.observers.pod.template.spec:\
+      \ set these fields in spec.observers.pod, not in the pod template: nodeSelector,\
+      \ affinity, tolerations, topologySpreadConstraints, priorityClassName, serviceAccountName,\
+      \ imagePullSecrets, securityContext, terminationGracePeriodSeconds"
+  - expression: "!object.spec.?observers.?pod.?template.?spec.hasValue() || [object.spec.observers.pod.template.spec].all(self,\
+      \ !(has(self.activeDeadlineSeconds) || has(self.automountServiceAccountToken)\
+      \ || has(self.ephemeralContainers) || has(self.hostIPC) || has(self.hostNetwork)\
+      \ || has(self.hostPID) || has(self.hostname) || has(self.nodeName) || has(self.priority)\
+      \ || has(self.restartPolicy) || has(self.setHostnameAsFQDN) || has(self.subdomain)))"
+    message: "The operator will reject this spec: spec.observers.pod.template.spec:\
+      \ the operator manages these fields; remove them from the pod template: activeDeadlineSeconds,\
+      \ automountServiceAccountToken, ephemeralContainers, hostIPC, hostNetwork, hostPID,\
+      \ hostname, nodeName, priority, restartPolicy, setHostnameAsFQDN, subdomain"
+  - expression: "!object.spec.?observers.?pod.?template.?metadata.?labels.hasValue()\
+      \ || [object.spec.observers.pod.template.metadata.labels].all(self, self.all(k,\
+      \ !k.startsWith('zookeeper.quorate.dev/')))"
+    message: "The operator will reject this spec: spec.observers.pod.template.metadata.labels:\
+      \ a key is reserved for the operator; remove it or use a different key"
+  - expression: "!object.spec.?observers.?pod.?template.?spec.?volumes.hasValue()\
+      \ || [object.spec.observers.pod.template.spec.volumes].all(self, self.all(v,\
+      \ has(v.name) && !v.name.matches('^(config|data|datalog|logs|membership|superuser|tmp)$')))"
+    message: "The operator will reject this spec: spec.observers.pod.template.spec.volumes:\
+      \ a volume has no name, or a name that the operator uses; use a different name"
+  - expression: "!object.spec.?observers.?pod.?template.?spec.?initContainers.hasValue()\
+      \ || [object.spec.observers.pod.template.spec.initContainers].all(self, self.all(c,\
+      \ has(c.name) && c.name != 'zookeeper' && (!has(c.ports) || c.ports.all(p, !has(p.containerPort)\
+      \ || !(p.containerPort in [2181, 2888, 3888, 7000, 8080])))))"
+    message: "The operator will reject this spec: spec.observers.pod.template.spec.initContainers:\
+      \ each init container needs a name other than zookeeper, and must not use ZooKeeper's\
+      \ ports [2181, 2888, 3888, 7000, 8080]"
+  - expression: "!object.spec.?observers.?pod.?template.?spec.?containers.hasValue()\
+      \ || [object.spec.observers.pod.template.spec.containers].all(self, type(self)\
+      \ == list)"
+    message: "The operator will reject this spec: spec.observers.pod.template.spec.containers:\
+      \ is not a list; use a list of items that each have a name"
+  - expression: "!object.spec.?observers.?pod.?template.?spec.?containers.hasValue()\
+      \ || [object.spec.observers.pod.template.spec.containers].all(self, self.all(c,\
+      \ !has(c.name) || c.name != 'zookeeper' || !(has(c.args) || has(c.command) ||\
+      \ has(c.envFrom) || has(c.image) || has(c.livenessProbe) || has(c.ports) ||\
+      \ has(c.readinessProbe) || has(c.resources) || has(c.securityContext) || has(c.startupProbe)\
+      \ || has(c.volumeDevices) || has(c.workingDir))))"
+    message: "The operator will reject this spec: spec.observers.pod.template.spec.containers:\
+      \ the zookeeper container accepts only env, volumeMounts, lifecycle, imagePullPolicy\
+      \ and terminationMessage*; remove other fields, and set resources in spec.observers.pod"
+  - expression: "!object.spec.?observers.?pod.?template.?spec.?containers.hasValue()\
+      \ || [object.spec.observers.pod.template.spec.containers].all(self, self.all(c,\
+      \ !has(c.name) || c.name != 'zookeeper' || !has(c.env) || c.env.all(e, has(e.name)\
+      \ && !e.name.matches('^(QUORATE_.*|POD_.*|ZOO.*|ZK_.*|JMX.*|JAVA_.*|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|JVMFLAGS|SERVER_JVMFLAGS|CLIENT_JVMFLAGS|CLASSPATH|PATH|BASH_ENV|LD_.*|HOSTNAME)?$'))))"
+    message: "The operator will reject this spec: spec.observers.pod.template.spec.containers:\
+      \ an env variable of the zookeeper container has an empty or reserved name;\
+      \ remove it and use spec.config, spec.jvm or spec.logging"
+  - expression: "!object.spec.?observers.?pod.?template.?spec.?containers.hasValue()\
+      \ || [object.spec.observers.pod.template.spec.containers].all(self, self.all(c,\
+      \ !has(c.name) || c.name != 'zookeeper' || !has(c.volumeMounts) || c.volumeMounts.all(m,\
+      \ has(m.mountPath) && m.mountPath.matches('^/+[^/]') && !m.mountPath.matches('^/+(data|datalog|quorate|tmp|logs|bin|usr|lib|etc)(/|$)'))))"
+    message: "The operator will reject this spec: spec.observers.pod.template.spec.containers:\
+      \ a mountPath of the zookeeper container is relative or hides ZooKeeper's files;\
+      \ use a different mountPath, for example under /mnt"
+  - expression: "!object.spec.?observers.?pod.?template.?spec.?containers.hasValue()\
+      \ || [object.spec.observers.pod.template.spec.containers].all(self, self.all(c,\
+      \ (!has(c.ports) || c.ports.all(p, !has(p.containerPort) || !(p.containerPort\
+      \ in [2181, 2888, 3888, 7000, 8080])))))"
+    message: "The operator will reject this spec: spec.observers.pod.template.spec.containers:\
+      \ a container uses one of ZooKeeper's ports [2181, 2888, 3888, 7000, 8080];\
+      \ use a different port"
   variables:
   - expression: "has(object.spec.config) ? object.spec.config.filter(k, object.spec.config[k]\
       \ != null) : []"

@@ -78,6 +78,19 @@ class GrayFailuresTest {
   }
 
   @Test
+  void readOnlyVolumeIsNotMistakenForANetworkProblem() {
+    String failure =
+        "java.io.FileNotFoundException: /data/version-2/acceptedEpoch.tmp (Read-only file system)";
+    var readOnly = droppedOut(11).withLog(3, failure, LOST_LEADER, ELECTING);
+    assertThat(RuleEvaluations.evaluate("DiskHangs", readOnly, 3))
+        .isInstanceOf(Evaluation.Match.class);
+    assertThat(RuleEvaluations.evaluate("PeerUnreachable", readOnly, 3))
+        .isEqualTo(Evaluation.noMatch());
+    var repaired = droppedOut(11).withLog(3, failure, "Peer state changed: following - broadcast");
+    assertThat(RuleEvaluations.evaluate("DiskHangs", repaired, 3)).isEqualTo(Evaluation.noMatch());
+  }
+
+  @Test
   void memberThatAppliesWritesWithoutFlushingHasAHungDisk() {
     assertThat(
             RuleEvaluations.evaluate("DiskHangs", withCounters(100, 90), withCounters(200, 90), 2))

@@ -34,7 +34,10 @@ final class GrayFailures {
    */
   static Evaluation checkLeaderConnection(RecentSamples samples, MemberSample member) {
     var leader = samples.latest().leader();
-    if (leader.isEmpty() || !isDetached(samples.latest(), member) || hangsInShutdown(member)) {
+    if (leader.isEmpty()
+        || !isDetached(samples.latest(), member)
+        || hangsInShutdown(member)
+        || hasReadOnlyVolume(member)) {
       return Evaluation.noMatch();
     }
     String evidence =
@@ -54,6 +57,14 @@ final class GrayFailures {
    * leader with a hung disk keeps serving.
    */
   static Evaluation checkHungDisk(RecentSamples samples, MemberSample member) {
+    if (isDetached(samples.latest(), member) && hasReadOnlyVolume(member)) {
+      String evidence = "the server keeps running, but cannot record the epoch of the leader";
+      var advice =
+          new Evaluation.AdviceOverride(
+              "cannot rejoin the ensemble, because its volume is read-only",
+              "Repair the volume, or replace the member");
+      return new Evaluation.Match(Severity.WARNING, evidence, evidence, Optional.of(advice));
+    }
     if (isDetached(samples.latest(), member) && hangsInShutdown(member)) {
       return Evaluation.match(
           Severity.WARNING,
@@ -66,6 +77,10 @@ final class GrayFailures {
             && samples.increase(member, DiagnosticMetric.LOG_FLUSHES, WINDOW).orElse(1) == 0,
         Severity.WARNING,
         "the server applies writes but does not flush its transaction log");
+  }
+
+  private static boolean hasReadOnlyVolume(MemberSample member) {
+    return member.log().of(LogSignature.VOLUME_READ_ONLY).isPresent();
   }
 
   private static boolean hangsInShutdown(MemberSample member) {

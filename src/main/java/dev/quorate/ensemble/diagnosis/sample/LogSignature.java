@@ -17,6 +17,7 @@ public enum LogSignature {
   WAITS_FOR_NAME("NameUnresolved", "quorate: waiting until "),
   NAME_UNKNOWN("NameUnresolved", "UnknownHostException", "UnresolvedAddressException"),
   SLOW_FSYNC("SlowLogDisk", "fsync-ing the write ahead log"),
+  VOLUME_READ_ONLY("DiskHangs", "Read-only file system"),
   LEAVING_LEADER("DiskHangs", "shutdown Follower"),
   PAUSED("LongPauses", "Detected pause in JVM"),
   SESSION_EXPIRED("SessionsExpiring", "Expiring session 0x"),
@@ -52,13 +53,15 @@ public enum LogSignature {
   private static final Pattern NUMBER = Pattern.compile("(\\d{1,9})(?!\\d)");
 
   /**
-   * Log lines that make earlier matches obsolete: the process starts, or an election starts or
-   * ends.
+   * Log lines that make earlier matches obsolete: the process starts or syncs, or an election
+   * starts or ends.
    */
   private static final Map<String, Set<LogSignature>> CLEARED_BY_LINE =
       Map.of(
           "quorate: starting ZooKeeper",
-          Set.of(WAITS_FOR_NAME, NAME_UNKNOWN, PEER_UNREACHABLE, LEAVING_LEADER),
+          Set.of(WAITS_FOR_NAME, NAME_UNKNOWN, PEER_UNREACHABLE, LEAVING_LEADER, VOLUME_READ_ONLY),
+          "following - broadcast",
+          Set.of(VOLUME_READ_ONLY),
           "PeerState set to LOOKING",
           Set.of(LEAVING_LEADER),
           "LEADER ELECTION TOOK",
