@@ -1,5 +1,6 @@
 package dev.quorate.cli;
 
+import dev.quorate.api.StorageType;
 import dev.quorate.cli.cluster.AnnotationWriter;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFacts;
@@ -115,6 +116,13 @@ final class RecoverCommand implements Callable<Integer> {
       if (facts.hasQuorum()) {
         throw new CommandException(
             "%s has a quorum, so there is nothing to recover.".formatted(name));
+      }
+      var storage = facts.resource().getSpec().storage();
+      if (storage != null && storage.type() == StorageType.EPHEMERAL) {
+        throw new CommandException(
+            ("%1$s has ephemeral storage, which does not survive the restarts of a recovery. To start with an empty database,"
+                    + " delete the ZookeeperCluster, and apply it again unless another resource owns it: kubectl delete zkc %1$s -n %2$s")
+                .formatted(name, facts.namespace()));
       }
       var results = readAllMembers(apiConnection, facts);
       var chosen = chooseSourceMember(facts, results);

@@ -187,6 +187,23 @@ class BackupCommandsTest {
   }
 
   @Test
+  void recoverRejectsEphemeralStorage() {
+    createWithStatus(
+        """
+        apiVersion: zookeeper.quorate.dev/v1alpha1
+        kind: ZookeeperCluster
+        metadata: {name: cache, namespace: default}
+        spec: {storage: {type: Ephemeral, acknowledgeDataLoss: true}}
+        status: {}
+        """);
+
+    var rejected = cliRunner.run("recover", "cache", "--yes");
+
+    assertThat(rejected.exitCode()).isEqualTo(ExitCode.ERROR);
+    assertThat(rejected.err()).contains("ephemeral storage", "kubectl delete zkc cache -n default");
+  }
+
+  @Test
   void recoverRejectsAnEnsembleThatHasAQuorum() {
     var rejected = cliRunner.run("recover", "other", "--yes");
     assertThat(rejected.exitCode()).isEqualTo(ExitCode.ERROR);

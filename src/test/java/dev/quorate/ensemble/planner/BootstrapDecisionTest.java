@@ -131,6 +131,13 @@ class BootstrapDecisionTest {
     assertThat(stage(states).message())
         .contains("2 of 3 voters have lost their data")
         .endsWith("kubectl zk recover zk -n ns");
+    assertThat(
+            planner
+                .plan(Ensembles.of(3).ephemeral().build(), states.pvcTemplates())
+                .stage()
+                .message())
+        .doesNotContain("zk recover")
+        .endsWith("kubectl delete zkc zk -n ns");
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.quorate.ensemble.state.ServerFacts.Mode;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.Role;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -22,9 +23,10 @@ import java.util.Optional;
  *     pod
  * @param electing the voters that respond, are looking for a leader and may have a vote
  * @param withoutData the voters that have lost their data and therefore their vote
+ * @param isEphemeral whether the voters have no PVCs
  */
 public record LeaderAbsence(
-    Reason reason, int voters, int mayServe, int electing, int withoutData) {
+    Reason reason, int voters, int mayServe, int electing, int withoutData, boolean isEphemeral) {
 
   /** Counts the states of the given voters. All other members are ignored. */
   public static LeaderAbsence of(ObservedState state, Collection<MemberId> voters) {
@@ -33,8 +35,15 @@ public record LeaderAbsence(
     int withoutData =
         (int) voters.stream().filter(id -> DataLossCheck.hasLostData(state.member(id))).count();
     int majority = voters.size() / 2 + 1;
+    boolean isEphemeral =
+        state.statefulSet(Role.VOTER).filter(set -> set.claimTemplates().isEmpty()).isPresent();
     return new LeaderAbsence(
-        reason(mayServe, electing, majority), voters.size(), mayServe, electing, withoutData);
+        reason(mayServe, electing, majority),
+        voters.size(),
+        mayServe,
+        electing,
+        withoutData,
+        isEphemeral);
   }
 
   private static Reason reason(int mayServe, int electing, int majority) {
@@ -82,13 +91,18 @@ public record LeaderAbsence(
    * decide that a lost volume will not come back.
    */
   public Optional<String> findRemedy(ResourceNames resourceNames) {
-    return reason == Reason.QUORUM_LOST && withoutData > 0 && voters - withoutData < majority()
-        ? Optional.of(
-            ("%d of %d voters have lost their data, so no leader can be elected until"
-                    + " their volumes are restored. If the volumes are permanently lost, check"
-                    + " the recovery options: kubectl zk recover %s -n %s")
-                .formatted(withoutData, voters, resourceNames.cluster(), resourceNames.namespace()))
-        : Optional.empty();
+    if (reason != Reason.QUORUM_LOST || withoutData == 0 || voters - withoutData >= majority()) {
+      return Optional.empty();
+    }
+    String remedy =
+        isEphemeral
+            ? ". Ephemeral storage cannot be recovered. To start with an empty database, delete the ZookeeperCluster, and"
+                + " apply it again unless another resource owns it: kubectl delete zkc"
+            : " until their volumes are restored. If the volumes are permanently lost, check the recovery options: kubectl zk recover";
+    return Optional.of(
+        "%d of %d voters have lost their data, so no leader can be elected%s %s -n %s"
+            .formatted(
+                withoutData, voters, remedy, resourceNames.cluster(), resourceNames.namespace()));
   }
 
   /** Describes the numbers that led to the classification. */
