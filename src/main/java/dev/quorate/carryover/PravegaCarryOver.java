@@ -9,6 +9,7 @@ import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ServerLine;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * Converts the spec of pravega's {@code ZookeeperCluster} to Quorate's. Absent fields have the
@@ -25,6 +27,23 @@ public final class PravegaCarryOver {
   private static final String NO_EQUIVALENT = ": Quorate has no equivalent setting";
   private static final int DEFAULT_REPLICAS = 3;
   private static final String DEFAULT_VOLUME_SIZE = "20Gi";
+
+  private static final String DEFAULT_IMAGE = "pravega/zookeeper";
+
+  /** The commands that pravega's servers allow, and that members allow only on request. */
+  private static final String COMMANDS = "cons, envi, stat";
+
+  /** Members have safer defaults. Pravega's operator writes these into every resource. */
+  private static final Map<String, String> REPLACED_DEFAULTS =
+      Map.of("syncLimit", "2", "maxClientCnxns", "60");
+
+  private static final Map<String, Integer> PROBE_DEFAULTS =
+      Map.of(
+          "initialDelaySeconds", 10,
+          "periodSeconds", 10,
+          "timeoutSeconds", 10,
+          "failureThreshold", 3,
+          "successThreshold", 1);
 
   private static final Map<String, Integer> FIXED_PORTS =
       Map.of(
@@ -67,8 +86,14 @@ public final class PravegaCarryOver {
    * The ensemble that the spec is for.
    *
    * @param keepsRoot whether its files belong to root, because pravega's image has written them
+   * @param keepsCommands whether members allow the four-letter words that pravega's servers allow
+   * @param hasServiceAccount tells whether the namespace has a ServiceAccount with a name
    */
-  public record Target(ResourceNames names, boolean keepsRoot) {}
+  public record Target(
+      ResourceNames names,
+      boolean keepsRoot,
+      boolean keepsCommands,
+      Predicate<String> hasServiceAccount) {}
 
   private PravegaCarryOver(JsonNode source, List<String> notes) {
     this.fields = new SpecFields(source);
@@ -89,10 +114,34 @@ public final class PravegaCarryOver {
     return carryOver.spec;
   }
 
+  /**
+   * Returns a message for each setting that the clients of a running ensemble may depend on, and
+   * that the conversion would drop.
+   */
+  public static List<String> findTakeoverBlockers(JsonNode source, Target target) {
+    var carryOver = new PravegaCarryOver(source, new ArrayList<>());
+    var pod = new PravegaPodCarryOver(carryOver.fields, target, carryOver.notes);
+    var settings = ServerSettings.of(carryOver.zooCfg(), pod.jvmOptions());
+    List<String> blockers = new ArrayList<>(UnsupportedFeatures.findIn(settings));
+    if (!settings.securityKeys().isEmpty()) {
+      blockers.add(
+          ("The ensemble uses SASL or TLS (%s), which this takeover would disable. Adopt it with its credentials instead"
+                  + " (docs/how-to/migrate-secured.md), or remove these settings if no client needs them.")
+              .formatted(String.join(", ", settings.securityKeys())));
+    }
+    pod.unreadableJvmVariables()
+        .forEach(name ->
+            blockers.add(
+                ("The variable %s in spec.pod.env has valueFrom, so the operator cannot tell which settings it contains. Write its"
+                        + " value into the resource.")
+                    .formatted(name)));
+    return blockers;
+  }
+
   /** Converts only the fields that do not show in the StatefulSet of pravega's operator. */
   public static Map<String, Object> ofServices(JsonNode source, List<String> notes) {
     var carryOver = new PravegaCarryOver(source, notes);
-    carryOver.addServices();
+    carryOver.addServices(Map.of());
     return carryOver.spec;
   }
 
@@ -100,9 +149,18 @@ public final class PravegaCarryOver {
     checkAddresses(target.names());
     spec.put("replicas", replicas());
     spec.put("storage", storage());
-    addServices();
+    var labels = fields.takeMap("labels");
+    var serviceLabels = new TreeMap<>(labels);
+    serviceLabels.putAll(Map.of("app", target.names().cluster(), "headless", "false"));
+    serviceLabels.keySet().removeIf(MetadataKeys.OMITTED);
+    addServices(serviceLabels);
     var pod = new PravegaPodCarryOver(fields, target, notes);
-    var settings = ServerSettings.of(zooCfg(), pod.jvmOptions());
+    var zooCfg = zooCfg();
+    zooCfg.entrySet().removeAll(REPLACED_DEFAULTS.entrySet());
+    if (target.keepsCommands()) {
+      zooCfg.putIfAbsent(ServerSettings.WHITELIST, COMMANDS);
+    }
+    var settings = ServerSettings.of(zooCfg, pod.jvmOptions());
     SpecMaps.putIfNotEmpty(spec, "config", ConfigCarryOver.of(settings, keys, notes));
     var resources =
         fields
@@ -110,10 +168,15 @@ public final class PravegaCarryOver {
             .orElseGet(ResourceRequirements::new);
     var jvm = new JvmCarryOver(settings.jvmOptions(), resources, new DataSize(0, 0, 0), notes);
     SpecMaps.putIfNotEmpty(spec, "jvm", jvm.jvm());
-    spec.put("pod", pod.pod(jvm.resources()));
+    spec.put("pod", pod.pod(jvm.resources(), labels));
     fields
         .take("image", JsonNode.class)
+        .filter(image -> !image.path("repository").asText(DEFAULT_IMAGE).equals(DEFAULT_IMAGE))
         .ifPresent(_ -> notes.add("spec.image: members run the official ZooKeeper image"));
+    fields
+        .take("probes", JsonNode.class)
+        .filter(PravegaCarryOver::differsFromDefaultProbes)
+        .ifPresent(_ -> notes.add("spec.probes" + NO_EQUIVALENT));
     fields
         .take("maxUnavailableReplicas", Integer.class)
         .filter(count -> count != 1)
@@ -125,6 +188,15 @@ public final class PravegaCarryOver {
     if (!remaining.isEmpty()) {
       notes.add(String.join(", ", remaining) + NO_EQUIVALENT);
     }
+  }
+
+  private static boolean differsFromDefaultProbes(JsonNode probes) {
+    return probes
+        .valueStream()
+        .flatMap(JsonNode::propertyStream)
+        .anyMatch(field ->
+            field.getValue().asInt() != 0
+                && field.getValue().asInt() != PROBE_DEFAULTS.getOrDefault(field.getKey(), 0));
   }
 
   /** Clients compute the members' addresses from the name, the cluster domain and the ports. */
@@ -210,11 +282,11 @@ public final class PravegaCarryOver {
         Map.of("whenDeleted", policy, "whenScaled", policy));
   }
 
-  private void addServices() {
-    var annotations = fields.takeMap("clientService.annotations");
-    if (!annotations.isEmpty()) {
-      spec.put("clientService", Map.of("annotations", annotations));
-    }
+  private void addServices(Map<String, String> labels) {
+    Map<String, Object> service = new LinkedHashMap<>();
+    SpecMaps.putIfNotEmpty(service, "annotations", fields.takeMap("clientService.annotations"));
+    SpecMaps.putIfNotEmpty(service, "labels", labels);
+    SpecMaps.putIfNotEmpty(spec, "clientService", service);
     for (String field : List.of("headlessService", "adminServerService", "domainName")) {
       fields.take(field, JsonNode.class).ifPresent(_ -> notes.add("spec." + field + NO_EQUIVALENT));
     }

@@ -43,6 +43,12 @@ final class PravegaPodCarryOver {
               "(ZOO|ZK_|QUORATE_|JMX|SEED_).*|(SERVER_)?JVMFLAGS|OFFSET|FQDN_TEMPLATE|START_DELAY")
           .asMatchPredicate();
 
+  /** Helm's label, which Solr's operator passes on, and the annotations that Quorate reads. */
+  private static final Predicate<String> EXPECTED_KEY =
+      Pattern.compile(
+              "app\\.kubernetes\\.io/managed-by|zookeeper\\.quorate\\.dev/(spec|ignore|enforce-acls)")
+          .asMatchPredicate();
+
   private static final long PRAVEGA_GRACE_SECONDS = 30;
   private static final long MIN_GRACE_SECONDS = 10;
 
@@ -66,12 +72,21 @@ final class PravegaPodCarryOver {
     return ServerSettings.findJvmOptions(values, "");
   }
 
+  /** Returns the variables with JVM options that come from a ConfigMap or a Secret. */
+  List<String> unreadableJvmVariables() {
+    return environment.stream()
+        .filter(variable -> variable.getValueFrom() != null)
+        .map(variable -> Objects.toString(variable.getName(), ""))
+        .filter(JVM_VARIABLES::contains)
+        .toList();
+  }
+
   private static boolean hasJvmOptions(EnvVar variable) {
     return variable.getValue() != null
         && JVM_VARIABLES.contains(Objects.toString(variable.getName(), ""));
   }
 
-  Map<String, Object> pod(ResourceRequirements resources) {
+  Map<String, Object> pod(ResourceRequirements resources, Map<String, String> commonLabels) {
     Map<String, Object> pod = new LinkedHashMap<>();
     if (!resources.equals(new ResourceRequirements())) {
       pod.put("resources", resources);
@@ -82,10 +97,12 @@ final class PravegaPodCarryOver {
       notes.add(
           "non-root user: members keep running as root, because root owns their files; if the volumes support fsGroup, set spec.pod.securityContext");
     }
-    addMetadataAndPlacement(pod);
+    addMetadataAndPlacement(pod, commonLabels);
     fields
         .take("pod.serviceAccountName", String.class)
         .filter(name -> !name.equals("default") && !name.equals(target.names().cluster()))
+        // Pravega's operator creates the account, so its chart names one that does not exist.
+        .filter(target.hasServiceAccount())
         .ifPresent(name -> pod.put("serviceAccountName", name));
     // Solr's operator always writes pravega's default.
     fields
@@ -102,10 +119,10 @@ final class PravegaPodCarryOver {
   }
 
   /** Members keep pravega's labels, because NetworkPolicies and monitors select them. */
-  private void addMetadataAndPlacement(Map<String, Object> pod) {
+  private void addMetadataAndPlacement(Map<String, Object> pod, Map<String, String> commonLabels) {
     String name = target.names().cluster();
     var sourceLabels = new TreeMap<>(Map.of("release", name));
-    sourceLabels.putAll(fields.takeMap("labels"));
+    sourceLabels.putAll(commonLabels);
     sourceLabels.putAll(fields.takeMap("pod.labels"));
     sourceLabels.putAll(Map.ofEntries(Map.entry("app", name), PravegaOperator.POD_LABEL));
     var labels = withoutOmittedKeys("pod labels", sourceLabels);
@@ -126,7 +143,10 @@ final class PravegaPodCarryOver {
   }
 
   private Map<String, String> withoutOmittedKeys(String subject, SortedMap<String, String> all) {
-    note(subject, all.keySet().stream().filter(MetadataKeys.OMITTED), "members have their own");
+    note(
+        subject,
+        all.keySet().stream().filter(MetadataKeys.OMITTED.and(EXPECTED_KEY.negate())),
+        "members have their own");
     var kept = new TreeMap<>(all);
     kept.keySet().removeIf(MetadataKeys.OMITTED);
     return kept;

@@ -48,6 +48,12 @@ record DesiredCluster(GenericKubernetesResource manifest, List<String> notes) {
   static final String ROOT_FILES = Labels.GROUP + "/root-owned-files";
 
   /**
+   * Annotation on an owned cluster: its members allow pravega's four-letter words. Older clusters
+   * lack it, because changing the commands restarts the members.
+   */
+  static final String COMMANDS = Labels.GROUP + "/pravega-commands";
+
+  /**
    * Converts a resource.
    *
    * @throws InvalidFieldException if it cannot be served
@@ -71,7 +77,8 @@ record DesiredCluster(GenericKubernetesResource manifest, List<String> notes) {
             .withNamespace(target.names().namespace())
             .withName(target.names().cluster())
             .addToLabels(LABEL, "true")
-            .withAnnotations(target.keepsRoot() ? Map.of(ROOT_FILES, "true") : Map.of())
+            .addToAnnotations(target.keepsRoot() ? Map.of(ROOT_FILES, "true") : Map.of())
+            .addToAnnotations(target.keepsCommands() ? Map.of(COMMANDS, "true") : Map.of())
             .endMetadata()
             .addToAdditionalProperties("spec", spec)
             .build();

@@ -24,10 +24,20 @@ import java.util.Optional;
 public class PravegaCluster extends CustomResource<JsonNode, JsonNode> implements Namespaced {
   private static final long serialVersionUID = 1L;
 
+  /** Solr's operator passes annotations only to the pods, so those count too. */
   Optional<String> annotation(String key) {
     return Optional.ofNullable(getMetadata().getAnnotations().get(key))
+        .or(() -> findInSpec("/pod/annotations/" + key.replace("/", "~1")))
         .map(String::strip)
         .filter(value -> !value.isEmpty());
+  }
+
+  Optional<String> findImageTag() {
+    return findInSpec("/image/tag").filter(tag -> !tag.isEmpty());
+  }
+
+  private Optional<String> findInSpec(String pointer) {
+    return Optional.ofNullable(getSpec()).map(spec -> spec.at(pointer).asText(null));
   }
 
   boolean hasFlag(String annotation) {

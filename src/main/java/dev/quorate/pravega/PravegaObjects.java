@@ -31,6 +31,10 @@ record PravegaObjects(KubernetesClient client, PravegaCluster resource) {
             set -> !Labels.MANAGER.equals(set.getMetadata().getLabels().get(Labels.MANAGED_BY)));
   }
 
+  boolean hasServiceAccount(String account) {
+    return client.serviceAccounts().inNamespace(namespace()).withName(account).get() != null;
+  }
+
   /** Quorate's own PVCs do not have the label {@code app}. */
   boolean hasVolumes() {
     return client

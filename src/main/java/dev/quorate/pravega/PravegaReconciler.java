@@ -133,7 +133,7 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
       }
       return POLL_INTERVAL;
     }
-    owned.ifPresent(status::copyMembers);
+    owned.ifPresent(cluster -> status.copyMembers(cluster, resource.findImageTag()));
     try {
       if (owned.isPresent()) {
         update(resource, owned.get(), status);
@@ -181,13 +181,8 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
     if (existing.filter(cluster -> !isRestoredWithoutOwner(cluster)).isPresent()) {
       return Optional.of(NAME_CONFLICT);
     }
-    boolean keepsRoot =
-        existing
-            .map(PravegaReconciler::hasRootFiles)
-            .orElseGet(() ->
-                !dependencies.defaults().get().assignedUsers().orElse(false)
-                    && objects.hasVolumes());
-    var desired = convert(resource, keepsRoot, status);
+    var target = target(resource, existing);
+    var desired = convert(resource, target, status);
     var blocker =
         switch (validate(desired)) {
           case ValidationResult.Invalid invalid ->
@@ -195,7 +190,7 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
           case ValidationResult.Valid valid ->
               otherOperator.or(() ->
                   statefulSet.flatMap(
-                      set -> takeoverCheck.findBlocker(resource, set, valid.ensemble())));
+                      set -> takeoverCheck.findBlocker(resource, target, set, valid.ensemble())));
         };
     if (blocker.isEmpty()) {
       apply(desired, status);
@@ -221,10 +216,6 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
         && !cluster.isMarkedForDeletion();
   }
 
-  private static boolean hasRootFiles(ZookeeperCluster cluster) {
-    return cluster.getMetadata().getAnnotations().containsKey(DesiredCluster.ROOT_FILES);
-  }
-
   private void update(PravegaCluster resource, ZookeeperCluster owned, PravegaStatus status) {
     var objects = new PravegaObjects(client, resource);
     boolean isReady =
@@ -245,7 +236,7 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
       forwardRestartRequest(resource, owned);
     }
     if (!owned.isMarkedForDeletion()) {
-      apply(convert(resource, hasRootFiles(owned), status), status);
+      apply(convert(resource, target(resource, Optional.of(owned)), status), status);
     }
   }
 
@@ -257,16 +248,30 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
     writer.mergePatch(resource, Map.of("spec", Map.of("triggerRollingRestart", false)));
   }
 
-  private DesiredCluster convert(PravegaCluster resource, boolean keepsRoot, PravegaStatus status) {
-    var names =
+  /** An existing cluster keeps the decisions that were made when it was created. */
+  private PravegaCarryOver.Target target(
+      PravegaCluster resource, Optional<ZookeeperCluster> existing) {
+    var defaults = dependencies.defaults().get();
+    var objects = new PravegaObjects(client, resource);
+    var decisions = existing.map(cluster -> cluster.getMetadata().getAnnotations().keySet());
+    return new PravegaCarryOver.Target(
         new ResourceNames(
             resource.getMetadata().getNamespace(),
             resource.getMetadata().getName(),
-            dependencies.defaults().get().clusterDomain());
+            defaults.clusterDomain()),
+        decisions
+            .map(keys -> keys.contains(DesiredCluster.ROOT_FILES))
+            .orElseGet(() -> !defaults.assignedUsers().orElse(false) && objects.hasVolumes()),
+        decisions.map(keys -> keys.contains(DesiredCluster.COMMANDS)).orElse(true),
+        objects::hasServiceAccount);
+  }
+
+  private DesiredCluster convert(
+      PravegaCluster resource, PravegaCarryOver.Target target, PravegaStatus status) {
     var desired =
         DesiredCluster.of(
             resource,
-            new PravegaCarryOver.Target(names, keepsRoot),
+            target,
             dependencies.tables().configKeys(),
             client.getKubernetesSerialization());
     status.reportIgnored(desired.notes());

@@ -168,7 +168,8 @@ final class PravegaStatus {
         .findFirst();
   }
 
-  void copyMembers(ZookeeperCluster owned) {
+  /** The hook of pravega's chart fails unless the current version is the requested image tag. */
+  void copyMembers(ZookeeperCluster owned, Optional<String> imageTag) {
     var reported = owned.getStatus();
     if (reported == null || reported.members() == null || reported.members().isEmpty()) {
       return;
@@ -188,6 +189,7 @@ final class PravegaStatus {
     Optional.ofNullable(reported.endpoint())
         .ifPresent(endpoint -> status.put("internalClientEndpoint", endpoint));
     Optional.ofNullable(reported.version())
+        .map(imageTag::orElse)
         .ifPresent(version -> status.put("currentVersion", version));
     set(PODS_READY, Objects.equals(ready.size(), owned.getSpec().replicas()), MARKER, "");
   }

@@ -1,5 +1,6 @@
 package dev.quorate.pravega;
 
+import dev.quorate.carryover.PravegaCarryOver;
 import dev.quorate.model.DataSize;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.HostName;
@@ -40,7 +41,10 @@ record TakeoverCheck(KubernetesClient client, ZooKeeperSessions sessions) {
   }
 
   Optional<ConditionValue> findBlocker(
-      PravegaCluster resource, StatefulSet statefulSet, Ensemble ensemble) {
+      PravegaCluster resource,
+      PravegaCarryOver.Target target,
+      StatefulSet statefulSet,
+      Ensemble ensemble) {
     var spec = statefulSet.getSpec();
     if (!spec.getTemplate()
         .getMetadata()
@@ -61,6 +65,10 @@ record TakeoverCheck(KubernetesClient client, ZooKeeperSessions sessions) {
       return held(
           "spec.replicas is %d, but the ensemble has %d members; let pravega's operator finish scaling, or restore the previous value until Quorate has taken over"
               .formatted(ensemble.voters(), spec.getReplicas()));
+    }
+    var lostSettings = PravegaCarryOver.findTakeoverBlockers(resource.getSpec(), target);
+    if (!lostSettings.isEmpty()) {
+      return held(String.join(" ", lostSettings));
     }
     var servers =
         client

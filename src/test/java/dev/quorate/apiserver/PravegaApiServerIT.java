@@ -75,12 +75,18 @@ class PravegaApiServerIT {
     cluster.kubectl("create", "-f", "src/test/resources/pravega/solr.yaml");
     awaitReady(NAME, "EnsembleReady");
     assertThat(get(NAME, "{.metadata.generation} {.status.readyReplicas}")).isEqualTo("1 1");
+    assertThat(get(NAME, "{.status.currentVersion}")).isEqualTo(get(NAME, "{.spec.image.tag}"));
     assertThat(cluster.kubectl("get", "sts", NAME, "-o", "jsonpath={.spec.serviceName}"))
         .isEqualTo(NAME + "-headless");
     assertThat(cluster.kubectl("get", "zkc", NAME, "-o", "jsonpath={.spec}"))
         .contains("96Mi", "4194304");
-    assertThat(cluster.kubectl("get", "events", "--field-selector=reason=FieldsIgnored"))
-        .contains("spec.image", "spec.probes", "syncLimit=2", "managed-by");
+    patch(NAME, "{\"spec\": {\"domainName\": \"example.com\"}}");
+    await(
+        NAME,
+        () ->
+            assertThat(cluster.kubectl("get", "events", "--field-selector=reason=FieldsIgnored"))
+                .contains("spec.domainName")
+                .doesNotContain("spec.image", "spec.probes", "syncLimit", "managed-by"));
 
     patch(NAME, "{\"spec\": {\"replicas\": 2}}");
     awaitReady(NAME, "InvalidSpec", "spec.replicas: is 2");
@@ -101,7 +107,7 @@ class PravegaApiServerIT {
         NAME,
         () ->
             assertThat(get(NAME, "{.metadata.generation} {.status.readyReplicas}"))
-                .isEqualTo("4 3"));
+                .isEqualTo("5 3"));
     assertThat(
             cluster.kubectl("get", "zkc", NAME, "-o", "jsonpath={.spec.rollout.canarySoakSeconds}"))
         .isEqualTo("1");
@@ -118,7 +124,7 @@ class PravegaApiServerIT {
         apiVersion: zookeeper.pravega.io/v1beta1
         kind: ZookeeperCluster
         metadata: {name: shared}
-        spec: {replicas: 1, storageType: Ephemeral}
+        spec: {replicas: 1, storageType: Ephemeral, pod: {serviceAccountName: missing}}
         """,
         "create",
         "-f",
@@ -165,7 +171,6 @@ class PravegaApiServerIT {
       client.create("/solr", new byte[] {7}, ZooDefs.Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
     var uids = pravega.pvcAndServiceUids();
-    String identity = get("zk", "{.metadata.uid} {.metadata.generation}");
     cluster.kubectl("annotate", KIND, "zk", Labels.IGNORE + "-");
     awaitReady("zk", "CheckingPravegaOperator");
     // Pravega's operator does this every 30 seconds.
@@ -179,10 +184,16 @@ class PravegaApiServerIT {
         "[{\"op\": \"remove\", \"path\": \"/status/conditions/0/reason\"}]");
     awaitReady("zk", "PravegaOperatorRunning");
     awaitReady("zk", "AdoptionHeld", "/solr", "enforce-acls=true");
+    patch("zk", "{\"spec\": {\"config\": {\"additionalConfig\": {\"sslQuorum\": \"true\"}}}}");
+    awaitReady("zk", "AdoptionHeld", "sslQuorum");
+    patch("zk", "{\"spec\": {\"config\": {\"additionalConfig\": null}}}");
     assertThat(cluster.kubectl("get", "zkc", "-o", "name")).doesNotContain("/zk");
     assertThat(pravega.pvcsDeletableByPravega()).hasSize(3);
 
-    cluster.kubectl("annotate", KIND, "zk", "zookeeper.quorate.dev/enforce-acls=true");
+    patch(
+        "zk",
+        "{\"spec\": {\"pod\": {\"annotations\": {\"zookeeper.quorate.dev/enforce-acls\": \"true\"}}}}");
+    String identity = get("zk", "{.metadata.uid} {.metadata.generation}");
     // This API server enforces the permissions for owner references.
     awaitReady("zk", "ApiRefused", "deploy/openshift");
     cluster.kubectl("apply", "-f", "deploy/openshift");

@@ -1,6 +1,7 @@
 package dev.quorate.cli.adopt;
 
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.carryover.UnsupportedFeatures;
 import dev.quorate.cli.adopt.manifest.AdoptionManifest;
 import dev.quorate.cli.adopt.manifest.AdoptionMode;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
@@ -23,51 +24,12 @@ import java.util.stream.Stream;
 final class SecurityBlockers {
   private static final String OPEN_ACLS =
       "ACLs remain when SASL is disabled, and clients then get NoAuth. Replace all sasl entries with setAcl while a SASL login still works";
-  private static final String BUILT_IN_PROVIDERS =
-      "x509|org\\.apache\\.zookeeper\\.server\\.auth\\.(SASL|X509|Digest|IP)AuthenticationProvider";
-
-  /**
-   * A feature that members cannot take over.
-   *
-   * @param keys a regular expression for the settings that enable it
-   */
-  private record Feature(String description, String keys, String remedy) {}
-
-  private static final List<Feature> FEATURES =
-      List.of(
-          new Feature(
-              "rejects clients without a login",
-              "sessionRequireClientSASLAuth|enforce\\.auth\\.enabled",
-              "The operator must read from the old servers without a login. Disable the setting on the source, which keeps its ACLs"
-                  + " in force, and set spec.sasl.clients or spec.tls.clients to Required after the adoption."),
-          new Feature(
-              "uses a custom authentication provider or TLS context",
-              "authProvider\\..*|ssl\\.authProvider|ssl\\.(quorum\\.)?context\\.supplier\\.class",
-              "Move its clients and ACLs to SASL, certificates or the digest scheme, and remove the setting."),
-          new Feature(
-              "has a superuser",
-              "DigestAuthenticationProvider\\.superDigest|(X509AuthenticationProvider\\.)?superUser(\\..*)?|letAnySaslUserDoX"
-                  + "|SASLAuthenticationProvider\\.superPassword",
-              "Clients that log in as that user would get NoAuth. Give them access through ACLs, and remove the setting."));
 
   private SecurityBlockers() {}
 
   static List<String> of(SourceEnsemble source, AdoptionMode mode) {
     var settings = source.settings();
-    var enabled =
-        settings.config().keySet().stream()
-            .filter(settings::isEnabled)
-            .filter(key -> !settings.config().get(key).matches(BUILT_IN_PROVIDERS))
-            .toList();
-    List<String> blockers = new ArrayList<>();
-    for (var feature : FEATURES) {
-      var keys = enabled.stream().filter(key -> key.matches(feature.keys())).toList();
-      if (!keys.isEmpty()) {
-        blockers.add(
-            "The source %s (%s), which the members cannot take over. %s"
-                .formatted(feature.description(), String.join(", ", keys), feature.remedy()));
-      }
-    }
+    List<String> blockers = new ArrayList<>(UnsupportedFeatures.findIn(settings));
     if (settings.tlsClientPort().isPresent()
         && settings.find("clientPort").isEmpty()
         && source.servingMembers().findAny().isEmpty()) {
