@@ -145,7 +145,7 @@ final class AdoptionBlockers {
   }
 
   private static void checkMigration(SourceEnsemble source, List<String> blockers) {
-    if (!source.isPrepared() || source.isHierarchical()) {
+    if (source.needsPreparation()) {
       blockers.add(preparationBlocker(source));
     }
     source

@@ -29,6 +29,8 @@ public record AdoptionCheck(
     List<String> blockers,
     String policiesToAdd,
     List<String> warnings) {
+  private static final String FIELDS_WITH_OWN_BLOCKERS =
+      "spec\\.(replicas|firstServerId|migrateFrom|adopt|sasl|tls)\\b.*";
 
   /**
    * Evaluates a source without any further request.
@@ -44,12 +46,13 @@ public record AdoptionCheck(
     var tables = BundledTables.read();
     var manifest = AdoptionManifest.of(source, mode, image, tables, json);
     var blockers = new ArrayList<>(AdoptionBlockers.of(source, mode));
-    // With blockers, the manifest is incomplete for a reason that is already listed.
-    if (blockers.isEmpty()) {
-      manifest
-          .violations()
-          .forEach(violation ->
-              blockers.add("The operator would reject the manifest: " + violation.message() + "."));
+    // With blockers, some fields are incomplete for a reason that is already listed.
+    boolean isComplete = blockers.isEmpty();
+    manifest.violations().stream()
+        .filter(violation -> isComplete || !violation.field().matches(FIELDS_WITH_OWN_BLOCKERS))
+        .forEach(violation ->
+            blockers.add("The operator would reject the manifest: " + violation.message() + "."));
+    if (source.credentials().problems().isEmpty() && mode.inPlace()) {
       blockers.addAll(SecurityBlockers.ofSecrets(source, manifest, now));
       SecurityBlockers.findMissingImage(source, manifest).ifPresent(blockers::add);
     }

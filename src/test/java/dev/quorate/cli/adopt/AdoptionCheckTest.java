@@ -247,4 +247,36 @@ class AdoptionCheckTest {
     assertThat(policies).hasSize(expectedPolicies);
     assertThat(source.checkMigrationTo(target).blockers()).isEmpty();
   }
+
+  @Test
+  void invalidSettingIsReportedBesideOtherBlockers() {
+    assertThat(
+            Sources.of(CLOUD_PIRATES)
+                .process("-server", "syncLimit=20\nenforce.auth.enabled=true")
+                .check()
+                .blockers())
+        .satisfiesExactly(
+            login -> assertThat(login).contains("enforce.auth.enabled"),
+            limit -> assertThat(limit).contains("syncLimit"));
+  }
+
+  @Test
+  void unsupportedServerLineIsTheOnlyBlockerOfAPreparedSource() {
+    assertThat(
+            Sources.of(PULSAR)
+                .prepared()
+                .withUnsupportedServerLine()
+                .checkMigrationTo("new")
+                .blockers())
+        .singleElement()
+        .asString()
+        .contains("unsupported line");
+  }
+
+  /** A GitOps tool that applies the manifest again would otherwise reverse the cutover. */
+  @Test
+  void manifestOfAMigrationLeavesItsDirectionToTheCommands() {
+    assertThat(Sources.of(PULSAR).prepared().checkMigrationTo("new").manifest().yaml())
+        .doesNotContain("until");
+  }
 }

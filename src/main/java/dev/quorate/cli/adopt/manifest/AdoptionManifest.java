@@ -151,13 +151,10 @@ public record AdoptionManifest(
   private static Map<String, Object> migrationSpec(SourceEnsemble source) {
     var servers = source.servers();
     int highestId = servers.isEmpty() ? 0 : servers.getLast().id().value();
-    Map<String, Object> migration = new LinkedHashMap<>();
-    migration.put(
-        "servers",
-        servers.stream().map(server -> withClientPort(source, server).render()).toList());
-    migration.put("until", "Following");
+    var lines = servers.stream().map(server -> withClientPort(source, server).render()).toList();
     Map<String, Object> spec = new LinkedHashMap<>();
-    spec.put("migrateFrom", migration);
+    // With the field until, a GitOps tool that applies this manifest would reverse the cutover.
+    spec.put("migrateFrom", Map.of("servers", lines));
     spec.put(
         "firstServerId",
         Math.min((highestId + 9) / 10 * 10 + 1, ServerIdMapping.MAX_FIRST_VOTER_ID));

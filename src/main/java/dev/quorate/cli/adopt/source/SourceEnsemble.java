@@ -67,6 +67,13 @@ public record SourceEnsemble(
     return committedConfig().map(QuorumConfig::servers).orElse(List.of());
   }
 
+  /** Without the server list, it is unknown whether dynamic reconfiguration is enabled. */
+  public boolean needsPreparation() {
+    return membership().ifKnown().isPresent()
+        ? !isPrepared() || isHierarchical()
+        : !servingMembers().allMatch(SourceServer::answersConfAndMntr);
+  }
+
   /** Returns whether all servers can accept new members, and report what the operator needs. */
   public boolean isPrepared() {
     return servingMembers().allMatch(SourceServer::isPrepared);

@@ -46,6 +46,7 @@ public final class Sources {
   private DataSize data = new DataSize(10, 0, 0);
   private String version = "3.9.5";
   private boolean prepared;
+  private boolean hasUnsupportedServerLine;
   private final Map<String, byte[]> files = new TreeMap<>();
   private Probed<Boolean> loginResult = Probed.known(true);
 
@@ -182,6 +183,11 @@ public final class Sources {
     return this;
   }
 
+  public Sources withUnsupportedServerLine() {
+    hasUnsupportedServerLine = true;
+    return this;
+  }
+
   StatefulSetSettings template() {
     return new StatefulSetSettings(
         statefulSet(),
@@ -219,7 +225,9 @@ public final class Sources {
               new SourceServer(
                   version,
                   kind == SourceKind.STANDALONE ? Mode.STANDALONE : mode,
-                  Probed.known(membership(replicas)),
+                  hasUnsupportedServerLine
+                      ? Probed.unknown("unsupported line")
+                      : Probed.known(membership(replicas)),
                   prepared,
                   Map.of(),
                   data)));
