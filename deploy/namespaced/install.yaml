@@ -200,6 +200,8 @@ spec:
                 instead'
               rule: self==oldSelf
           status:
+            default:
+              observedGeneration: -1
             description: The observed state. Only the operator writes it.
             properties:
               conditions:
@@ -404,6 +406,8 @@ spec:
                 instead'
               rule: self==oldSelf
           status:
+            default:
+              observedGeneration: -1
             properties:
               conditions:
                 items:
@@ -717,6 +721,8 @@ spec:
             - storage
             type: object
           status:
+            default:
+              observedGeneration: -1
             description: The observed state. Only the operator writes it.
             properties:
               conditions:
@@ -975,6 +981,8 @@ spec:
             - storage
             type: object
           status:
+            default:
+              observedGeneration: -1
             properties:
               conditions:
                 items:
@@ -3216,6 +3224,8 @@ spec:
                 would be lost; remove stopped, or delete the ZookeeperCluster'
               rule: '!has(self.stopped)||!self.stopped||!has(self.storage)||self.storage.type!=''Ephemeral'''
           status:
+            default:
+              observedGeneration: -1
             description: Observed state of the ensemble. Only the operator writes
               it.
             properties:
@@ -3252,6 +3262,21 @@ spec:
                     since:
                       description: Start of the wait (RFC 3339).
                       type: string
+                    sourceServer:
+                      description: The source server for which a migration waits,
+                        if any.
+                      properties:
+                        action:
+                          description: 'What the server must do: Stop, Start or Sync.'
+                          type: string
+                        host:
+                          description: Host name of the server.
+                          type: string
+                        last:
+                          description: Whether a rollback is impossible after this
+                            step.
+                          type: boolean
+                      type: object
                   type: object
                 type: array
               conditions:
@@ -5357,6 +5382,8 @@ spec:
                 would be lost; remove stopped, or delete the ZookeeperCluster'
               rule: '!has(self.stopped)||!self.stopped||!has(self.storage)||self.storage.type!=''Ephemeral'''
           status:
+            default:
+              observedGeneration: -1
             properties:
               advisories:
                 items:
@@ -5380,6 +5407,15 @@ spec:
                       type: string
                     since:
                       type: string
+                    sourceServer:
+                      properties:
+                        action:
+                          type: string
+                        host:
+                          type: string
+                        last:
+                          type: boolean
+                      type: object
                   type: object
                 type: array
               conditions:
@@ -5904,6 +5940,8 @@ spec:
                 instead'
               rule: self==oldSelf
           status:
+            default:
+              observedGeneration: -1
             description: The observed state. Only the operator writes it.
             properties:
               backup:
@@ -6165,6 +6203,8 @@ spec:
                 instead'
               rule: self==oldSelf
           status:
+            default:
+              observedGeneration: -1
             properties:
               backup:
                 type: string
@@ -6329,6 +6369,8 @@ spec:
             - type
             type: object
           status:
+            default:
+              observedGeneration: -1
             description: The observed state. Only the operator writes it.
             properties:
               binding:
@@ -6467,6 +6509,8 @@ spec:
             - type
             type: object
           status:
+            default:
+              observedGeneration: -1
             properties:
               binding:
                 properties:
@@ -6698,6 +6742,8 @@ spec:
                 path; create a new ZookeeperZnode instead'
               rule: has(self.path)==has(oldSelf.path)&&(!has(self.path)||self.path==oldSelf.path)
           status:
+            default:
+              observedGeneration: -1
             description: The observed state. Only the operator writes it.
             properties:
               conditions:
@@ -6876,6 +6922,8 @@ spec:
                 path; create a new ZookeeperZnode instead'
               rule: has(self.path)==has(oldSelf.path)&&(!has(self.path)||self.path==oldSelf.path)
           status:
+            default:
+              observedGeneration: -1
             properties:
               conditions:
                 items:

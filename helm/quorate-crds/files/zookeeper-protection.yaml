@@ -481,7 +481,8 @@ spec:
   validationActions: [Deny]
 ---
 # After a migration, a GitOps tool may still apply the old manifests. Their selectors would take the members out of a Service
-# or a PodDisruptionBudget. kubectl zk adopt finish sets the label. This policy exempts no account.
+# or a PodDisruptionBudget, and a later uninstall would delete the objects. kubectl zk adopt finish sets the label. This policy
+# exempts no account.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -492,8 +493,9 @@ spec:
     objectSelector:
       matchExpressions: [{key: zookeeper.quorate.dev/migrated-to, operator: Exists}]
     resourceRules:
-      - {apiGroups: [""], apiVersions: ["*"], operations: [UPDATE], resources: [services]}
-      - {apiGroups: [policy], apiVersions: ["*"], operations: [UPDATE], resources: [poddisruptionbudgets]}
+      - {apiGroups: [""], apiVersions: ["*"], operations: [UPDATE, DELETE], resources: [services]}
+      - {apiGroups: [policy], apiVersions: ["*"], operations: [UPDATE, DELETE], resources: [poddisruptionbudgets]}
+      - {apiGroups: [apps], apiVersions: ["*"], operations: [DELETE], resources: [statefulsets]}
   variables:
     - name: selector
       expression: >-
@@ -501,7 +503,7 @@ spec:
         : object.spec.?selector.?matchLabels.orValue({})
   validations:
     - expression: >-
-        object.spec.?selector.orValue({}) == oldObject.spec.?selector.orValue({})
+        request.operation == 'DELETE' || object.spec.?selector.orValue({}) == oldObject.spec.?selector.orValue({})
         || 'zookeeper.quorate.dev/cluster' in variables.selector && variables.selector.all(key,
         key.startsWith('zookeeper.quorate.dev/') || key + '=' + variables.selector[key] in
         ['app.kubernetes.io/name=zookeeper', 'app.kubernetes.io/managed-by=quorate', 'app.kubernetes.io/component=server'])
@@ -509,6 +511,17 @@ spec:
         request.kind.kind + ' ' + oldObject.metadata.name + ' belongs to an ensemble that was migrated to Quorate; remove it from'
         + ' the old manifests. To change its selector anyway, first run: kubectl label ' + request.resource.resource + ' '
         + oldObject.metadata.name + ' -n ' + oldObject.metadata.namespace + ' zookeeper.quorate.dev/migrated-to-'
+    # The operator and the garbage collector send a UID precondition. A StatefulSet without the cluster label is a placeholder.
+    - expression: >-
+        request.operation != 'DELETE' || has(request.options.preconditions) && has(request.options.preconditions.uid)
+        || request.resource.resource == 'statefulsets' && (!('zookeeper.quorate.dev/cluster' in oldObject.metadata.labels)
+        || request.options.?propagationPolicy.orValue('') == 'Orphan')
+        || oldObject.?metadata.?annotations[?'zookeeper.quorate.dev/allow-deletion'].orValue('') == 'true'
+        || (namespaceObject != null && has(namespaceObject.metadata.deletionTimestamp))
+      messageExpression: >-
+        request.kind.kind + ' ' + oldObject.metadata.name + ' belongs to an ensemble that was migrated to Quorate; to delete it'
+        + ' anyway, first run: kubectl annotate ' + request.resource.resource + ' ' + oldObject.metadata.name + ' -n '
+        + oldObject.metadata.namespace + ' --overwrite zookeeper.quorate.dev/allow-deletion=true'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

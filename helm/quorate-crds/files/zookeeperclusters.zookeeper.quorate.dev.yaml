@@ -1809,6 +1809,19 @@ spec:
                     since:
                       description: Start of the wait (RFC 3339).
                       type: string
+                    sourceServer:
+                      description: "The source server for which a migration waits, if any."
+                      properties:
+                        action:
+                          description: "What the server must do: Stop, Start or Sync."
+                          type: string
+                        host:
+                          description: Host name of the server.
+                          type: string
+                        last:
+                          description: Whether a rollback is impossible after this step.
+                          type: boolean
+                      type: object
                   type: object
                 type: array
               conditions:
@@ -3817,6 +3830,15 @@ spec:
                       type: string
                     since:
                       type: string
+                    sourceServer:
+                      properties:
+                        action:
+                          type: string
+                        host:
+                          type: string
+                        last:
+                          type: boolean
+                      type: object
                   type: object
                 type: array
               conditions:

@@ -11,4 +11,12 @@ public record BlockedStatus(
     @JsonPropertyDescription("Machine-readable reason for the wait.") String reason,
     @JsonPropertyDescription("Pod name of the affected member, if any.") String member,
     @JsonPropertyDescription("Human-readable explanation of the wait.") String message,
-    @JsonPropertyDescription("Start of the wait (RFC 3339).") String since) {}
+    @JsonPropertyDescription("Start of the wait (RFC 3339).") String since,
+    @JsonPropertyDescription("The source server for which a migration waits, if any.")
+        SourceServerStatus sourceServer) {
+
+  /** Creates a reason that concerns no source server. */
+  public BlockedStatus(String reason, String member, String message, String since) {
+    this(reason, member, message, since, null);
+  }
+}

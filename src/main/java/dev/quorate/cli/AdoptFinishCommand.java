@@ -32,6 +32,12 @@ final class AdoptFinishCommand implements Callable<Integer> {
       description = "After a migration to new members: also delete the PVCs of the source.")
   private boolean deleteOldVolumes;
 
+  @Option(
+      names = "--without-helm-record",
+      description =
+          "Continue although no Secret has Helm's record of the old release. Never uninstall that release afterwards.")
+  private boolean withoutHelmRecord;
+
   @Mixin private StepOptions options;
 
   private final CommandContext context;
@@ -44,6 +50,8 @@ final class AdoptFinishCommand implements Callable<Integer> {
   public Integer call() {
     return options.run(
         context,
-        steps -> new Finish(steps, Takeover.require(steps, name.get())).run(deleteOldVolumes));
+        steps ->
+            new Finish(steps, Takeover.require(steps, name.get()), withoutHelmRecord)
+                .run(deleteOldVolumes));
   }
 }

@@ -187,4 +187,25 @@ class ProtectionApiServerIT {
 
     Eventually.passes(() -> assertThat(delete("zkc,statefulset --all -n old").exitCode()).isZero());
   }
+
+  @Test
+  void migratedServiceIsProtectedEvenFromFlux() {
+    kubectl.runOrFail(
+        """
+        apiVersion: v1
+        kind: Service
+        metadata: {name: old, labels: {zookeeper.quorate.dev/migrated-to: zk}}
+        spec: {ports: [{port: 2181}]}
+        """,
+        "create",
+        "-f",
+        "-");
+    kubectl.runOrFail("", "annotate", "service", "old", "updates=allowed");
+
+    var rejection = delete("service old --as " + FLUX).text().strip();
+    assertThat(rejection).contains("migrated to Quorate");
+    kubectl.runOrFail("", rejection.replaceFirst("(?s).*first run: kubectl ", "").split(" "));
+
+    assertThat(delete("service old").exitCode()).isZero();
+  }
 }

@@ -2,18 +2,23 @@ package dev.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.MigrationGoal;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.adopt.source.PravegaResource;
 import dev.quorate.model.Labels;
+import dev.quorate.model.Role;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.SourceKind;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,6 +176,65 @@ class AdoptStepCommandsTest {
       assertThat(source().getSpec().getReplicas()).isOne();
       report("Paused", "True", "Paused");
     }
+  }
+
+  /** Like the operator, answers a spec with a status that has this entry in {@code blocked}. */
+  private void reportRequest(MigrationGoal goal, String sourceServer) {
+    client
+        .resource(cluster())
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"spec\":{\"migrateFrom\":{\"until\":\"%s\"}}}"
+                .formatted(goal == MigrationGoal.MOVED ? "Moved" : "Following"));
+    var cluster = cluster();
+    cluster.setStatus(
+        Yaml.parse(
+            ZookeeperClusterStatus.class,
+            "{observedGeneration: %d, blocked: [{sourceServer: %s}], conditions: [{type: Ready, status: 'False', reason: MoveHeld, message: any wording, lastTransitionTime: '2026-01-01T00:00:00Z'}]}",
+            cluster.getMetadata().getGeneration(),
+            sourceServer));
+    client.resource(cluster).updateStatus();
+  }
+
+  @Test
+  void rollbackStartsTheServerThatTheStatusNames() {
+    scaleSource(1);
+    reportRequest(MigrationGoal.FOLLOWING, "{action: Start, host: old-1.old-headless.default}");
+
+    cli.run("adopt", "rollback", "zk", "--timeout", "0s");
+
+    assertThat(source().getSpec().getReplicas()).isEqualTo(2);
+  }
+
+  @Test
+  void keepLastNeverStopsTheLastServer() {
+    scaleSource(1);
+    var member =
+        client
+            .resource(
+                Yaml.parse(
+                        Pod.class,
+                        "{metadata: {name: zk-0, namespace: default}, spec: {containers: [{name: a, image: a}]}}")
+                    .edit()
+                    .editMetadata()
+                    .withLabels(Labels.memberLabels("zk", Role.VOTER))
+                    .endMetadata()
+                    .build())
+            .create();
+    member.setStatus(Yaml.parse(PodStatus.class, "conditions: [{type: Ready, status: 'True'}]"));
+    client.resource(member).updateStatus();
+    client
+        .resource(
+            "apiVersion: v1\nkind: Service\nmetadata: {name: zk-client}\nspec: {ports: [{name: client, port: 2181}]}")
+        .inNamespace("default")
+        .create();
+    reportRequest(MigrationGoal.MOVED, "{action: Stop, host: old-0.old-headless.default}");
+
+    var output =
+        cli.run("adopt", "cutover", "zk", "--keep-last", "--services-only", "--timeout", "0s");
+
+    assertThat(output.out()).as(output.err()).contains("One source server is left");
+    assertThat(source().getSpec().getReplicas()).isOne();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.plan;
 
 import dev.quorate.model.Reason;
+import dev.quorate.model.SourceRequest;
 import java.util.Optional;
 
 /**
@@ -9,14 +10,20 @@ import java.util.Optional;
  *
  * @param member the pod name of the member that the planner waits for, if there is one
  * @param message what is missing, including the numbers that were compared
+ * @param sourceRequest what a migration needs from a source server, if it waits for one
  */
-public record Blocker(Reason reason, Optional<String> member, String message) {
+public record Blocker(
+    Reason reason, Optional<String> member, String message, Optional<SourceRequest> sourceRequest) {
   public static Blocker of(Reason reason, String message) {
-    return new Blocker(reason, Optional.empty(), message);
+    return new Blocker(reason, Optional.empty(), message, Optional.empty());
   }
 
   public static Blocker of(Reason reason, String member, String message) {
-    return new Blocker(reason, Optional.of(member), message);
+    return new Blocker(reason, Optional.of(member), message, Optional.empty());
+  }
+
+  public static Blocker of(Reason reason, SourceRequest request, String message) {
+    return new Blocker(reason, Optional.empty(), message, Optional.of(request));
   }
 
   /** Returns the message, prefixed with the pod name if the blocker concerns one member. */

@@ -6,6 +6,7 @@ import dev.quorate.api.FormedStatus;
 import dev.quorate.api.ProblemStatus;
 import dev.quorate.api.QuorumStatus;
 import dev.quorate.api.RolloutStatus;
+import dev.quorate.api.SourceServerStatus;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.state.ObservedMember;
@@ -210,7 +211,12 @@ public final class StatusComputer {
         reason,
         member,
         BoundedText.truncate(blocker.message()),
-        before.blockedSince(reason, member).orElseGet(() -> StatusTimestamps.format(now)));
+        before.blockedSince(reason, member).orElseGet(() -> StatusTimestamps.format(now)),
+        blocker
+            .sourceRequest()
+            .map(request ->
+                new SourceServerStatus(request.action().text(), request.host(), request.isLast()))
+            .orElse(null));
   }
 
   /**

@@ -1,7 +1,9 @@
 package dev.quorate.cli.adopt.source;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.quorate.cli.cluster.CommandException;
@@ -42,16 +44,19 @@ public record HelmRelease(Secret secret, ObjectNode content) {
     if (!annotations.containsKey(NAME_ANNOTATION)) {
       return List.of();
     }
+    String target =
+        annotations.getOrDefault(NAMESPACE_ANNOTATION, object.getMetadata().getNamespace());
     return client
         .secrets()
         .inNamespace(
-            annotations.getOrDefault(NAMESPACE_ANNOTATION, object.getMetadata().getNamespace()))
+            FluxRelease.of(object).map(flux -> flux.storageNamespace(client)).orElse(target))
         .withLabel("owner", "helm")
         .withLabel("name", annotations.get(NAME_ANNOTATION))
         .list()
         .getItems()
         .stream()
         .map(HelmRelease::decode)
+        .filter(release -> release.content().path("namespace").asText().equals(target))
         .sorted(Comparator.comparingInt(release -> release.content().path("version").asInt()))
         .toList();
   }
@@ -76,25 +81,46 @@ public record HelmRelease(Secret secret, ObjectNode content) {
 
   /** Returns the Secret without these objects in its manifest; empty if it has none of them. */
   public Optional<Secret> without(Collection<? extends HasMetadata> objects) {
-    String manifest = content.path("manifest").asText();
-    String remaining =
-        Stream.of(manifest.split("(?m)(?=^---\\s*$)"))
-            .filter(document -> !isAnyOf(document, objects))
-            .collect(Collectors.joining());
-    return remaining.equals(manifest)
+    String remaining = documentsWithout(objects).collect(Collectors.joining());
+    return remaining.equals(manifest())
         ? Optional.empty()
         : Optional.of(encode(content.deepCopy().put("manifest", remaining)));
   }
 
-  private static boolean isAnyOf(String document, Collection<? extends HasMetadata> objects) {
+  /** Returns the kind and the name of each object that an uninstall deletes, except for these. */
+  public List<String> deletedByUninstall(Collection<? extends HasMetadata> kept) {
+    return documentsWithout(kept)
+        .map(HelmRelease::parse)
+        .filter(object -> object.has("kind"))
+        .filter(object ->
+            !object.at("/metadata/annotations/helm.sh~1resource-policy").asText().equals("keep"))
+        .map(HelmRelease::kindAndName)
+        .sorted()
+        .toList();
+  }
+
+  private String manifest() {
+    return content.path("manifest").asText();
+  }
+
+  private Stream<String> documentsWithout(Collection<? extends HasMetadata> objects) {
+    var names =
+        objects.stream()
+            .map(object -> object.getKind() + " " + object.getMetadata().getName())
+            .toList();
+    return Stream.of(manifest().split("(?m)(?=^---\\s*$)"))
+        .filter(document -> !names.contains(kindAndName(parse(document))));
+  }
+
+  private static String kindAndName(JsonNode object) {
+    return object.path("kind").asText() + " " + object.at("/metadata/name").asText();
+  }
+
+  private static JsonNode parse(String document) {
     try {
-      var parsed = YAML.readTree(document);
-      return objects.stream()
-          .anyMatch(object ->
-              object.getKind().equals(parsed.path("kind").asText())
-                  && object.getMetadata().getName().equals(parsed.at("/metadata/name").asText()));
+      return YAML.readTree(document);
     } catch (JsonProcessingException _) {
-      return false;
+      return MissingNode.getInstance();
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.quorate.cli.adopt.steps;
 
 import dev.quorate.api.Condition;
+import dev.quorate.api.MigrationGoal;
 import dev.quorate.cli.adopt.SourceNameRedirector;
 import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.StatefulSetSettings;
@@ -10,6 +11,8 @@ import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.SourceRequest;
+import dev.quorate.model.SourceRequest.Action;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -18,14 +21,12 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Stops or starts the servers of a source when the operator asks for it in the Ready condition. For
- * a source outside the Kubernetes cluster, it prints each request and waits for the user.
+ * Stops or starts the servers of a source when the operator asks for it in the status. For a source
+ * outside the Kubernetes cluster, it prints each request and waits for the user.
  */
 public final class Cutover {
   private final Steps steps;
@@ -119,8 +120,10 @@ public final class Cutover {
   }
 
   private Optional<String> nextForwardStep(boolean keepLast) {
+    takeover.requireGoal(MigrationGoal.MOVED);
     var ready = takeover.ready();
-    if (keepLast && ready.message().contains("this is the last step")) {
+    var request = takeover.findSourceRequest();
+    if (keepLast && request.filter(SourceRequest::isLast).isPresent()) {
       return Optional.empty();
     }
     var source = takeover.sourceStatefulSet().filter(statefulSet -> replicas(statefulSet) > 0);
@@ -129,9 +132,13 @@ public final class Cutover {
     }
     // A server that restarts at the wrong moment is removed without a request to stop it.
     int last = replicas(source.get()) - 1;
-    boolean isDue = isReady(ready) || requestedOrdinal(ready, "stop").equals(OptionalInt.of(last));
-    return Optional.of(
-        isDue ? stop(source.get(), last, isReady(ready)) : ChangeProgress.describe(ready));
+    String pod = podName(source.get(), last);
+    if (!isReady(ready) && request.filter(wanted -> wanted.is(Action.STOP, pod)).isEmpty()) {
+      return Optional.of(ChangeProgress.describe(ready));
+    }
+    return keepLast && last == 0
+        ? Optional.empty()
+        : Optional.of(stop(source.get(), last, isReady(ready)));
   }
 
   private static boolean isReady(Condition ready) {
@@ -211,12 +218,11 @@ public final class Cutover {
   }
 
   private Optional<String> nextRollbackStep() {
+    takeover.requireGoal(MigrationGoal.FOLLOWING);
     var ready = takeover.readyEvenIfStalled();
     takeover
         .sourceStatefulSet()
-        .filter(source ->
-            requestedOrdinal(ready, "start").equals(OptionalInt.of(replicas(source)))
-                || isWaitingForStoppedVoter(ready, source))
+        .filter(this::needsNextServer)
         .ifPresent(source -> scale(source, "Start", replicas(source), replicas(source) + 1));
     return Optional.of(ChangeProgress.describe(ready))
         .filter(_ -> !Takeover.is(ready, Reason.FOLLOWING_SOURCE));
@@ -224,24 +230,14 @@ public final class Cutover {
 
   /**
    * A server that was stopped but not removed yet still has its vote, so the operator only waits
-   * for it.
+   * for it to sync.
    */
-  private static boolean isWaitingForStoppedVoter(Condition ready, StatefulSet source) {
-    return ready
-        .message()
-        .matches(
-            "waiting for server\\.\\d+ \\("
-                + Pattern.quote(podName(source, replicas(source)))
-                + "\\..*");
-  }
-
-  private static OptionalInt requestedOrdinal(Condition ready, String verb) {
-    return Pattern.compile(verb + " server\\.\\d+ \\([^.]+-(\\d+)\\.")
-        .matcher(ready.message())
-        .results()
-        .filter(_ -> Takeover.is(ready, Reason.MOVE_HELD))
-        .mapToInt(request -> Integer.parseInt(request.group(1)))
-        .findFirst();
+  private boolean needsNextServer(StatefulSet source) {
+    String pod = podName(source, replicas(source));
+    return takeover
+        .findSourceRequest()
+        .filter(request -> request.is(Action.START, pod) || request.is(Action.SYNC, pod))
+        .isPresent();
   }
 
   private void scale(StatefulSet source, String verb, int ordinal, int replicas) {

@@ -1,19 +1,13 @@
 package dev.quorate.cli.adopt.steps;
 
 import dev.quorate.cli.adopt.SourceNameRedirector;
-import dev.quorate.cli.adopt.source.HelmRelease;
 import dev.quorate.cli.adopt.source.SourceObjects;
-import dev.quorate.cli.adopt.source.SourceOwner;
 import dev.quorate.ensemble.validation.context.LabelSelectors;
-import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceNames;
-import dev.quorate.model.ServerLine;
-import dev.quorate.model.ServerPort;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
-import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -28,22 +22,10 @@ import java.util.stream.Stream;
 /**
  * Detaches what a migrated ensemble still uses from the tools that installed its source, so that
  * they can neither delete nor revert it.
+ *
+ * @param allowsMissingRecord whether the user has confirmed that Helm's record need not be changed
  */
-public record Finish(Steps steps, Takeover takeover) {
-  /**
-   * The admission policy zookeeper-protect-migrated guards the selectors of objects with this
-   * label.
-   */
-  static final String MIGRATED_TO = Labels.GROUP + "/migrated-to";
-
-  private static final Map<String, String> KEEP_ANNOTATIONS =
-      Map.of(
-          "helm.sh/resource-policy", "keep",
-          "argocd.argoproj.io/sync-options", "Prune=false,Delete=false",
-          "argocd.argoproj.io/compare-options", "IgnoreExtraneous",
-          "kustomize.toolkit.fluxcd.io/prune", "disabled",
-          "kustomize.toolkit.fluxcd.io/reconcile", "disabled");
-
+public record Finish(Steps steps, Takeover takeover, boolean allowsMissingRecord) {
   /** Finishes an adoption in place or a migration. */
   public void run(boolean deleteOldVolumes) {
     if (!takeover.isMigration() && !names().isAdopted()) {
@@ -85,6 +67,7 @@ public record Finish(Steps steps, Takeover takeover) {
             .filter(Objects::nonNull)
             .toList();
     List<HasMetadata> kept = new ArrayList<>(services);
+    kept.addAll(otherServicesOf(statefulSet, services));
     kept.add(statefulSet);
     Stream.<Class<? extends HasMetadata>>of(PodDisruptionBudget.class, ServiceAccount.class)
         .map(type -> steps.resource(type, names().namespace(), names().cluster()).get())
@@ -108,10 +91,11 @@ public record Finish(Steps steps, Takeover takeover) {
                 statefulSet.getSpec().getTemplate().getMetadata().getLabels()))
         .forEach(kept::add);
     var saved = SavedObjects.read(steps, names());
-    detach(
-        saved.map(objects -> installed(objects.statefulSet())).orElse(services.getLast()),
-        kept,
-        services.getFirst());
+    OldRelease.require(
+            steps,
+            saved.map(objects -> installed(objects.statefulSet())).orElse(services.getLast()),
+            allowsMissingRecord)
+        .detach(kept, names().cluster(), services.getFirst());
     if (!names().origin().isAdoptedStatefulSet()) {
       new PravegaOwnership(steps, statefulSet).leftovers().forEach(this::delete);
     }
@@ -120,6 +104,20 @@ public record Finish(Steps steps, Takeover takeover) {
         steps.change(
             "Delete Secret %s; you cannot roll back without it".formatted(names().rollbackSecret()),
             () -> SavedObjects.secret(steps, names()).delete()));
+  }
+
+  /**
+   * Returns the other Services that reach members, such as a chart's load balancer for each pod.
+   * The operator's own Services belong to no release.
+   */
+  private List<Service> otherServicesOf(StatefulSet statefulSet, List<Service> known) {
+    var knownNames = known.stream().map(service -> service.getMetadata().getName()).toList();
+    var podLabels = statefulSet.getSpec().getTemplate().getMetadata().getLabels();
+    return steps.client().services().inNamespace(names().namespace()).list().getItems().stream()
+        .filter(service -> !knownNames.contains(service.getMetadata().getName()))
+        .filter(service -> service.getMetadata().getOwnerReferences().isEmpty())
+        .filter(service -> SourceObjects.selects(service, podLabels, names().cluster()))
+        .toList();
   }
 
   private void retirePreviousCredentials() {
@@ -179,7 +177,7 @@ public record Finish(Steps steps, Takeover takeover) {
         .client()
         .services()
         .inNamespace(place.namespace())
-        .withLabel(MIGRATED_TO, names().cluster())
+        .withLabel(OldRelease.MIGRATED_TO, names().cluster())
         .list()
         .getItems()
         .isEmpty();
@@ -198,10 +196,11 @@ public record Finish(Steps steps, Takeover takeover) {
             .collect(Collectors.toCollection(ArrayList::new));
     services.add(
         steps.resource(Service.class, namespace, source.getSpec().getServiceName()).require());
-    detach(
-        installed(source),
-        Stream.<HasMetadata>concat(services.stream(), Stream.of(source)).toList(),
-        services.getFirst());
+    OldRelease.require(steps, installed(source), allowsMissingRecord)
+        .detach(
+            Stream.<HasMetadata>concat(services.stream(), Stream.of(source)).toList(),
+            names().cluster(),
+            services.getFirst());
     var pvcs =
         steps.client().persistentVolumeClaims().inNamespace(namespace).list().getItems().stream()
             .filter(pvc -> SourceObjects.isPvcOf(source, pvc))
@@ -226,18 +225,18 @@ public record Finish(Steps steps, Takeover takeover) {
   }
 
   private static boolean isPlaceholder(StatefulSet statefulSet) {
-    return statefulSet.getSpec().getSelector().getMatchLabels().containsKey(MIGRATED_TO);
+    return statefulSet.getSpec().getSelector().getMatchLabels().containsKey(OldRelease.MIGRATED_TO);
   }
 
   /** The selector of a StatefulSet cannot be changed, so Kubernetes rejects the old manifest. */
   private StatefulSet placeholder(Takeover.Source place) {
-    var labels = Map.of(MIGRATED_TO, names().cluster());
+    var labels = Map.of(OldRelease.MIGRATED_TO, names().cluster());
     return new StatefulSetBuilder()
         .withNewMetadata()
         .withNamespace(place.namespace())
         .withName(place.name())
         .withLabels(labels)
-        .withAnnotations(KEEP_ANNOTATIONS)
+        .withAnnotations(OldRelease.KEEP_ANNOTATIONS)
         .endMetadata()
         .withNewSpec()
         .withReplicas(0)
@@ -259,53 +258,6 @@ public record Finish(Steps steps, Takeover takeover) {
         .endTemplate()
         .endSpec()
         .build();
-  }
-
-  /**
-   * Detaches the objects, and prints what the user must do with the old release.
-   *
-   * @param installed an object that shows who installed the source
-   */
-  private void detach(HasMetadata installed, List<HasMetadata> kept, Service clientService) {
-    var revisions = HelmRelease.revisionsOf(steps.client(), installed);
-    for (var revision : revisions) {
-      revision
-          .without(kept)
-          .ifPresent(secret ->
-              steps.change(
-                  "Remove the objects that stay in use from Helm's record "
-                      + secret.getMetadata().getName(),
-                  () -> steps.client().resource(secret).update()));
-    }
-    for (var object : kept) {
-      if (!(object instanceof StatefulSet)
-          && !object.getMetadata().getLabels().containsKey(MIGRATED_TO)) {
-        steps.change(
-            "Detach %s %s from its old owner"
-                .formatted(object.getKind(), object.getMetadata().getName()),
-            () -> steps.edit(object, this::markAsKept));
-      }
-    }
-    int port =
-        ServerPort.findClientPort(clientService)
-            .map(ServicePort::getPort)
-            .orElse(ServerLine.CLIENT_PORT);
-    new OldReleaseAdvice(
-            SourceOwner.of(installed, revisions),
-            revisions.reversed().stream().findFirst(),
-            clientService,
-            port)
-        .lines()
-        .forEach(steps::say);
-  }
-
-  /** Helm refuses to create or take over an object that lacks its ownership metadata. */
-  private void markAsKept(HasMetadata object) {
-    var metadata = object.getMetadata();
-    metadata.getLabels().remove(Labels.MANAGED_BY, "Helm");
-    metadata.getLabels().put(MIGRATED_TO, names().cluster());
-    metadata.getAnnotations().keySet().removeIf(key -> key.startsWith("meta.helm.sh/"));
-    metadata.getAnnotations().putAll(KEEP_ANNOTATIONS);
   }
 
   private void delete(HasMetadata object) {

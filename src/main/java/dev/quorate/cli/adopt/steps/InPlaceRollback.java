@@ -109,7 +109,7 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
 
   private void requireNotFinishedOrRedirected() {
     var services = steps.client().services().inNamespace(names.namespace());
-    if (!services.withLabel(Finish.MIGRATED_TO, names.cluster()).list().getItems().isEmpty()) {
+    if (!services.withLabel(OldRelease.MIGRATED_TO, names.cluster()).list().getItems().isEmpty()) {
       throw new CommandException(
           "The migration of %s is finished, so it cannot be rolled back."
               .formatted(names.cluster()));

@@ -2,6 +2,7 @@ package dev.quorate.cli.adopt.steps;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.quorate.cli.adopt.source.FluxRelease;
 import dev.quorate.cli.adopt.source.HelmRelease;
 import dev.quorate.cli.adopt.source.SourceOwner;
 import io.fabric8.kubernetes.api.model.Service;
@@ -16,7 +17,11 @@ import java.util.Optional;
  * @param service the Service that clients use, which stays
  */
 record OldReleaseAdvice(
-    SourceOwner owner, Optional<HelmRelease> release, Service service, int port) {
+    SourceOwner owner,
+    Optional<FluxRelease> flux,
+    Optional<HelmRelease> release,
+    Service service,
+    int port) {
   private static final String EXTERNAL_SERVERS =
       """
       zookeeper:
@@ -27,37 +32,48 @@ record OldReleaseAdvice(
 
   List<String> lines() {
     List<String> lines = new ArrayList<>();
-    if (owner.helmRelease().isPresent() && release.isEmpty()) {
-      lines.add(
-          "Helm's record of the release %s is not in a Secret, so it was not changed. If it is stored elsewhere, never uninstall that release."
-              .formatted(owner.helmRelease().get()));
-    }
-    owner
-        .parentChart()
-        .ifPresentOrElse(
-            chart ->
-                lines.add(
-                    values(chart)
-                        .map(values ->
-                            "The chart %s cannot be upgraded until you add these values:\n\n%s"
-                                .formatted(chart, values))
-                        .orElse(
-                            "The chart %s cannot be upgraded until you disable its ZooKeeper and, in the same upgrade, give it the address %s."
-                                .formatted(chart, address()))),
-            () ->
-                release
-                    .flatMap(_ -> owner.helmRelease())
-                    .ifPresent(name ->
-                        lines.add(
-                            "You can uninstall the old release now: helm uninstall %s -n %s"
-                                .formatted(name, service.getMetadata().getNamespace()))));
-    owner
-        .gitOpsTool()
-        .ifPresent(tool ->
-            lines.add(
-                "Remove the source from the manifests that %s applies, and resume it. If the source is a subchart, give its parent the address %s."
-                    .formatted(tool, address())));
+    owner.parentChart().map(this::parentChartAdvice).ifPresent(lines::add);
+    flux.map(this::fluxAdvice)
+        .or(this::helmAdvice)
+        .or(() ->
+            owner
+                .gitOpsTool()
+                .map(tool ->
+                    "Remove the source from the manifests that %s applies, and resume it. If the source is a subchart, give its parent the address %s."
+                        .formatted(tool, address())))
+        .ifPresent(lines::add);
     return lines;
+  }
+
+  private String parentChartAdvice(String chart) {
+    return values(chart)
+        .map(values ->
+            "The chart %s cannot be upgraded until you add these values:\n\n%s"
+                .formatted(chart, values))
+        .orElse(
+            "The chart %s cannot be upgraded until you disable its ZooKeeper and, in the same upgrade, give it the address %s."
+                .formatted(chart, address()));
+  }
+
+  /** When it is resumed, Flux upgrades the release, and takes over the objects of its chart. */
+  private String fluxAdvice(FluxRelease resource) {
+    String name = resource.namespace() + "/" + resource.name();
+    return owner.parentChart().isPresent()
+        ? "Change the values of the HelmRelease %s before you resume it.".formatted(name)
+        : "Never resume the HelmRelease %s. Remove it from Git while it is suspended; Flux then skips the uninstall."
+            .formatted(name);
+  }
+
+  private Optional<String> helmAdvice() {
+    return owner
+        .helmRelease()
+        .filter(_ -> release.isEmpty() || owner.parentChart().isEmpty())
+        .map(name ->
+            release.isEmpty()
+                ? "Helm's record was not changed, so never uninstall the release %s."
+                    .formatted(name)
+                : "You can uninstall the old release now: helm uninstall %s -n %s"
+                    .formatted(name, service.getMetadata().getNamespace()));
   }
 
   private String address() {

@@ -1,6 +1,7 @@
 package dev.quorate.cli.adopt.steps;
 
 import dev.quorate.api.Condition;
+import dev.quorate.api.MigrationGoal;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.cli.cluster.ChangeProgress;
 import dev.quorate.cli.cluster.ClusterFinder;
@@ -12,6 +13,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.SourceRequest;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -20,6 +22,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -193,6 +196,34 @@ public record Takeover(Steps steps, ResourceNames names) {
                 "the operator has not reconciled the current spec yet",
                 null,
                 null));
+  }
+
+  /** Returns what the operator needs from a source server for the current spec. */
+  Optional<SourceRequest> findSourceRequest() {
+    var progress = progress();
+    return progress
+        .condition(ConditionType.READY)
+        .filter(ready -> is(ready, Reason.MOVE_HELD) || is(ready, Reason.MOVING))
+        .flatMap(ready ->
+            Stream.ofNullable(progress.resource().getStatus().blocked())
+                .flatMap(List::stream)
+                .flatMap(blocked -> Stream.ofNullable(blocked.sourceServer()))
+                .findFirst()
+                .map(server ->
+                    SourceRequest.of(
+                        server.action(), server.host(), Boolean.TRUE.equals(server.last())))
+                .orElseGet(() -> SourceRequest.parseLegacyMessage(ready.message())));
+  }
+
+  /** Stops the command if someone has reversed the direction of the migration that it has set. */
+  void requireGoal(MigrationGoal goal) {
+    var migration = progress().resource().getSpec().migrateFrom();
+    if (migration != null
+        && Objects.requireNonNullElse(migration.until(), MigrationGoal.FOLLOWING) != goal) {
+      throw new Steps.Stopped(
+          "Something else has changed spec.migrateFrom.until, so the command stops and starts no further server. If a GitOps tool"
+              + " applies the ZookeeperCluster, remove that field from its manifest. Then run the same command again.");
+    }
   }
 
   static boolean is(Condition condition, Reason reason) {

@@ -18,6 +18,7 @@ import dev.quorate.model.Migration;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.SourceRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -149,39 +150,49 @@ public final class MigrationRule implements PlanningRule {
         yield new RuleResult.Act(
             stage(input, Reason.MOVING, message), MemberRemoval.of(input, id, message));
       }
-      case STOP ->
-          waitResult(
-              input,
-              Reason.MOVE_HELD,
-              "stop %s permanently now%s".formatted(name, stopWarning(voteTransfer, id)));
+      case STOP -> requestStop(input, voteTransfer, sourceServer.orElseThrow());
       case START ->
           waitResult(
               input,
-              Reason.MOVE_HELD,
-              "start %s again now; do not start any other source server; to cancel the rollback, set spec.migrateFrom.until to Moved"
-                  .formatted(name));
+              Blocker.of(
+                  Reason.MOVE_HELD,
+                  new SourceRequest(
+                      SourceRequest.Action.START, sourceServer.orElseThrow().host(), false),
+                  "start %s again now; do not start any other source server; to cancel the rollback, set spec.migrateFrom.until to Moved"
+                      .formatted(name)));
       case AWAIT ->
-          sourceServer.isPresent()
-              ? waitResult(
-                  input,
-                  Reason.MOVING,
-                  "waiting for %s: %s"
-                      .formatted(
-                          name,
-                          MigrationChecks.describeServerState(
-                              input.state().source().probeResult(id))))
-              : waitForManagedMember(input, id);
+          sourceServer
+              .map(server -> waitForSourceServer(input, server))
+              .orElseGet(() -> waitForManagedMember(input, id));
     };
   }
 
-  private static String stopWarning(VoteTransfer voteTransfer, MemberId stopped) {
-    if (!voteTransfer.voters().contains(stopped)) {
-      return "; it is no longer a voter and could form a second ensemble with"
-          + " other servers from its old configuration";
+  private static RuleResult requestStop(
+      PlanInput input, VoteTransfer voteTransfer, ServerLine server) {
+    boolean isVoter = voteTransfer.voters().contains(server.id());
+    boolean isLast = isVoter && voteTransfer.sourceVoters().size() == 1;
+    String message = "stop %s permanently now".formatted(MigrationChecks.displayName(server));
+    if (!isVoter) {
+      message +=
+          "; it is no longer a voter and could form a second ensemble with other servers from its old configuration";
+    } else if (isLast) {
+      message += "; this is the last step, and you cannot roll back the migration after it";
     }
-    return voteTransfer.sourceVoters().size() == 1
-        ? "; this is the last step, and you cannot roll back the migration after it"
-        : "";
+    var request = new SourceRequest(SourceRequest.Action.STOP, server.host(), isLast);
+    return waitResult(input, Blocker.of(Reason.MOVE_HELD, request, message));
+  }
+
+  private static RuleResult waitForSourceServer(PlanInput input, ServerLine server) {
+    var state = input.state().source().probeResult(server.id());
+    return waitResult(
+        input,
+        Blocker.of(
+            Reason.MOVING,
+            new SourceRequest(SourceRequest.Action.SYNC, server.host(), false),
+            "waiting for %s: %s"
+                .formatted(
+                    MigrationChecks.displayName(server),
+                    MigrationChecks.describeServerState(state))));
   }
 
   private static RuleResult addVoter(PlanInput input, ServerLine line, String name) {
@@ -214,7 +225,11 @@ public final class MigrationRule implements PlanningRule {
   }
 
   private static RuleResult waitResult(PlanInput input, Reason reason, String message) {
-    return new RuleResult.Wait(stage(input, reason, message), List.of(Blocker.of(reason, message)));
+    return waitResult(input, Blocker.of(reason, message));
+  }
+
+  private static RuleResult waitResult(PlanInput input, Blocker blocker) {
+    return new RuleResult.Wait(stage(input, blocker.reason(), blocker.message()), List.of(blocker));
   }
 
   private static Stage stage(PlanInput input, Reason reason, String message) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.cli.adopt.source.FluxRelease;
 import dev.quorate.cli.adopt.source.HelmRelease;
 import dev.quorate.cli.adopt.source.SourceOwner;
 import dev.quorate.testing.Yaml;
@@ -18,10 +19,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OldReleaseAdviceTest {
 
   private static String advice(String chart, String release) {
+    return advice(chart, release, Optional.empty());
+  }
+
+  private static String advice(String chart, String release, Optional<FluxRelease> flux) {
     return String.join(
         "\n",
         new OldReleaseAdvice(
                 new SourceOwner(Optional.of("app"), Optional.of(chart), Optional.empty()),
+                flux,
                 Optional.of(new HelmRelease(new Secret(), Yaml.parse(ObjectNode.class, release))),
                 Yaml.parse(Service.class, "metadata: {name: old, namespace: ns}"),
                 2182)
@@ -52,5 +58,15 @@ class OldReleaseAdviceTest {
   void onlyAReleaseWithoutAnApplicationMayBeUninstalled() {
     assertThat(advice("zookeeper", "config: {}")).contains("helm uninstall app -n ns");
     assertThat(advice("druid", "config: {}")).contains("old:2182").doesNotContain("uninstall");
+  }
+
+  @Test
+  void fluxIsNeverResumedWithTheOldValues() {
+    var flux = Optional.of(new FluxRelease("flux-system", "app"));
+
+    assertThat(advice("zookeeper", "config: {}", flux))
+        .contains("Never resume the HelmRelease flux-system/app")
+        .doesNotContain("helm uninstall");
+    assertThat(advice("pinot", "config: {}", flux)).contains("urlOverride", "before you resume it");
   }
 }

@@ -23,6 +23,7 @@ import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.SourceRequest;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.zookeeper.Login;
@@ -255,5 +256,33 @@ class MigrationTest {
         ensemble(new ServerIdMapping(21), MIGRATING.names().origin().migration()),
         state,
         "set spec.firstServerId to 11");
+  }
+
+  /** Older releases of the CLI read the message, so it must agree with the field. */
+  @Test
+  void requestsForSourceServersAreReportedInAFieldAndInTheMessage() {
+    assertRequest(
+        MIGRATING,
+        stateWith(config(VERSION, 1, 2, 3, 11), 1, 2, 3),
+        new SourceRequest(SourceRequest.Action.STOP, "m3.example", false));
+    assertRequest(
+        MIGRATING,
+        stateWith(config(VERSION, 1, 11, 12, 13), 1),
+        new SourceRequest(SourceRequest.Action.STOP, "m1.example", true));
+    assertRequest(
+        MIGRATING,
+        stateWith(config(VERSION, 1, 2, 3, 11), 1, 3),
+        new SourceRequest(SourceRequest.Action.SYNC, "m2.example", false));
+    assertRequest(
+        FOLLOWING,
+        stateWith(config(VERSION, 1, 11, 12), 1),
+        new SourceRequest(SourceRequest.Action.START, "m2.example", false));
+  }
+
+  private void assertRequest(Ensemble ensemble, ObservedState state, SourceRequest expected) {
+    var plan = steps.plan(ensemble, state);
+    assertThat(plan.blockers().stream().flatMap(blocker -> blocker.sourceRequest().stream()))
+        .containsExactly(expected);
+    assertThat(SourceRequest.parseLegacyMessage(plan.stage().message())).contains(expected);
   }
 }
