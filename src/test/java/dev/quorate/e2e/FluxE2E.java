@@ -2,7 +2,9 @@ package dev.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.cli.CliRunner;
 import dev.quorate.testing.GoPrograms;
+import dev.quorate.testing.SourceKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Flux's real source, kustomize and Helm controllers install the operator and ensembles. */
 @Tag("flux")
@@ -151,6 +155,100 @@ class FluxE2E extends GitOpsTestBase {
     assertThat(orders.resource().get().getMetadata().getGeneration())
         .as("install, upgrade, rollback")
         .isEqualTo(3);
+  }
+
+  /** Flux stores Helm's record beside the HelmRelease, which may be in a different namespace. */
+  @ParameterizedTest
+  @CsvSource({"flux-system, moved, true", "e2e-gitops, resumed, false"})
+  @Order(6)
+  void adoptedEnsembleSurvivesTheRemovalOfItsOldHelmRelease(
+      String releaseNamespace, String name, boolean staysSuspended, TestReporter reporter)
+      throws IOException {
+    installOldChart(releaseNamespace, name);
+    var ensemble = new EnsembleOnCluster(cluster, NAMESPACE, name);
+    var cli = CliRunner.using(cluster.kubeconfig());
+    suspend(releaseNamespace, name, true);
+    cluster.await(
+        NAMESPACE,
+        () -> assertThat(cli.run("adopt", "check", name, "-n", NAMESPACE).exitCode()).isZero());
+    var start = cli.run("adopt", "start", name, "-n", NAMESPACE);
+    assertThat(start.exitCode()).as(start.err()).isZero();
+    var identities = uidsOfStatefulSetAndServices(name);
+    var pods = ensemble.podFingerprints();
+
+    var finish = cli.run("adopt", "finish", name, "-n", NAMESPACE);
+    assertThat(finish.out()).as(finish.err()).contains("from Helm's record", "Never resume");
+    reporter.publishEntry("finish", finish.out());
+    if (!staysSuspended) {
+      suspend(releaseNamespace, name, false);
+      awaitRelease(releaseNamespace, name, "False UpgradeFailed");
+    }
+    cluster.kubectlIn(releaseNamespace, "delete", "helmrelease", name, "--wait=" + staysSuspended);
+    if (!staysSuspended) {
+      awaitRelease(releaseNamespace, name, "False UninstallFailed");
+    }
+
+    ensemble.awaitReady();
+    assertThat(uidsOfStatefulSetAndServices(name)).isEqualTo(identities);
+    assertThat(ensemble.podFingerprints()).isEqualTo(pods);
+  }
+
+  private void installOldChart(String releaseNamespace, String name) throws IOException {
+    cluster.kubectl(
+        "label",
+        "--overwrite",
+        "namespace",
+        NAMESPACE,
+        "pod-security.kubernetes.io/enforce=baseline");
+    git.commit(name + "/Chart.yaml", "{apiVersion: v2, name: zookeeper, version: 1.0.0}");
+    awaitSuccess(
+        git.commit(
+            name + "/templates/all.yaml",
+            SourceKind.STANDALONE.manifests(NAMESPACE, name).replace("3.9.5", "3.9.6")));
+    apply(
+        """
+        apiVersion: helm.toolkit.fluxcd.io/v2
+        kind: HelmRelease
+        metadata: {name: %1$s, namespace: %2$s}
+        spec:
+          interval: 5s
+          targetNamespace: %3$s
+          chart:
+            spec: {chart: ./%1$s, sourceRef: {kind: GitRepository, name: flux-system, namespace: flux-system}}
+        """
+            .formatted(name, releaseNamespace, releaseNamespace.equals(FLUX) ? NAMESPACE : "null"));
+    awaitRelease(releaseNamespace, name, "True InstallSucceeded");
+  }
+
+  private void suspend(String namespace, String release, boolean isSuspended) {
+    cluster.kubectlIn(
+        namespace,
+        "patch",
+        "helmrelease",
+        release,
+        "--type=merge",
+        "-p",
+        "spec: {suspend: %s}".formatted(isSuspended));
+  }
+
+  private void awaitRelease(String namespace, String release, String ready) {
+    cluster.await(
+        NAMESPACE,
+        () ->
+            assertThat(
+                    cluster.kubectlIn(
+                        namespace, "get", "helmrelease", release, "-o=jsonpath=" + READY))
+                .startsWith(ready));
+  }
+
+  private String uidsOfStatefulSetAndServices(String name) {
+    return cluster.kubectlIn(
+        NAMESPACE,
+        "get",
+        "statefulset/" + name,
+        "service/" + name,
+        "service/" + name + "-headless",
+        "-o=jsonpath={.items[*].metadata.uid}");
   }
 
   private String helmRelease(String path) {

@@ -97,12 +97,12 @@ final class GitServer implements AutoCloseable {
                 isDiscovery ? "--advertise-refs" : "--no-strict",
                 repository.toString())
             .start();
-    try (exchange;
-        var input = git.getOutputStream()) {
+    try (exchange) {
       boolean isCompressed = exchange.getRequestHeaders().containsKey("Content-Encoding");
-      (isCompressed ? new GZIPInputStream(exchange.getRequestBody()) : exchange.getRequestBody())
-          .transferTo(input);
-      input.close();
+      try (var input = git.getOutputStream()) {
+        (isCompressed ? new GZIPInputStream(exchange.getRequestBody()) : exchange.getRequestBody())
+            .transferTo(input);
+      }
       exchange
           .getResponseHeaders()
           .set(
