@@ -3,6 +3,7 @@ package dev.quorate.application;
 import dev.quorate.api.UserType;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperUserStatus;
+import dev.quorate.application.connection.UserConnectionDetails;
 import dev.quorate.application.sasl.PublishedSecret;
 import dev.quorate.application.sasl.SaslCredentials;
 import dev.quorate.application.sasl.SaslLogins;

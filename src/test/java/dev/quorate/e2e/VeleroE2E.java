@@ -64,6 +64,7 @@ class VeleroE2E extends NodeTestBase {
           --velero-pod-cpu-request 50m --kubelet-root-dir "${KUBECONFIG%%/*}/worker-1/kubelet"
         kubectl -n velero patch deployment velero --type=json -p '[{op: remove, path: /spec/template/spec/initContainers},
           {op: add, path: /spec/template/spec/containers/0/args/-, value: --plugin-dir=/s3}]'
+        kubectl -n velero patch daemonset node-agent -p 'spec: {template: {spec: {nodeSelector: {kubernetes.io/hostname: worker-1}}}}'
         kubectl -n velero wait --for=jsonpath={.status.phase}=Available --timeout=5m backupstoragelocation/default
         """
             .formatted(credentials, store.address()));
@@ -91,6 +92,7 @@ class VeleroE2E extends NodeTestBase {
         spec: {clusterRef: {name: zk}, path: /orders, owner: orders}
         """);
     awaitEverythingReady();
+    await(() -> assertThat(secret("orders-zookeeper")).containsKey("connectString"));
     var secrets = secrets();
     try (var client = clientWith(secrets.get("orders-zookeeper"))) {
       for (int i = 0; i < 1000; i++) {

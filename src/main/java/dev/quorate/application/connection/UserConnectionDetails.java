@@ -1,4 +1,4 @@
-package dev.quorate.application;
+package dev.quorate.application.connection;
 
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.desired.ConnectionDetails;
@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Builds the keys of a user's Secret that tell its applications where and how to connect. */
-final class UserConnectionDetails {
+public final class UserConnectionDetails {
   /** The Secret keys that are correct only if they include the application's chroot path. */
   private static final List<String> CHROOT_DEPENDENT_KEYS =
       List.of("client.properties", "connectString", "ZOOKEEPER", ConnectionDetails.CHROOT);
@@ -27,7 +27,7 @@ final class UserConnectionDetails {
    * so the current path stays until the user owns a different one. A user without any path gets no
    * keys that depend on the chroot.
    */
-  static SortedMap<String, String> of(
+  public static SortedMap<String, String> of(
       String login,
       CachedEnsemble ensemble,
       Optional<String> currentChroot,
