@@ -201,9 +201,9 @@ spec:
     - alert: "ZookeeperLeaderFlapping"
       annotations:
         description: "Each election pauses writes for seconds, and clients must reconnect.\
-          \ Check the members for JVM pauses and slow disks. Then check for packet\
-          \ loss between the members, in each direction. For the evidence and the\
-          \ next command, run kubectl describe zkc."
+          \ Unless nodes are being drained, check the members for JVM pauses and slow\
+          \ disks. Then check for packet loss between the members, in each direction.\
+          \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/LeaderFlapping.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
           \ repeated unplanned leader elections"
@@ -214,9 +214,9 @@ spec:
     - alert: "ZookeeperLeaderFlapping"
       annotations:
         description: "Each election pauses writes for seconds, and clients must reconnect.\
-          \ Check the members for JVM pauses and slow disks. Then check for packet\
-          \ loss between the members, in each direction. For the evidence and the\
-          \ next command, run kubectl describe zkc."
+          \ Unless nodes are being drained, check the members for JVM pauses and slow\
+          \ disks. Then check for packet loss between the members, in each direction.\
+          \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/LeaderFlapping.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
           \ repeated unplanned leader elections"

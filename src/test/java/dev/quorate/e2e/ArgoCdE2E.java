@@ -24,8 +24,7 @@ class ArgoCdE2E extends GitOpsTestBase {
   @Override
   void startTool(Path folder) throws IOException {
     cluster.kubectl("create", "namespace", ARGOCD);
-    cluster.kubectl("apply", "--server-side", "-f", argocd.resolve("crds").toString());
-    cluster.kubectl("wait", "--for=condition=Established", "crd", "--all");
+    installCrdsIn(argocd.resolve("crds"));
     apply(
         """
         apiVersion: v1

@@ -31,8 +31,7 @@ class FluxE2E extends GitOpsTestBase {
   @Override
   void startTool(Path folder) throws IOException {
     cluster.kubectl("create", "namespace", FLUX);
-    cluster.kubectl("apply", "--server-side", "-f", flux.resolve("crds").toString());
-    cluster.kubectl("wait", "--for=condition=Established", "crd", "--all");
+    installCrdsIn(flux.resolve("crds"));
     var storage = Files.createDirectory(folder.resolve("artifacts"));
     startController(
         "source-controller",

@@ -119,6 +119,13 @@ abstract class GitOpsTestBase {
     return git.localize(CodeBlock.containing(MANUAL, text));
   }
 
+  /** Kubectl fails instead of waiting while a new CRD has no conditions. */
+  final void installCrdsIn(Path folder) {
+    cluster.kubectl("apply", "--server-side", "-f", folder.toString());
+    cluster.await(
+        NAMESPACE, () -> cluster.kubectl("wait", "--for=condition=Established", "crd", "--all"));
+  }
+
   /** Deletes CRDs whose controllers no longer remove finalizers. */
   final void deleteCrdsIn(Path folder, String kinds) {
     cluster

@@ -196,9 +196,9 @@ spec:
     - alert: "ZookeeperLeaderFlapping"
       annotations:
         description: "Each election pauses writes for seconds, and clients must reconnect.\
-          \ Check the members for JVM pauses and slow disks. Then check for packet\
-          \ loss between the members, in each direction. For the evidence and the\
-          \ next command, run kubectl describe zkc."
+          \ Unless nodes are being drained, check the members for JVM pauses and slow\
+          \ disks. Then check for packet loss between the members, in each direction.\
+          \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "https://git.example.com/quorate/docs/runbooks/LeaderFlapping.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
           \ repeated unplanned leader elections"
@@ -209,9 +209,9 @@ spec:
     - alert: "ZookeeperLeaderFlapping"
       annotations:
         description: "Each election pauses writes for seconds, and clients must reconnect.\
-          \ Check the members for JVM pauses and slow disks. Then check for packet\
-          \ loss between the members, in each direction. For the evidence and the\
-          \ next command, run kubectl describe zkc."
+          \ Unless nodes are being drained, check the members for JVM pauses and slow\
+          \ disks. Then check for packet loss between the members, in each direction.\
+          \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "https://git.example.com/quorate/docs/runbooks/LeaderFlapping.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
           \ repeated unplanned leader elections"
