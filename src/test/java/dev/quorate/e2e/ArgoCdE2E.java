@@ -79,7 +79,8 @@ class ArgoCdE2E extends GitOpsTestBase {
                     cluster, ARGOCD, "argocd-application-controller", folder)
                 .toString(),
             "PATH",
-            helm + File.pathSeparator + System.getenv("PATH"),
+            String.join(
+                File.pathSeparator, argocd.toString(), helm.toString(), System.getenv("PATH")),
             "TMPDIR",
             folder.toString(),
             "ARGOCD_FAKE_IN_CLUSTER",

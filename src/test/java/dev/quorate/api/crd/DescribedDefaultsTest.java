@@ -27,6 +27,8 @@ class DescribedDefaultsTest {
         .filter(field -> !field.field().isRequired())
         // No port is the same as omitting this field.
         .filter(field -> !field.field().path().equals("adopt.tlsClientPort"))
+        // As in a Service, no value stands for the default distribution.
+        .filter(field -> !field.field().path().equals("clientService.trafficDistribution"))
         .filter(field -> {
           Class<?> type = field.field().component().getType();
           return type == Integer.class

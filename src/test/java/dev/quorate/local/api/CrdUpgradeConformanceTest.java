@@ -2,6 +2,7 @@ package dev.quorate.local.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.local.api.store.Json;
@@ -48,38 +49,35 @@ class CrdUpgradeConformanceTest {
     assertThat(storedConfig()).isEqualTo(Map.of("tickTime", 3000));
   }
 
-  /** The operator rejects such templates, but the CRD must not block edits to other fields. */
+  /** Released CRDs declare some fields of the template, and the current one declares none. */
   @Test
-  void storedInvalidPodTemplateIsAcceptedUntilItIsChanged() throws IOException {
+  void storedPodTemplateSurvivesACrdUpgradeAndCanBeChanged() throws IOException {
     ObjectNode current = currentCrd();
     ObjectNode previous = current.deepCopy();
     ((ObjectNode)
             previous.at(
                 "/spec/versions/1/schema/openAPIV3Schema/properties/spec/properties/pod/properties/template"))
-        .removeAll()
-        .put("type", "object")
-        .put("x-kubernetes-preserve-unknown-fields", true);
+        .set(
+            "properties",
+            Json.parseYaml(
+                "spec: {type: object, x-kubernetes-preserve-unknown-fields: true, properties: {hostPID: {type: boolean}}}"));
     applyCrd(previous);
-    Eventually.passes(() -> applyTemplate("{hostNetwork: true}", 0, 201));
+    String template = "{hostPID: false, priorityClassName: high}";
+    Eventually.passes(() -> applyTemplate(template, 0, 201));
 
     applyCrd(current);
-    Eventually.passes(CrdUpgradeConformanceTest::assertHostPidIsRejected);
-    applyTemplate("{hostNetwork: true}", 2, 200);
-    assertThat(
-            api.mergePatch(TEMPLATE_CLUSTER_PATH + "/status", "status: {selector: seen}").status())
-        .isEqualTo(200);
-    applyTemplate("{containers: [{name: a, ports: [{containerPort: \"9141\"}]}]}", 2, 200);
-    applyTemplate("{containers: [{name: a, ports: [{containerPort: 2181}]}]}", 2, 422);
+    Eventually.passes(
+        () -> applyTemplate(TEMPLATE_CLUSTER_PATH + "?dryRun=All", "{hostPID: text}", 0, 200));
+    assertThat(storedTemplate()).isEqualTo(Json.parseYaml(template));
+
+    applyTemplate("{priorityClassName: high}", 2, 200);
+    assertThat(storedTemplate()).isEqualTo(Json.parseYaml("{priorityClassName: high}"));
   }
 
   private static final String TEMPLATE_CLUSTER_PATH = CLUSTER_PATH.replace("/zk", "/templated");
 
-  /**
-   * Uses a dry run, because a value that the older CRD had accepted would stay valid permanently.
-   */
-  private static void assertHostPidIsRejected() {
-    applyTemplate(
-        TEMPLATE_CLUSTER_PATH + "?dryRun=All", "{hostNetwork: true, hostPID: true}", 0, 422);
+  private static JsonNode storedTemplate() {
+    return api.get(TEMPLATE_CLUSTER_PATH).body().at("/spec/pod/template/spec");
   }
 
   private static void applyTemplate(String pod, int replicas, int expectedStatus) {
