@@ -18,18 +18,26 @@ import java.util.stream.Stream;
  */
 public record StatefulSetEdit(String manager, Map<String, Object> additions, boolean scaled) {
   private static final String SPEC = "f:spec";
+  private static final String REPLICAS = "f:replicas";
   private static final List<String> POD_FIELDS =
       List.of("f:template", "f:ordinals", "f:minReadySeconds", "f:updateStrategy");
 
   /** Finds the edits of a StatefulSet that the operator has applied. */
   public static List<StatefulSetEdit> findAll(StatefulSet set) {
     var entries = set.getMetadata().getManagedFields();
+    // The scale subresource takes the field from its owner, but may not record a new one.
+    boolean hasUnownedReplicas =
+        entries.stream()
+            .allMatch(entry -> FieldSets.subtree(FieldSets.of(entry), SPEC, REPLICAS).isEmpty());
+    var scaling = new StatefulSetEdit("kubectl or an autoscaler", Map.of(), hasUnownedReplicas);
     return entries.stream()
         .filter(FieldSets::isOperatorApply)
         .flatMap(own ->
-            entries.stream()
-                .filter(entry -> !Labels.MANAGER.equals(entry.getManager()))
-                .map(entry -> of(entry, own)))
+            Stream.concat(
+                Stream.of(scaling),
+                entries.stream()
+                    .filter(entry -> !Labels.MANAGER.equals(entry.getManager()))
+                    .map(entry -> of(entry, own))))
         .filter(edit -> edit.scaled || !edit.additions.isEmpty())
         .toList();
   }
@@ -40,7 +48,7 @@ public record StatefulSetEdit(String manager, Map<String, Object> additions, boo
     return new StatefulSetEdit(
         entry.getManager(),
         FieldSets.without(podFields(fields), RestartMarkers::isMarkerField),
-        !FieldSets.subtree(fields, SPEC, "f:replicas").isEmpty());
+        !FieldSets.subtree(fields, SPEC, REPLICAS).isEmpty());
   }
 
   /** Returns the fields of a StatefulSet that decide which pods it creates and replaces. */

@@ -11,9 +11,12 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * People and other controllers change the objects of a running ensemble. The operator reverts or
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.TestInstance;
  */
 @Tag("apiserver")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ForeignChangesApiServerIT {
   private static final Duration LONG_DIAGNOSIS_INTERVAL = Duration.ofMinutes(5);
   private static final String FAILING_INIT_CONTAINER =
@@ -32,6 +36,8 @@ class ForeignChangesApiServerIT {
   @BeforeAll
   void startEnsemble() {
     cluster = ControlPlaneCluster.start();
+    // This API server enforces the permissions for owner references.
+    cluster.kubectl("apply", "-f", "deploy/openshift");
     cluster.startOperator(LONG_DIAGNOSIS_INTERVAL);
     zk = new ControlPlaneEnsemble(cluster, "zk");
     zk.apply(1, "");
@@ -43,20 +49,22 @@ class ForeignChangesApiServerIT {
     zk.awaitReady();
   }
 
+  /** Runs first, because Kubernetes keeps only the last revisions of the template. */
   @Test
+  @Order(1)
   void manualAdditionsToTheTemplateAreRemovedWithoutARestart() {
     var template = template();
     var pod = podUid();
 
+    // The first revision has the container and the variable that allow an empty start.
+    cluster.kubectl("rollout", "undo", "statefulset/zk", "--to-revision=1");
+    awaitEvent("env[QUORATE_BOOTSTRAP]");
     cluster.kubectl("set", "env", "statefulset/zk", "JVMFLAGS=-Xbad");
     awaitEvent(
         "removed what kubectl-set had added to StatefulSet zk",
         "containers[zookeeper].env[JVMFLAGS]");
     patchTemplate("{spec: {nodeSelector: {disk: ssd}, volumes: [{name: extra, emptyDir: {}}]}}");
     awaitEvent("kubectl-patch", "spec.nodeSelector", "spec.volumes[extra]");
-    // The first revision has the container and the variable that allow an empty start.
-    cluster.kubectl("rollout", "undo", "statefulset/zk", "--to-revision=1");
-    awaitEvent("env[QUORATE_BOOTSTRAP]");
 
     zk.awaitNoMoreWrites();
     assertThat(template()).isEqualTo(template);
@@ -111,7 +119,7 @@ class ForeignChangesApiServerIT {
   void revertedReplicaCountIsReported() {
     cluster.kubectl("scale", "statefulset/zk", "--replicas=0");
 
-    awaitEvent("kubectl scaled StatefulSet zk to 0", "spec.replicas");
+    awaitEvent("kubectl", "scaled StatefulSet zk to 0", "spec.replicas");
   }
 
   @Test

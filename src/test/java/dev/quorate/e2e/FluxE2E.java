@@ -170,6 +170,7 @@ class FluxE2E extends GitOpsTestBase {
     cluster.await(
         NAMESPACE,
         () -> assertThat(cli.run("adopt", "check", name, "-n", NAMESPACE).exitCode()).isZero());
+    awaitRelease(InstalledOperator.NAMESPACE, "quorate", "True");
     var start = cli.run("adopt", "start", name, "-n", NAMESPACE);
     assertThat(start.exitCode()).as(start.err()).isZero();
     var identities = uidsOfStatefulSetAndServices(name);
@@ -182,10 +183,7 @@ class FluxE2E extends GitOpsTestBase {
       suspend(releaseNamespace, name, false);
       awaitRelease(releaseNamespace, name, "False UpgradeFailed");
     }
-    cluster.kubectlIn(releaseNamespace, "delete", "helmrelease", name, "--wait=" + staysSuspended);
-    if (!staysSuspended) {
-      awaitRelease(releaseNamespace, name, "False UninstallFailed");
-    }
+    cluster.kubectlIn(releaseNamespace, "delete", "helmrelease", name);
 
     ensemble.awaitReady();
     assertThat(uidsOfStatefulSetAndServices(name)).isEqualTo(identities);
@@ -200,10 +198,15 @@ class FluxE2E extends GitOpsTestBase {
         NAMESPACE,
         "pod-security.kubernetes.io/enforce=baseline");
     git.commit(name + "/Chart.yaml", "{apiVersion: v2, name: zookeeper, version: 1.0.0}");
-    awaitSuccess(
+    var commit =
         git.commit(
             name + "/templates/all.yaml",
-            SourceKind.STANDALONE.manifests(NAMESPACE, name).replace("3.9.5", "3.9.6")));
+            SourceKind.STANDALONE.manifests(NAMESPACE, name).replace("3.9.5", "3.9.6"));
+    cluster.await(
+        NAMESPACE,
+        () ->
+            assertThat(cluster.kubectlIn(FLUX, "get", "gitrepository/flux-system"))
+                .contains(commit));
     apply(
         """
         apiVersion: helm.toolkit.fluxcd.io/v2

@@ -96,8 +96,13 @@ class ThreeNodesE2E extends WorkersTestBase {
     spreadMembers();
     var leader = zk.leader();
     var followers = zk.followers();
+    var nodes = followers.stream().map(this::nodeOf).toList();
+    // On one of these nodes, the operator would miss a member and restart none.
+    cluster.cordon(nodes);
+    env.operator().restart();
+    cluster.uncordon(nodes);
     // A restarted member returns to its node, because the other nodes have one.
-    worker("separate", nodeOf(followers.getFirst()), nodeOf(followers.getLast()));
+    worker("separate", nodes.getFirst(), nodes.getLast());
 
     underLoad(
         reporter,

@@ -53,7 +53,7 @@ final class ActionEvents {
         .statefulSet(role)
         .ifPresent(live -> {
           for (var edit : live.edits()) {
-            if (edit.scaled()) {
+            if (edit.scaled() && live.replicas() != set.getSpec().getReplicas()) {
               messages.add(
                   "%s scaled StatefulSet %s to %d; the operator restores the replica count. To scale the ensemble, set %s"
                       .formatted(
