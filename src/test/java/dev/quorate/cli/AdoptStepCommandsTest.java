@@ -8,6 +8,7 @@ import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.adopt.source.PravegaResource;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Role;
+import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.SourceKind;
 import dev.quorate.testing.Yaml;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -178,14 +180,17 @@ class AdoptStepCommandsTest {
     }
   }
 
-  /** Like the operator, answers a spec with a status that has this entry in {@code blocked}. */
-  private void reportRequest(MigrationGoal goal, String sourceServer) {
+  private void setGoal(String goal) {
     client
         .resource(cluster())
         .patch(
             PatchContext.of(PatchType.JSON_MERGE),
-            "{\"spec\":{\"migrateFrom\":{\"until\":\"%s\"}}}"
-                .formatted(goal == MigrationGoal.MOVED ? "Moved" : "Following"));
+            "{\"spec\":{\"migrateFrom\":{\"until\":\"%s\"}}}".formatted(goal));
+  }
+
+  /** Like the operator, answers a spec with a status that has this entry in {@code blocked}. */
+  private void reportRequest(String goal, String sourceServer) {
+    setGoal(goal);
     var cluster = cluster();
     cluster.setStatus(
         Yaml.parse(
@@ -199,11 +204,25 @@ class AdoptStepCommandsTest {
   @Test
   void rollbackStartsTheServerThatTheStatusNames() {
     scaleSource(1);
-    reportRequest(MigrationGoal.FOLLOWING, "{action: Start, host: old-1.old-headless.default}");
+    reportRequest("Following", "{action: Start, host: old-1.old-headless.default}");
 
     cli.run("adopt", "rollback", "zk", "--timeout", "0s");
 
     assertThat(source().getSpec().getReplicas()).isEqualTo(2);
+  }
+
+  @Test
+  void commandStopsWhenGitReversesTheDirection() {
+    var rollback =
+        CompletableFuture.supplyAsync(
+            () -> cli.run("adopt", "rollback", "zk"), Thread::startVirtualThread);
+    Eventually.holds(
+        "the rollback is requested",
+        () -> cluster().getSpec().migrateFrom().until() == MigrationGoal.FOLLOWING);
+
+    setGoal("Moved");
+
+    assertThat(rollback.join().err()).contains("has changed spec.migrateFrom.until");
   }
 
   @Test
@@ -228,7 +247,7 @@ class AdoptStepCommandsTest {
             "apiVersion: v1\nkind: Service\nmetadata: {name: zk-client}\nspec: {ports: [{name: client, port: 2181}]}")
         .inNamespace("default")
         .create();
-    reportRequest(MigrationGoal.MOVED, "{action: Stop, host: old-0.old-headless.default}");
+    reportRequest("Moved", "{action: Stop, host: old-0.old-headless.default}");
 
     var output =
         cli.run("adopt", "cutover", "zk", "--keep-last", "--services-only", "--timeout", "0s");
