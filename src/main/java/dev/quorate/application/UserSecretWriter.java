@@ -217,9 +217,17 @@ final class UserSecretWriter {
       IssuedCredentials credentials) {
     var data = new TreeMap<>(credentials.data());
     var login = credentials.userIdentity().currentLogin();
-    var chroot = SecretData.decode(data(existing), ConnectionDetails.CHROOT);
+    var current = SecretData.decode(data(existing), ConnectionDetails.CHROOT);
+    var owned = index.chrootCandidates(user, current);
+    // An application that lost its chroot would continue at the root, so the current path stays
+    // until the user owns a different one.
     data.putAll(
-        UserConnectionDetails.of(login, ensemble, chroot, index.chrootCandidates(user, chroot)));
+        current
+            .filter(owned::contains)
+            .or(() -> owned.stream().findFirst())
+            .or(() -> current)
+            .map(chroot -> UserConnectionDetails.of(login, ensemble, chroot))
+            .orElseGet(() -> UserConnectionDetails.withoutChroot(login, ensemble)));
     if (ensemble.acceptsTlsClients() && !UserIdentity.isCertificate(login)) {
       data.putAll(trustData(ensemble, existing));
     }

@@ -6,7 +6,6 @@ import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.SecretData;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,29 +21,19 @@ public final class UserConnectionDetails {
 
   private UserConnectionDetails() {}
 
-  /**
-   * Builds the connection details. An application that lost its chroot would continue at the root,
-   * so the current path stays until the user owns a different one. A user without any path gets no
-   * keys that depend on the chroot.
-   */
-  public static SortedMap<String, String> of(
-      String login,
-      CachedEnsemble ensemble,
-      Optional<String> currentChroot,
-      List<String> ownedPaths) {
-    var path =
-        currentChroot
-            .filter(ownedPaths::contains)
-            .or(() -> ownedPaths.stream().findFirst())
-            .or(() -> currentChroot);
-    var entries = connectionEntries(login, ensemble, path.orElse(""));
+  /** A user without any path gets no keys that depend on the chroot. */
+  public static SortedMap<String, String> withoutChroot(String login, CachedEnsemble ensemble) {
+    var details = of(login, ensemble, "");
+    details.keySet().removeIf(key -> CHROOT_DEPENDENT_KEYS.stream().anyMatch(key::endsWith));
+    return details;
+  }
+
+  public static SortedMap<String, String> of(String login, CachedEnsemble ensemble, String chroot) {
+    var entries = connectionEntries(login, ensemble, chroot);
     var details =
         UserIdentity.isSasl(login)
             ? ConnectionDetails.withSaslLogin(entries, ensemble.ensemble().auth())
             : entries;
-    if (path.isEmpty()) {
-      details.keySet().removeIf(key -> CHROOT_DEPENDENT_KEYS.stream().anyMatch(key::endsWith));
-    }
     details.put("type", "zookeeper");
     details.put("provider", Labels.MANAGER);
     details.put("host", details.get("ZOOKEEPER_HOST"));
