@@ -18,11 +18,11 @@ import java.util.stream.Stream;
  * Carries over the affinity and the topology spread constraints of a source. A rule that selected
  * the source's pods selects the members afterwards.
  */
-public record PlacementCarryOver(
+record PlacementCarryOver(
     Map<String, String> sourceLabels, Map<String, String> memberLabels, PodSpec source) {
 
   /** Adds the rules to {@code spec.pod}. */
-  public void addTo(Map<String, Object> pod) {
+  void addTo(Map<String, Object> pod) {
     if (source.getAffinity() != null && !source.getAffinity().equals(new Affinity())) {
       pod.put("affinity", affinity());
     }

@@ -122,7 +122,7 @@ public final class PravegaCarryOver {
     var carryOver = new PravegaCarryOver(source, new ArrayList<>());
     var pod = new PravegaPodCarryOver(carryOver.fields, target, carryOver.notes);
     var settings = ServerSettings.of(carryOver.zooCfg(), pod.jvmOptions());
-    List<String> blockers = new ArrayList<>(UnsupportedFeatures.findIn(settings));
+    List<String> blockers = new ArrayList<>(TakeoverBlockers.inSettings(settings));
     if (!settings.securityKeys().isEmpty()) {
       blockers.add(
           ("The ensemble uses SASL or TLS (%s), which this takeover would disable. Adopt it with its credentials instead"
@@ -152,7 +152,7 @@ public final class PravegaCarryOver {
     var labels = fields.takeMap("labels");
     var serviceLabels = new TreeMap<>(labels);
     serviceLabels.putAll(Map.of("app", target.names().cluster(), "headless", "false"));
-    serviceLabels.keySet().removeIf(MetadataKeys.OMITTED);
+    serviceLabels.keySet().removeIf(PodCarryOver.OMITTED_KEY);
     addServices(serviceLabels);
     var pod = new PravegaPodCarryOver(fields, target, notes);
     var zooCfg = zooCfg();

@@ -9,31 +9,29 @@ import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Converts the fields of pravega's {@code ZookeeperCluster} that describe its pods to {@code
  * spec.pod}.
  */
 final class PravegaPodCarryOver {
-  private static final List<String> COPIED =
-      List.of("nodeSelector", "tolerations", "imagePullSecrets", "securityContext");
   private static final Set<String> JVM_VARIABLES =
       Set.of("ZK_SERVER_HEAP", "JVMFLAGS", "SERVER_JVMFLAGS");
 
@@ -87,17 +85,18 @@ final class PravegaPodCarryOver {
   }
 
   Map<String, Object> pod(ResourceRequirements resources, Map<String, String> commonLabels) {
-    Map<String, Object> pod = new LinkedHashMap<>();
+    var common = new PodCarryOver(toPodTemplate(commonLabels), notes);
+    var pod = common.convert(_ -> false, EXPECTED_KEY, this::withMemberLabels);
     if (!resources.equals(new ResourceRequirements())) {
       pod.put("resources", resources);
     }
-    COPIED.forEach(name ->
-        fields.take("pod." + name, JsonNode.class).ifPresent(value -> pod.put(name, value)));
+    fields
+        .take("pod.securityContext", JsonNode.class)
+        .ifPresent(value -> pod.put("securityContext", value));
     if (target.keepsRoot() && pod.putIfAbsent("securityContext", Map.of("runAsUser", 0)) == null) {
       notes.add(
           "non-root user: members keep running as root, because root owns their files; if the volumes support fsGroup, set spec.pod.securityContext");
     }
-    addMetadataAndPlacement(pod, commonLabels);
     fields
         .take("pod.serviceAccountName", String.class)
         .filter(name -> !name.equals("default") && !name.equals(target.names().cluster()))
@@ -114,48 +113,43 @@ final class PravegaPodCarryOver {
             notes.add("spec.pod.terminationGracePeriodSeconds: raised to " + MIN_GRACE_SECONDS);
           }
         });
-    SpecMaps.putIfNotEmpty(pod, "template", template());
+    SpecMaps.putIfNotEmpty(pod, "template", template(common));
     return pod;
   }
 
   /** Members keep pravega's labels, because NetworkPolicies and monitors select them. */
-  private void addMetadataAndPlacement(Map<String, Object> pod, Map<String, String> commonLabels) {
+  private PodTemplateSpec toPodTemplate(Map<String, String> commonLabels) {
     String name = target.names().cluster();
     var sourceLabels = new TreeMap<>(Map.of("release", name));
     sourceLabels.putAll(commonLabels);
     sourceLabels.putAll(fields.takeMap("pod.labels"));
     sourceLabels.putAll(Map.ofEntries(Map.entry("app", name), PravegaOperator.POD_LABEL));
-    var labels = withoutOmittedKeys("pod labels", sourceLabels);
-    pod.put("labels", labels);
-    SpecMaps.putIfNotEmpty(
-        pod,
-        "annotations",
-        withoutOmittedKeys("pod annotations", fields.takeMap("pod.annotations")));
-    var memberLabels = new TreeMap<>(labels);
-    memberLabels.putAll(Labels.memberLabels(name, Role.VOTER));
-    var placement =
-        new PodSpecBuilder()
-            .withAffinity(fields.take("pod.affinity", Affinity.class).orElse(null))
-            .withTopologySpreadConstraints(
-                fields.takeList("pod.topologySpreadConstraints", TopologySpreadConstraint.class))
-            .build();
-    new PlacementCarryOver(sourceLabels, memberLabels, placement).addTo(pod);
+    return new PodTemplateSpecBuilder()
+        .withNewMetadata()
+        .withLabels(sourceLabels)
+        .withAnnotations(fields.takeMap("pod.annotations"))
+        .endMetadata()
+        .withNewSpec()
+        .withNodeSelector(fields.takeMap("pod.nodeSelector"))
+        .withTolerations(fields.takeList("pod.tolerations", Toleration.class))
+        .withImagePullSecrets(fields.takeList("pod.imagePullSecrets", LocalObjectReference.class))
+        .withAffinity(fields.take("pod.affinity", Affinity.class).orElse(null))
+        .withTopologySpreadConstraints(
+            fields.takeList("pod.topologySpreadConstraints", TopologySpreadConstraint.class))
+        .endSpec()
+        .build();
   }
 
-  private Map<String, String> withoutOmittedKeys(String subject, SortedMap<String, String> all) {
-    note(
-        subject,
-        all.keySet().stream().filter(MetadataKeys.OMITTED.and(EXPECTED_KEY.negate())),
-        "members have their own");
-    var kept = new TreeMap<>(all);
-    kept.keySet().removeIf(MetadataKeys.OMITTED);
-    return kept;
+  private Map<String, String> withMemberLabels(Map<String, String> labels) {
+    var all = new TreeMap<>(labels);
+    all.putAll(Labels.memberLabels(target.names().cluster(), Role.VOTER));
+    return all;
   }
 
-  private Map<String, Object> template() {
+  private Map<String, Object> template(PodCarryOver common) {
     Predicate<EnvVar> isForScript =
         variable -> SCRIPT_VARIABLE.test(Objects.toString(variable.getName(), ""));
-    note(
+    common.note(
         "environment variables",
         environment.stream()
             .filter(isForScript)
@@ -179,12 +173,5 @@ final class PravegaPodCarryOver {
             .withVolumes(fields.takeList("volumes", Volume.class))
             .build();
     return spec.equals(new PodSpecBuilder().build()) ? Map.of() : Map.of("spec", spec);
-  }
-
-  private void note(String subject, Stream<String> names, String reason) {
-    String all = names.collect(Collectors.joining(", "));
-    if (!all.isEmpty()) {
-      notes.add("%s %s: %s".formatted(subject, all, reason));
-    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.pravega;
 
 import dev.quorate.carryover.PravegaCarryOver;
+import dev.quorate.carryover.TakeoverBlockers;
 import dev.quorate.model.DataSize;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.HostName;
@@ -15,6 +16,7 @@ import dev.quorate.zookeeper.TreeSurvey;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,18 +59,15 @@ record TakeoverCheck(KubernetesClient client, ZooKeeperSessions sessions) {
               "StatefulSet %s exists, and pravega's operator did not create it; use a different name for this resource"
                   .formatted(ensemble.names().cluster())));
     }
-    if (spec.getReplicas() == 1 && spec.getVolumeClaimTemplates().isEmpty()) {
-      return held(
-          "the only member has no persistent volume, and would lose its data in the restart; let pravega's operator scale the ensemble to 3 first");
-    }
+    var blockers = new ArrayList<>(TakeoverBlockers.inStatefulSet(statefulSet));
     if (spec.getReplicas() != ensemble.voters()) {
-      return held(
-          "spec.replicas is %d, but the ensemble has %d members; let pravega's operator finish scaling, or restore the previous value until Quorate has taken over"
+      blockers.add(
+          "The resource has spec.replicas %d, but the ensemble has %d members. Let pravega's operator finish scaling, or restore the previous value until Quorate has taken over."
               .formatted(ensemble.voters(), spec.getReplicas()));
     }
-    var lostSettings = PravegaCarryOver.findTakeoverBlockers(resource.getSpec(), target);
-    if (!lostSettings.isEmpty()) {
-      return held(String.join(" ", lostSettings));
+    blockers.addAll(PravegaCarryOver.findTakeoverBlockers(resource.getSpec(), target));
+    if (!blockers.isEmpty()) {
+      return held(String.join(" ", blockers));
     }
     var servers =
         client

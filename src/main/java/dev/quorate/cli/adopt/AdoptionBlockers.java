@@ -1,5 +1,6 @@
 package dev.quorate.cli.adopt;
 
+import dev.quorate.carryover.TakeoverBlockers;
 import dev.quorate.cli.adopt.manifest.AdoptionMode;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
 import dev.quorate.cli.adopt.source.SourceObjects;
@@ -110,21 +111,7 @@ final class AdoptionBlockers {
 
   private static void checkInPlaceAdoption(
       SourceEnsemble source, SourceObjects objects, List<String> blockers) {
-    int replicas = objects.replicas();
-    if (replicas % 2 == 0 || replicas > Ensemble.MAX_VOTERS) {
-      blockers.add(
-          ("The source has %d members, but Quorate requires an odd number up to %d. Set"
-                  + " spec.replicas to %d in the previous operator's resource first.")
-              .formatted(
-                  replicas,
-                  Ensemble.MAX_VOTERS,
-                  Math.clamp(replicas - 1L, 1, Ensemble.MAX_VOTERS)));
-    }
-    if (objects.pvcTemplateNames().isEmpty() && replicas == 1) {
-      blockers.add(
-          "The only member has no persistent volume, so a restart would delete its data."
-              + " Scale the source to 3 members with the previous operator first.");
-    }
+    blockers.addAll(TakeoverBlockers.inStatefulSet(objects.statefulSet()));
     objects.pvcs().stream()
         .filter(pvc -> pvc.getMetadata().getDeletionTimestamp() != null)
         .forEach(pvc ->

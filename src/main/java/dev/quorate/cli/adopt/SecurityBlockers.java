@@ -1,7 +1,7 @@
 package dev.quorate.cli.adopt;
 
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.carryover.UnsupportedFeatures;
+import dev.quorate.carryover.TakeoverBlockers;
 import dev.quorate.cli.adopt.manifest.AdoptionManifest;
 import dev.quorate.cli.adopt.manifest.AdoptionMode;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
@@ -29,7 +29,7 @@ final class SecurityBlockers {
 
   static List<String> of(SourceEnsemble source, AdoptionMode mode) {
     var settings = source.settings();
-    List<String> blockers = new ArrayList<>(UnsupportedFeatures.findIn(settings));
+    List<String> blockers = new ArrayList<>(TakeoverBlockers.inSettings(settings));
     if (settings.tlsClientPort().isPresent()
         && settings.find("clientPort").isEmpty()
         && source.servingMembers().findAny().isEmpty()) {

@@ -210,7 +210,7 @@ public record AdoptionManifest(
         .ifPresent(resources -> pod.put("resources", resources));
     source
         .objects()
-        .ifPresent(objects -> pod.putAll(new PodCarryOver(objects, mode, json, notes).pod()));
+        .ifPresent(objects -> pod.putAll(new SourcePodCarryOver(objects, mode, json, notes).pod()));
     SpecMaps.putIfNotEmpty(spec, "pod", pod);
   }
 

@@ -1,9 +1,7 @@
 package dev.quorate.cli.adopt.manifest;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import dev.quorate.carryover.MetadataKeys;
-import dev.quorate.carryover.PlacementCarryOver;
-import dev.quorate.carryover.SpecMaps;
+import dev.quorate.carryover.PodCarryOver;
 import dev.quorate.cli.adopt.source.SourceInstaller;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.adopt.source.StatefulSetSettings;
@@ -19,33 +17,25 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Converts the pod template of a source to {@code spec.pod}, except its resources.
  *
  * @param notes receives the fields that are not carried over
  */
-record PodCarryOver(
+record SourcePodCarryOver(
     SourceObjects objects, AdoptionMode mode, KubernetesSerialization json, List<String> notes) {
-  private static final List<String> COPIED =
-      List.of("nodeSelector", "tolerations", "priorityClassName", "imagePullSecrets");
-
   /**
    * Fields that other methods handle, or in which members do not differ in any way that matters.
    */
   private static final Set<String> HANDLED =
       Set.of(
-          "affinity",
-          "topologySpreadConstraints",
           "containers",
           "initContainers",
           "volumes",
@@ -72,16 +62,13 @@ record PodCarryOver(
 
   Map<String, Object> pod() {
     Map<String, Object> fields = json.unmarshal(json.asJson(spec()), new TypeReference<>() {});
-    Map<String, Object> pod = new LinkedHashMap<>();
-    COPIED.stream().filter(fields::containsKey).forEach(key -> pod.put(key, fields.get(key)));
-    var labels = labels();
-    SpecMaps.putIfNotEmpty(pod, "labels", labels);
-    SpecMaps.putIfNotEmpty(
-        pod,
-        "annotations",
-        without(
-            "pod annotations", template().getMetadata().getAnnotations(), MetadataKeys.OMITTED));
-    new PlacementCarryOver(objects.podLabels(), mode.memberLabels(labels), spec()).addTo(pod);
+    var ownLabels = Labels.commonLabels(mode.name());
+    Predicate<String> isOwnLabel =
+        key ->
+            ownLabels.containsKey(key) && ownLabels.get(key).equals(objects.podLabels().get(key));
+    var pod =
+        common()
+            .convert(isOwnLabel.or(identifyingLabels()::contains), isOwnLabel, mode::memberLabels);
     Optional.ofNullable(spec().getTerminationGracePeriodSeconds())
         .filter(seconds -> seconds > DEFAULT_GRACE_SECONDS)
         .ifPresent(seconds -> pod.put("terminationGracePeriodSeconds", seconds));
@@ -89,6 +76,10 @@ record PodCarryOver(
     securityContext().ifPresent(context -> pod.put("securityContext", context));
     listOtherFields(fields);
     return pod;
+  }
+
+  private PodCarryOver common() {
+    return new PodCarryOver(template(), notes);
   }
 
   private PodTemplateSpec template() {
@@ -107,7 +98,7 @@ record PodCarryOver(
    * Adopted members keep the labels by which other objects select them. New members must not have
    * them, and neither must pods that the Pravega operator could mistake for its own.
    */
-  private Map<String, String> labels() {
+  private Set<String> identifyingLabels() {
     Set<String> identifying = new HashSet<>();
     if (!mode.inPlace() || isPravega()) {
       identifying.addAll(objects.statefulSet().getSpec().getSelector().getMatchLabels().keySet());
@@ -118,20 +109,7 @@ record PodCarryOver(
     if (isPravega()) {
       identifying.addAll(List.of("kind", "release"));
     }
-    var labels = new TreeMap<>(objects.podLabels());
-    labels.entrySet().removeAll(Labels.commonLabels(mode.name()).entrySet());
-    return without("pod labels", labels, MetadataKeys.OMITTED.or(identifying::contains));
-  }
-
-  private Map<String, String> without(
-      String subject, Map<String, String> all, Predicate<String> isOmitted) {
-    var kept = new TreeMap<>(all);
-    list(
-        subject,
-        kept.keySet().stream().filter(isOmitted),
-        "they describe the old pods; members have their own");
-    kept.keySet().removeIf(isOmitted);
-    return kept;
+    return identifying;
   }
 
   /** A chart's account is deleted with the release, and members would then not start. */
@@ -142,10 +120,11 @@ record PodCarryOver(
     if (mode.inPlace() && isPravega()) {
       return account;
     }
-    list(
-        "ServiceAccount",
-        account.stream(),
-        "members get their own, without permissions; to keep it, set spec.pod.serviceAccountName");
+    common()
+        .note(
+            "ServiceAccount",
+            account.stream(),
+            "members get their own, without permissions; to keep it, set spec.pod.serviceAccountName");
     return Optional.empty();
   }
 
@@ -185,34 +164,31 @@ record PodCarryOver(
     String remedy = "add those that you need to spec.pod.template";
     List<Container> others = new ArrayList<>(spec().getInitContainers());
     others.addAll(spec().getContainers());
-    list(
-        "containers",
-        others.stream().filter(c -> !c.equals(server)).map(Container::getName),
-        remedy);
-    list(
-        "volumes",
-        spec().getVolumes().stream()
-            .filter(volume -> volume.getEmptyDir() == null)
-            .map(Volume::getName),
-        remedy);
-    list(
-        "environment variables",
-        server.getEnv().stream().map(EnvVar::getName).filter(SETTING_VARIABLE.negate()),
-        remedy);
-    list(
-        "pod fields",
-        fields.keySet().stream()
-            .filter(key ->
-                !COPIED.contains(key)
-                    && !HANDLED.contains(key)
-                    && !fields.get(key).equals(KUBERNETES_DEFAULTS.get(key))),
-        remedy);
-  }
-
-  private void list(String subject, Stream<String> names, String remedy) {
-    var all = names.toList();
-    if (!all.isEmpty()) {
-      notes.add("%s %s: %s".formatted(subject, String.join(", ", all), remedy));
-    }
+    common()
+        .note(
+            "containers",
+            others.stream().filter(c -> !c.equals(server)).map(Container::getName),
+            remedy);
+    common()
+        .note(
+            "volumes",
+            spec().getVolumes().stream()
+                .filter(volume -> volume.getEmptyDir() == null)
+                .map(Volume::getName),
+            remedy);
+    common()
+        .note(
+            "environment variables",
+            server.getEnv().stream().map(EnvVar::getName).filter(SETTING_VARIABLE.negate()),
+            remedy);
+    common()
+        .note(
+            "pod fields",
+            fields.keySet().stream()
+                .filter(key ->
+                    !PodCarryOver.FIELDS.contains(key)
+                        && !HANDLED.contains(key)
+                        && !fields.get(key).equals(KUBERNETES_DEFAULTS.get(key))),
+            remedy);
   }
 }

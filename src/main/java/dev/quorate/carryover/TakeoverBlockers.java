@@ -1,10 +1,15 @@
 package dev.quorate.carryover;
 
+import dev.quorate.model.Ensemble;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The features of a source that its clients depend on, and that no takeover can keep. */
-public final class UnsupportedFeatures {
+/**
+ * What keeps a running ensemble from being taken over, by the CLI as well as by the pravega
+ * controller.
+ */
+public final class TakeoverBlockers {
   private static final String BUILT_IN_PROVIDERS =
       "x509|org\\.apache\\.zookeeper\\.server\\.auth\\.(SASL|X509|Digest|IP)AuthenticationProvider";
 
@@ -32,10 +37,29 @@ public final class UnsupportedFeatures {
                   + "|SASLAuthenticationProvider\\.superPassword",
               "Clients that log in as that user would get NoAuth. Give them access through ACLs, and remove the setting."));
 
-  private UnsupportedFeatures() {}
+  private TakeoverBlockers() {}
+
+  /** Returns a message with the remedy for each obstacle to adopting the StatefulSet's pods. */
+  public static List<String> inStatefulSet(StatefulSet source) {
+    int replicas = source.getSpec().getReplicas();
+    if (replicas % 2 == 0 || replicas > Ensemble.MAX_VOTERS) {
+      return List.of(
+          ("The source has %d members, but Quorate requires an odd number up to %d. Set"
+                  + " spec.replicas to %d in the previous operator's resource first.")
+              .formatted(
+                  replicas,
+                  Ensemble.MAX_VOTERS,
+                  Math.clamp(replicas - 1L, 1, Ensemble.MAX_VOTERS)));
+    }
+    return replicas == 1 && source.getSpec().getVolumeClaimTemplates().isEmpty()
+        ? List.of(
+            "The only member has no persistent volume, so a restart would delete its data."
+                + " Scale the source to 3 members with the previous operator first.")
+        : List.of();
+  }
 
   /** Returns a message with the settings and the remedy for each feature that is in use. */
-  public static List<String> findIn(ServerSettings settings) {
+  public static List<String> inSettings(ServerSettings settings) {
     var enabled =
         settings.config().keySet().stream()
             .filter(settings::isEnabled)
