@@ -14,6 +14,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -37,7 +39,7 @@ public final class TreeWalkScheduler implements AutoCloseable {
   private final Map<ResourceID, Instant> firstWalks = new ConcurrentHashMap<>();
   private final Map<ResourceID, Failure> failures = new ConcurrentHashMap<>();
   private final Map<ResourceID, NewZnodeAclUpdater> updaters = new ConcurrentHashMap<>();
-  private final Set<ResourceID> running = ConcurrentHashMap.newKeySet();
+  private final Map<ResourceID, Future<?>> walks = new ConcurrentHashMap<>();
 
   /** Subtrees whose data was replaced after their latest walk started. */
   private final Set<ResourceID> invalidated = ConcurrentHashMap.newKeySet();
@@ -116,13 +118,21 @@ public final class TreeWalkScheduler implements AutoCloseable {
                 last.map(
                     result -> isCurrent ? nextWalkTime(znode, result) : result.earliestRetryTime()))
             .orElse(Instant.EPOCH);
-    if (!clock.instant().isBefore(due) && running.add(znode)) {
+    if (!clock.instant().isBefore(due) && !isRunning(znode)) {
       forced.remove(znode);
       if (invalidated.remove(znode)) {
         forced.add(znode);
         results.computeIfPresent(znode, (_, result) -> result.markIncomplete());
       }
-      executor.execute(() -> walk(znode, tree, userIdentities, sessionFactory));
+      var walk =
+          new FutureTask<Void>(() -> walk(znode, tree, userIdentities, sessionFactory), null) {
+            @Override
+            protected void done() {
+              onFinished.accept(znode);
+            }
+          };
+      walks.put(znode, walk);
+      executor.execute(walk);
     }
     return new WalkStatus(last, isCurrent, failure.map(Failure::message), due);
   }
@@ -163,10 +173,14 @@ public final class TreeWalkScheduler implements AutoCloseable {
       LOG.info(
           "the ACL scan of {} did not finish and will be retried: {}", tree.path(), e.getMessage());
       failures.put(znode, new Failure(e.getMessage(), clock.instant()));
-    } finally {
-      running.remove(znode);
+    } catch (RuntimeException e) {
+      LOG.error("the ACL scan of {} failed unexpectedly", tree.path(), e);
+      failures.put(znode, new Failure(e.toString(), clock.instant()));
     }
-    onFinished.accept(znode);
+  }
+
+  private boolean isRunning(ResourceID znode) {
+    return Optional.ofNullable(walks.get(znode)).filter(walk -> !walk.isDone()).isPresent();
   }
 
   /**
@@ -175,7 +189,7 @@ public final class TreeWalkScheduler implements AutoCloseable {
    * different form than it was sent, walks would otherwise repeat endlessly.
    */
   public void invalidate(ResourceID znode) {
-    boolean isRunning = running.contains(znode);
+    boolean isRunning = isRunning(znode);
     var last = Optional.ofNullable(results.get(znode));
     var recently = clock.instant().minus(RETRY_DELAY);
     boolean wasJustForced =
@@ -192,7 +206,9 @@ public final class TreeWalkScheduler implements AutoCloseable {
     invalidated.add(znode);
   }
 
+  /** Cancels a running walk, and forgets the subtree. */
   public void stop(ResourceID znode) {
+    Optional.ofNullable(walks.remove(znode)).ifPresent(walk -> walk.cancel(true));
     results.remove(znode);
     firstWalks.remove(znode);
     invalidated.remove(znode);

@@ -74,7 +74,8 @@ record PlannedRestarts(Map<MemberId, Restart> inProgress) {
             .map(PodFacts::uid)
             .filter(uid -> !uid.equals(restart.evictedPodUid()))
             .isPresent();
-    return hasNewPod && state.quorum().synced().contains(id);
+    return hasNewPod
+        && (state.quorum().synced().contains(id) || state.quorum().observing().contains(id));
   }
 
   /** The members whose restart is still in progress at the given time. */

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +38,7 @@ final class ClusterOwnershipTracker {
   private final Map<ResourceID, Challenge> challenges = new ConcurrentHashMap<>();
   private final Map<ResourceID, String> ownersOfOtherClusters = new ConcurrentHashMap<>();
   private final Map<ResourceID, Long> lastChallengedAt = new ConcurrentHashMap<>();
-  private volatile boolean crdLacksOperatorStatus;
+  private final AtomicBoolean hasReportedOldCrd = new AtomicBoolean();
 
   /** Whether this installation manages a cluster. */
   sealed interface Ownership {
@@ -202,15 +203,14 @@ final class ClusterOwnershipTracker {
 
   /**
    * Records this installation as the owner if none is recorded. Called only together with another
-   * status update.
+   * status update, so an old CRD that drops the field causes no writes to an idle ensemble.
    */
   void recordOwnerIfAbsent(ZookeeperCluster cluster, Context<ZookeeperCluster> context) {
-    if (crdLacksOperatorStatus || operatorStatus(cluster).map(OperatorStatus::name).isPresent()) {
+    if (operatorStatus(cluster).map(OperatorStatus::name).isPresent()) {
       return;
     }
     var written = new OwnershipStatusWriter(context.getClient()).writeOwner(cluster, installation);
-    if (operatorStatus(written).isEmpty()) {
-      crdLacksOperatorStatus = true;
+    if (operatorStatus(written).isEmpty() && !hasReportedOldCrd.getAndSet(true)) {
       LOG.atInfo()
           .addKeyValue("reason", "DefinitionOutdated")
           .log(

@@ -6,13 +6,17 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.ExecutionResult;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Role;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Plans;
 import dev.quorate.testing.RestoreTrials;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests for how long a member that the operator has evicted counts as restarting. */
@@ -58,6 +62,24 @@ class PlannedRestartsTest {
     assertThat(
             afterEviction("former").update(reconcileResult(ObservedStates.healthy(3))).inProgress())
         .isEmpty();
+  }
+
+  @Test
+  void restartOfAnObserverEndsWhenItObservesAgain() {
+    var restart = new PlannedRestarts.Restart("former", ObservedStates.NOW);
+    var restarts = new PlannedRestarts(Map.of(MemberId.of(Role.OBSERVER, 0), restart));
+    var servers =
+        Stream.of(1, 2, 3, 101)
+            .map(MemberId::new)
+            .map(id -> Ensembles.three().names().serverLine(id, id.role()))
+            .toList();
+    var states =
+        ObservedStates.healthy(3)
+            .committed(new QuorumConfig(1, servers))
+            .observerReplicas(1)
+            .synced(101);
+
+    assertThat(restarts.update(reconcileResult(states)).inProgress()).isEmpty();
   }
 
   @Test

@@ -57,6 +57,14 @@ public record MembershipDrift(List<ServerLine> misaddressed, List<ServerLine> un
 
   /** Returns the message that tells the user how to remove an unmanaged server. */
   public static String removalAdvice(ServerLine server, ResourceNames resourceNames) {
+    if (resourceNames
+        .origin()
+        .migration()
+        .filter(source -> source.isSourceServer(server))
+        .isPresent()) {
+      return "%s is a server of the migration's source, which leaves during the cutover"
+          .formatted(server.render());
+    }
     return ("%s is not managed by the operator, which does not remove it; if the server does not"
             + " belong in the ensemble, remove it as the superuser (Secret %s): reconfig -remove %s")
         .formatted(server.render(), resourceNames.superuserSecret(), server.id());

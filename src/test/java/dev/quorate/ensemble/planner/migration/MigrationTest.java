@@ -14,6 +14,7 @@ import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.ServerFacts.Mode;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.ensemble.state.SourceEnsembleFacts;
+import dev.quorate.ensemble.state.health.MembershipDrift;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.EnsembleOrigin;
 import dev.quorate.model.MemberId;
@@ -167,6 +168,14 @@ class MigrationTest {
 
     assertThat(steps.configuredServers())
         .containsExactly("1 participant", "2 participant", "3 participant");
+  }
+
+  @Test
+  void statusDoesNotSuggestRemovingASourceServerByHand() {
+    var source = config(VERSION, 1, 2, 3).servers().getFirst();
+
+    assertThat(MembershipDrift.removalAdvice(source, MIGRATING.names()))
+        .doesNotContain("reconfig -remove");
   }
 
   @Test
