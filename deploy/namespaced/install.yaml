@@ -3277,6 +3277,10 @@ spec:
                             step.
                           type: boolean
                       type: object
+                    subject:
+                      description: The invalid field, the rejected backup or the ignored
+                        request, if any.
+                      type: string
                   type: object
                 type: array
               conditions:
@@ -5416,6 +5420,8 @@ spec:
                         last:
                           type: boolean
                       type: object
+                    subject:
+                      type: string
                   type: object
                 type: array
               conditions:

@@ -1822,6 +1822,9 @@ spec:
                           description: Whether a rollback is impossible after this step.
                           type: boolean
                       type: object
+                    subject:
+                      description: "The invalid field, the rejected backup or the ignored request, if any."
+                      type: string
                   type: object
                 type: array
               conditions:
@@ -3839,6 +3842,8 @@ spec:
                         last:
                           type: boolean
                       type: object
+                    subject:
+                      type: string
                   type: object
                 type: array
               conditions:

@@ -19,3 +19,4 @@ blocked:
   message: "backup nightly cannot be restored; no member was stopped. Pod zk-restore-trial\
     \ keeps retrying: it is encrypted with another key"
   since: "2026-07-01T12:00:00Z"
+  subject: "nightly"

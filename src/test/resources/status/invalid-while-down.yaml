@@ -74,4 +74,5 @@ blocked:
 - reason: "InvalidSpec"
   message: "spec.replicas: 4 voters tolerate no more failures than 3; write 3 or 5"
   since: "2026-07-01T12:00:00Z"
+  subject: "spec.replicas"
 rollout: null

@@ -13,10 +13,13 @@ public record BlockedStatus(
     @JsonPropertyDescription("Human-readable explanation of the wait.") String message,
     @JsonPropertyDescription("Start of the wait (RFC 3339).") String since,
     @JsonPropertyDescription("The source server for which a migration waits, if any.")
-        SourceServerStatus sourceServer) {
+        SourceServerStatus sourceServer,
+    @JsonPropertyDescription(
+            "The invalid field, the rejected backup or the ignored request, if any.")
+        String subject) {
 
-  /** Creates a reason that concerns no source server. */
+  /** Creates a reason that has no source server and no subject. */
   public BlockedStatus(String reason, String member, String message, String since) {
-    this(reason, member, message, since, null);
+    this(reason, member, message, since, null, null);
   }
 }

@@ -3,16 +3,15 @@ package dev.quorate.cli;
 import dev.quorate.api.Condition;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ChangeProgress;
-import dev.quorate.cli.cluster.ClusterChangeWatch;
 import dev.quorate.cli.cluster.ClusterFinder;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.cluster.Poller;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.ProgressPrinter;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -26,8 +25,6 @@ import java.util.stream.Stream;
  * permission is missing.
  */
 final class ChangeWaiter {
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
-
   private final ApiConnection apiConnection;
   private final CommandContext context;
   private final ProgressPrinter printer;
@@ -102,29 +99,17 @@ final class ChangeWaiter {
 
   /** Returns the exit code. This method never withdraws a request. */
   int await(Duration timeout) throws InterruptedException {
-    long deadline = System.nanoTime() + timeout.toNanos();
-    try (var watch = new ClusterChangeWatch(apiConnection, name)) {
-      while (true) {
-        var exitCode = tryCheck();
-        if (exitCode.isPresent()) {
-          return exitCode.get();
-        }
-        if (deadline - System.nanoTime() <= 0) {
-          return fail(
-              "The timeout has expired, and the change is not finished."
-                  + (staysRequested ? " It is still requested." : ""));
-        }
-        watch.awaitChange(POLL_INTERVAL);
-      }
-    }
+    return new Poller(apiConnection, printer, timeout)
+        .awaitWatching(name, this::tryCheck)
+        .orElseGet(() ->
+            fail(
+                "The timeout has expired, and the change is not finished."
+                    + (staysRequested ? " It is still requested." : "")));
   }
 
   private Optional<Integer> tryCheck() {
     try {
       return check(read());
-    } catch (KubernetesClientException e) {
-      printer.print("Cannot read the ensemble; retrying. " + apiConnection.explain(e));
-      return Optional.empty();
     } catch (CommandException e) {
       return Optional.of(fail(e.getMessage()));
     }

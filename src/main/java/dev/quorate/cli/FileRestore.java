@@ -5,25 +5,23 @@ import dev.quorate.backup.HistoryEpochs;
 import dev.quorate.backup.MemberCapacityCheck;
 import dev.quorate.backup.OfflineDatabase;
 import dev.quorate.cli.cluster.ApiConnection;
-import dev.quorate.cli.cluster.ClusterChangeWatch;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;
+import dev.quorate.cli.cluster.Poller;
 import dev.quorate.cli.text.CommandHints;
+import dev.quorate.cli.text.ProgressPrinter;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.readiness.Readiness;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -37,8 +35,6 @@ import java.util.UUID;
  */
 record FileRestore(
     ApiConnection apiConnection, CommandContext context, ClusterFacts facts, String member) {
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-
   /** Long, because a pod may have to wait for its volume or its image. */
   private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(10);
 
@@ -114,7 +110,7 @@ record FileRestore(
   }
 
   /** Restores the file and returns the exit code of the command. */
-  int restore(Path file) throws IOException {
+  int restore(Path file) throws IOException, InterruptedException {
     var offlineDatabase = OfflineDatabase.loadFromBackup(file);
     var target = new RestoreTarget(apiConnection, facts.resource());
     MemberCapacityCheck.check(offlineDatabase, target.limits(), target.supportsTtlZnodes());
@@ -130,24 +126,16 @@ record FileRestore(
     deletePod();
     context.out().printf("Uploaded the backup to %s. The member is restarting.%n", member);
     context.out().flush();
-    return awaitRestored(previousPod, restoreId, firstZxid)
-        .map(problem -> {
-          context.err().println(problem);
-          return ExitCode.PROBLEMS;
-        })
-        .orElseGet(() -> {
-          context
-              .out()
-              .printf(
-                  "Restore complete: %s serves %d znodes, up to zxid 0x%x. To add"
-                      + " members: kubectl scale zkc/%s -n %s --replicas=3%n",
-                  member,
-                  offlineDatabase.znodeCount(),
-                  backupZxid,
-                  facts.name(),
-                  facts.namespace());
-          return ExitCode.OK;
-        });
+    int exitCode = awaitRestored(previousPod, restoreId, firstZxid);
+    if (exitCode == ExitCode.OK) {
+      context
+          .out()
+          .printf(
+              "Restore complete: %s serves %d znodes, up to zxid 0x%x. To add"
+                  + " members: kubectl scale zkc/%s -n %s --replicas=3%n",
+              member, offlineDatabase.znodeCount(), backupZxid, facts.name(), facts.namespace());
+    }
+    return exitCode;
   }
 
   private MemberScript.Target scriptTarget() {
@@ -166,9 +154,7 @@ record FileRestore(
   }
 
   private String runScript(MemberScript script) {
-    var output = new ByteArrayOutputStream();
-    script.run(scriptTarget(), stdout -> stdout.transferTo(output));
-    return output.toString(StandardCharsets.UTF_8).strip();
+    return script.readText(scriptTarget());
   }
 
   private void upload(
@@ -205,40 +191,40 @@ record FileRestore(
     }
   }
 
-  /**
-   * Waits until the restarted member serves the backup.
-   *
-   * @return an error message, or empty if the member serves the backup
-   */
-  private Optional<String> awaitRestored(Pod previousPod, String restoreId, long firstZxid) {
-    Instant deadline = context.clock().instant().plus(RESTART_TIMEOUT);
-    try (var clusterChangeWatch = new ClusterChangeWatch(apiConnection, facts.name())) {
-      while (context.clock().instant().isBefore(deadline)) {
-        clusterChangeWatch.awaitChange(POLL_INTERVAL);
-        var currentPod = pod().get();
-        if (currentPod == null
-            || hasSameUid(currentPod, previousPod)
-            || !Readiness.isPodReady(currentPod)) {
-          continue;
-        }
-        if (!runScript(READ_RESTORE_ID).equals(restoreId)) {
-          REMOVE_UPLOAD.run(scriptTarget(), InputStream::readAllBytes);
-          return Optional.of(
-              ("Nothing was restored: %s still serves its previous data. To find the cause,"
-                      + " run \"kubectl logs %s -n %s\". If the log does not mention the restore, the"
-                      + " operator is older than this CLI; upgrade the operator.")
-                  .formatted(member, member, facts.namespace()));
-        }
-        if (servesFromZxid(firstZxid)) {
-          return Optional.empty();
-        }
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
+  /** Waits until the restarted member serves the backup, and returns the exit code. */
+  private int awaitRestored(Pod previousPod, String restoreId, long firstZxid)
+      throws InterruptedException {
+    return new Poller(apiConnection, new ProgressPrinter(context.out()), RESTART_TIMEOUT)
+        .awaitWatching(facts.name(), () -> checkRestored(previousPod, restoreId, firstZxid))
+        .orElseGet(() ->
+            fail(
+                "The backup was uploaded to %s, but the member is not serving it yet. To find the cause: %s"
+                    .formatted(
+                        member, new CommandHints(facts.namespace(), facts.name()).doctor())));
+  }
+
+  private Optional<Integer> checkRestored(Pod previousPod, String restoreId, long firstZxid) {
+    var currentPod = pod().get();
+    if (currentPod == null
+        || hasSameUid(currentPod, previousPod)
+        || !Readiness.isPodReady(currentPod)) {
+      return Optional.empty();
     }
+    if (runScript(READ_RESTORE_ID).equals(restoreId)) {
+      return Optional.of(ExitCode.OK).filter(_ -> servesFromZxid(firstZxid));
+    }
+    REMOVE_UPLOAD.run(scriptTarget(), InputStream::readAllBytes);
     return Optional.of(
-        "The backup was uploaded to %s, but the member is not serving it yet. To find the cause: %s"
-            .formatted(member, new CommandHints(facts.namespace(), facts.name()).doctor()));
+        fail(
+            ("Nothing was restored: %s still serves its previous data. To find the cause,"
+                    + " run \"kubectl logs %s -n %s\". If the log does not mention the restore, the"
+                    + " operator is older than this CLI; upgrade the operator.")
+                .formatted(member, member, facts.namespace())));
+  }
+
+  private int fail(String message) {
+    context.err().println(message);
+    return ExitCode.PROBLEMS;
   }
 
   private static boolean hasSameUid(Pod one, Pod other) {

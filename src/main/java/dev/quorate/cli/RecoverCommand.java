@@ -1,6 +1,5 @@
 package dev.quorate.cli;
 
-import dev.quorate.api.StorageType;
 import dev.quorate.cli.cluster.AnnotationWriter;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFacts;
@@ -9,21 +8,25 @@ import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;
+import dev.quorate.cli.cluster.PodSummaries;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.Lines;
 import dev.quorate.cli.text.Table;
+import dev.quorate.ensemble.validation.rule.RecoveryRules;
 import dev.quorate.model.CancelCommands;
 import dev.quorate.model.Labels;
+import dev.quorate.model.ResourceNames;
+import dev.quorate.model.Role;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -102,7 +105,7 @@ final class RecoverCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     try (var apiConnection = ApiConnection.open(options, context)) {
       var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
       var commandHints = new CommandHints(facts.namespace(), name);
@@ -111,28 +114,32 @@ final class RecoverCommand implements Callable<Integer> {
             .out()
             .println(
                 "The recovery is already running. To watch the progress: " + commandHints.watch());
-        return ExitCode.OK;
+        return finish(apiConnection, facts, facts.annotation(Labels.RECOVER_FROM).orElseThrow());
       }
       if (facts.hasQuorum()) {
         throw new CommandException(
             "%s has a quorum, so there is nothing to recover.".formatted(name));
       }
-      var storage = facts.resource().getSpec().storage();
-      if (storage != null && storage.type() == StorageType.EPHEMERAL) {
-        throw new CommandException(
-            ("%1$s has ephemeral storage, which does not survive the restarts of a recovery. To start with an empty database,"
-                    + " delete the ZookeeperCluster, and apply it again unless another resource owns it: kubectl delete zkc %1$s -n %2$s")
-                .formatted(name, facts.namespace()));
-      }
-      var results = readAllMembers(apiConnection, facts);
+      var results = readVoters(apiConnection, facts);
       var chosen = chooseSourceMember(facts, results);
       Lines.print(context.out(), formatPreview(facts, results, chosen));
-      if (yes) {
-        request(apiConnection, chosen);
-        Lines.print(context.out(), List.of(commandHints.requestedMessage()));
+      if (!yes) {
+        return ExitCode.OK;
       }
-      return ExitCode.OK;
+      var request = chosen + " " + context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+      send(apiConnection, request);
+      Lines.print(context.out(), List.of(commandHints.requestedMessage()));
+      return finish(apiConnection, facts, request);
     }
+  }
+
+  /** With persistent storage, the operator does the rest on its own. */
+  private int finish(ApiConnection apiConnection, ClusterFacts facts, String request)
+      throws InterruptedException {
+    if (yes && facts.hasEphemeralStorage()) {
+      new EphemeralRecovery(apiConnection, context, name, request).finish();
+    }
+    return ExitCode.OK;
   }
 
   /** The members are stopped then, so their data cannot be compared again. */
@@ -144,9 +151,8 @@ final class RecoverCommand implements Callable<Integer> {
             .isPresent();
   }
 
-  private void request(ApiConnection apiConnection, String pod) {
+  private void send(ApiConnection apiConnection, String value) {
     var writer = new AnnotationWriter(apiConnection);
-    var value = pod + " " + context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
     Supplier<String> withdraw =
         () -> {
           writer.removeFromCluster(name, Labels.RECOVER_FROM, value);
@@ -160,24 +166,44 @@ final class RecoverCommand implements Callable<Integer> {
     }
   }
 
-  private static Map<String, ReadResult> readAllMembers(
+  /** The operator recovers only from a voter. */
+  private static Map<String, ReadResult> readVoters(
       ApiConnection apiConnection, ClusterFacts facts) {
     var results = new TreeMap<String, ReadResult>();
-    facts.requirePods().forEach(pod -> results.put(pod.name(), read(apiConnection, pod)));
+    var names = new ResourceNames(facts.namespace(), facts.name(), "");
+    facts.requirePods().stream()
+        .filter(pod -> RecoveryRules.parseVoter(pod.name(), names).isPresent())
+        .forEach(pod -> results.put(pod.name(), read(apiConnection, pod)));
+    // An earlier recovery from the wrong member has removed the other pods, but not their volumes.
+    if (!results.isEmpty() && !facts.hasEphemeralStorage()) {
+      int voters = Objects.requireNonNullElse(facts.resource().getSpec().replicas(), 3);
+      for (var id : names.serverIdMapping().idsOfOrdinalRange(Role.VOTER, 0, voters)) {
+        results.putIfAbsent(
+            names.pod(id), new ReadResult(Optional.empty(), false, "it has no pod"));
+      }
+    }
     return results;
   }
 
   private static ReadResult read(ApiConnection apiConnection, PodSummary pod) {
+    var live =
+        apiConnection
+            .client()
+            .pods()
+            .inNamespace(apiConnection.namespace())
+            .withName(pod.name())
+            .get();
+    if (live != null && PodSummaries.isEmptyOnlyVoter(live)) {
+      return new ReadResult(Optional.empty(), true, "its volume is empty");
+    }
     if (!pod.isRunning()) {
       return new ReadResult(
           Optional.empty(), false, "its container is not running: " + pod.state());
     }
     try {
-      var snapshots = new ByteArrayOutputStream();
-      LIST_SNAPSHOTS.run(
-          new MemberScript.Target(apiConnection.client(), apiConnection.namespace(), pod.name()),
-          stdout -> stdout.transferTo(snapshots));
-      if (snapshots.size() == 0) {
+      var target =
+          new MemberScript.Target(apiConnection.client(), apiConnection.namespace(), pod.name());
+      if (LIST_SNAPSHOTS.readText(target).isEmpty()) {
         return new ReadResult(Optional.empty(), true, "no snapshot found in the data directory");
       }
       var data = BackupCommand.downloadDatabase(apiConnection, pod.name());
@@ -210,12 +236,17 @@ final class RecoverCommand implements Callable<Integer> {
         .max(Map.Entry.comparingByValue(Comparator.naturalOrder()))
         .map(Map.Entry::getKey)
         .or(() -> unknown.stream().filter(_ -> facts.memberNames().size() == 1).findFirst())
-        .orElseThrow(() -> new CommandException(describeMissingData(results, unknown)));
+        .orElseThrow(() -> new CommandException(describeMissingData(facts, results, unknown)));
   }
 
-  private static String describeMissingData(Map<String, ReadResult> results, List<String> unknown) {
+  private static String describeMissingData(
+      ClusterFacts facts, Map<String, ReadResult> results, List<String> unknown) {
     if (results.isEmpty()) {
       return "No member has a pod, so no volume could be inspected. Run the command again when the pods exist.";
+    }
+    if (facts.hasEphemeralStorage() && unknown.isEmpty()) {
+      return "No voter has data. Restore a backup (docs/how-to/restore.md), or start empty: remove spec.restoreFrom if it is set, and delete the pods: kubectl delete pod -n %s -l %s=%s,%s"
+          .formatted(facts.namespace(), Labels.CLUSTER, facts.name(), Labels.ROLE);
     }
     return unknown.isEmpty()
         ? "No member has readable data. Restore a backup instead; see docs/how-to/restore.md."
@@ -251,8 +282,12 @@ final class RecoverCommand implements Callable<Integer> {
         List.of(
             "",
             "%s will be recovered from the data of %s:".formatted(name, chosen),
-            "  - All members stop. Then %s starts alone, and the other members copy its data."
-                .formatted(chosen),
+            "  - All %s. Then %s starts alone, and the other members copy its data."
+                .formatted(
+                    facts.hasEphemeralStorage()
+                        ? "containers restart in their pods"
+                        : "members stop",
+                    chosen),
             "  - The previous data of the other members stays on their"
                 + " volumes for a week, or until they need the disk space.",
             "  - Writes that only the lost members had are lost. You"

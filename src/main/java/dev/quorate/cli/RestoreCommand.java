@@ -312,7 +312,7 @@ final class RestoreCommand implements Callable<Integer> {
         "  - The current data stays on the members' volumes for a week, or until they need the disk space.");
   }
 
-  private Integer restoreFromFile() {
+  private Integer restoreFromFile() throws InterruptedException {
     try (var apiConnection = ApiConnection.open(options, context)) {
       var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
       var member = requireSingleMember(facts);
@@ -366,6 +366,11 @@ final class RestoreCommand implements Callable<Integer> {
    * the next election.
    */
   private String requireSingleMember(ClusterFacts facts) {
+    if (facts.hasEphemeralStorage()) {
+      throw new CommandException(
+          "%s has ephemeral storage, so the member would lose the file when it restarts. Restore it into an ensemble with persistent storage; see docs/how-to/storage.md."
+              .formatted(name));
+    }
     var desiredReplicas = facts.resource().getSpec().replicas();
     if (desiredReplicas == null || desiredReplicas != 1) {
       throw new CommandException(

@@ -66,10 +66,8 @@ record RestorePreflightCheck(
     return facts.blocked().stream()
         .filter(
             blocked -> isRequested && isStatusCurrent(facts) && reasons.contains(blocked.reason()))
+        .filter(blocked -> backup.equals(blocked.subject()))
         .map(BlockedStatus::message)
-        .filter(message -> message.startsWith("backup " + backup + " "))
-        // An unschedulable pod is not final, because a new node may still be starting.
-        .filter(message -> !message.contains(": Unschedulable"))
         .findFirst();
   }
 

@@ -4,10 +4,10 @@ import dev.quorate.api.BlockedStatus;
 import dev.quorate.api.Condition;
 import dev.quorate.cli.cluster.AnnotationWriter;
 import dev.quorate.cli.cluster.ApiConnection;
-import dev.quorate.cli.cluster.ClusterChangeWatch;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
+import dev.quorate.cli.cluster.Poller;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.ProgressPrinter;
 import dev.quorate.ensemble.validation.rule.RecoveryRules;
@@ -15,7 +15,6 @@ import dev.quorate.model.CancelCommands;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RequestExpiry;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -26,8 +25,6 @@ import java.util.Optional;
  * which a pod reads the backup before any member stops.
  */
 final class RestoreRequest {
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
-
   private final ApiConnection apiConnection;
   private final CommandContext context;
   private final ProgressPrinter printer;
@@ -86,33 +83,21 @@ final class RestoreRequest {
   /** Returns the exit code once the trial has passed or failed, or the timeout has expired. */
   int awaitTrial(Duration timeout) {
     printer.print("Restore requested. A trial pod verifies the backup before any member stops.");
-    long deadline = System.nanoTime() + timeout.toNanos();
-    try (var clusterChangeWatch = new ClusterChangeWatch(apiConnection, before.name())) {
-      do {
-        var exitCode = checkTrial();
-        if (exitCode.isPresent()) {
-          return exitCode.get();
-        }
-        clusterChangeWatch.awaitChange(POLL_INTERVAL);
-      } while (deadline - System.nanoTime() > 0);
+    try {
+      return new Poller(apiConnection, printer, timeout)
+          .awaitWatching(before.name(), this::checkTrial)
+          .orElseGet(() ->
+              fail(
+                  "The trial pod has not finished after %d s. To wait longer, use --timeout."
+                      .formatted(timeout.toSeconds())));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return fail("Interrupted.");
     }
-    return fail(
-        "The trial pod has not finished after %d s. To wait longer, use --timeout."
-            .formatted(timeout.toSeconds()));
   }
 
   private Optional<Integer> checkTrial() {
-    ClusterFacts current;
-    try {
-      current = read();
-    } catch (KubernetesClientException e) {
-      printer.print(
-          "Cannot read the status of the ZookeeperCluster; retrying. " + apiConnection.explain(e));
-      return Optional.empty();
-    }
+    var current = read();
     if (!current.annotation(Labels.RESTORE).equals(Optional.of(annotationValue))) {
       return Optional.of(
           fail("The restore request was canceled, or a different request replaced it."));
@@ -147,8 +132,8 @@ final class RestoreRequest {
   private Optional<String> findExpiry(ClusterFacts current) {
     return current.blocked().stream()
         .filter(blocked -> Reason.REQUEST_EXPIRED.text().equals(blocked.reason()))
+        .filter(blocked -> annotationValue.equals(blocked.subject()))
         .map(BlockedStatus::message)
-        .filter(message -> message.contains(annotationValue))
         .findFirst();
   }
 

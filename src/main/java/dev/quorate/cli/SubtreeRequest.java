@@ -11,6 +11,7 @@ import dev.quorate.cli.cluster.ClusterFinder;
 import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.cluster.Poller;
 import dev.quorate.cli.cluster.UnfinishedRestores;
 import dev.quorate.cli.text.Lines;
 import dev.quorate.cli.text.ProgressPrinter;
@@ -21,7 +22,6 @@ import dev.quorate.ensemble.validation.rule.SubtreeRestoreRules;
 import dev.quorate.model.Labels;
 import dev.quorate.model.RequestExpiry;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -30,13 +30,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Creates a ZookeeperRestore for a command, and waits for its result. */
 record SubtreeRequest(ApiConnection apiConnection, CommandContext context, String cluster) {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final int MAX_NAME_PREFIX_LENGTH = 30;
 
   /** Accepts a time with a time zone, or a duration before now such as 2h. */
@@ -107,47 +104,39 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
    */
   ZookeeperRestoreStatus await(ZookeeperRestore restore, Duration timeout)
       throws InterruptedException {
-    var name = restore.getMetadata().getName();
     var progress = new ProgressPrinter(context.err());
-    long deadline = System.nanoTime() + timeout.toNanos();
-    do {
-      var status = readStatus(restore, progress);
-      var conditions = status.map(ZookeeperRestoreStatus::conditions).orElse(List.of());
-      for (var condition :
-          conditions.stream().filter(one -> one.status().equals("True")).toList()) {
-        if (condition.type().equals("Ready")) {
-          return status.orElseThrow();
-        }
-        if (condition.type().equals("Stalled")) {
-          throw new CommandException(
-              "ZookeeperRestore %s cannot finish: %s.".formatted(name, condition.message()));
-        }
-      }
-      conditions.forEach(condition -> progress.print("Waiting: " + condition.message()));
-      new CountDownLatch(1).await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-    } while (deadline - System.nanoTime() > 0);
-    throw new CommandException(
-        "ZookeeperRestore %s has not finished after %d s. To see the state of restores: kubectl get zkrestore -n %s"
-            .formatted(name, timeout.toSeconds(), apiConnection.namespace()));
+    return new Poller(apiConnection, progress, timeout)
+        .await(() -> findResult(restore, progress))
+        .orElseThrow(() ->
+            new CommandException(
+                "ZookeeperRestore %s has not finished after %d s. To see the state of restores: kubectl get zkrestore -n %s"
+                    .formatted(
+                        restore.getMetadata().getName(),
+                        timeout.toSeconds(),
+                        apiConnection.namespace())));
   }
 
-  /**
-   * A request that fails for a moment must not end the wait, because that withdraws the restore.
-   */
-  private Optional<ZookeeperRestoreStatus> readStatus(
+  private Optional<ZookeeperRestoreStatus> findResult(
       ZookeeperRestore restore, ProgressPrinter progress) {
-    try {
-      var current = apiConnection.client().resource(restore).get();
-      if (current == null) {
-        throw new CommandException(
-            "ZookeeperRestore %s was deleted before it finished."
-                .formatted(restore.getMetadata().getName()));
-      }
-      return Optional.ofNullable(current.getStatus());
-    } catch (KubernetesClientException e) {
-      progress.print("Cannot read the ZookeeperRestore; retrying. " + apiConnection.explain(e));
-      return Optional.empty();
+    var name = restore.getMetadata().getName();
+    var current = apiConnection.client().resource(restore).get();
+    if (current == null) {
+      throw new CommandException(
+          "ZookeeperRestore %s was deleted before it finished.".formatted(name));
     }
+    var status = Optional.ofNullable(current.getStatus());
+    var conditions = status.map(ZookeeperRestoreStatus::conditions).orElse(List.of());
+    for (var condition : conditions.stream().filter(one -> one.status().equals("True")).toList()) {
+      if (condition.type().equals("Ready")) {
+        return status;
+      }
+      if (condition.type().equals("Stalled")) {
+        throw new CommandException(
+            "ZookeeperRestore %s cannot finish: %s.".formatted(name, condition.message()));
+      }
+    }
+    conditions.forEach(condition -> progress.print("Waiting: " + condition.message()));
+    return Optional.empty();
   }
 
   void delete(ZookeeperRestore restore) {

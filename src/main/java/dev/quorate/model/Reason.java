@@ -17,6 +17,7 @@ public enum Reason {
   ENSEMBLE_READY("EnsembleReady"),
   AS_EXPECTED("AsExpected"),
   FORMING("Forming"),
+  EPHEMERAL_DATA_LOST("EphemeralDataLost", Severity.WARNING),
   QUORUM_LOST("QuorumLost", Severity.WARNING),
   QUORUM_UNKNOWN("QuorumUnknown", Severity.WARNING),
   NO_LEADER("NoLeader", Severity.WARNING),

@@ -187,7 +187,7 @@ class BackupCommandsTest {
   }
 
   @Test
-  void recoverRejectsEphemeralStorage() {
+  void fileIsNotRestoredIntoEphemeralStorage() {
     createWithStatus(
         """
         apiVersion: zookeeper.quorate.dev/v1alpha1
@@ -197,10 +197,10 @@ class BackupCommandsTest {
         status: {}
         """);
 
-    var rejected = cliRunner.run("recover", "cache", "--yes");
+    var rejected = cliRunner.run("restore", "cache", "zk.snapshot.gz");
 
     assertThat(rejected.exitCode()).isEqualTo(ExitCode.ERROR);
-    assertThat(rejected.err()).contains("ephemeral storage", "kubectl delete zkc cache -n default");
+    assertThat(rejected.err()).contains("ephemeral storage", "persistent storage");
   }
 
   @Test

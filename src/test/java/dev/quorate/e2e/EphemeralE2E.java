@@ -2,7 +2,9 @@ package dev.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.cli.CliRunner;
 import dev.quorate.scenario.load.ClientLoad;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -10,6 +12,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Restarts members that lose their data with their pod, on a real node under client load. */
 @Tag("node")
@@ -67,6 +70,46 @@ class EphemeralE2E extends NodeTestBase {
   @Order(3)
   void noAcknowledgedWriteAndNoSessionWasLost(TestReporter reporter) throws Exception {
     assertThat(load.assertGuaranteesKept(reporter).acknowledged()).isGreaterThan(100);
+  }
+
+  @Test
+  @Order(4)
+  void dataOfTheLastMemberIsRecovered() throws Exception {
+    load.close();
+    kubectl("delete", "pod", "zk-0", "zk-2");
+    zk.awaitMessage("Ready", "kubectl zk recover zk");
+
+    var recovery =
+        CliRunner.using(cluster.kubeconfig()).run("recover", "zk", "-n", NAMESPACE, "--yes");
+
+    assertThat(recovery.exitCode()).as(recovery.out() + recovery.err()).isZero();
+    zk.awaitReady();
+    assertThat(load.findLostWrites()).isEmpty();
+  }
+
+  @Test
+  @Order(5)
+  void backupMovesTheDataToPersistentStorage(@TempDir Path folder) throws Exception {
+    var cli = CliRunner.using(cluster.kubeconfig());
+    var file = folder.resolve("zk.snapshot.gz").toString();
+    assertThat(cli.run("backup", "zk", "-n", NAMESPACE, "--file", file).exitCode()).isZero();
+    assertThat(cli.run("restore", "zk", "-n", NAMESPACE, file).err()).contains("ephemeral storage");
+    assertFormsAgainWithoutData();
+
+    kubectl("delete", "zkc", "zk", "--cascade=foreground");
+    zk.apply(TestEnvironment.threeMemberManifest().replace("replicas: 3", "replicas: 1"));
+    zk.awaitReady();
+    var restore = cli.run("restore", "zk", "-n", NAMESPACE, file);
+
+    assertThat(restore.exitCode()).as(restore.err()).isZero();
+    assertThat(load.findLostWrites()).isEmpty();
+  }
+
+  private void assertFormsAgainWithoutData() {
+    kubectl("delete", "pod", "zk-0", "zk-1", "zk-2");
+    await(() -> assertThat(kubectl("get", "events")).containsPattern("Warning +EphemeralDataLost"));
+    zk.awaitReady();
+    assertThat(load.findLostWrites()).isNotEmpty();
   }
 
   private String blockers() {

@@ -64,6 +64,7 @@ public final class RestoreTrials {
                 meta.getAnnotations().get(Labels.REVISION),
                 passed,
                 problem,
+                true,
                 size,
                 Optional.empty())),
         Optional.empty());

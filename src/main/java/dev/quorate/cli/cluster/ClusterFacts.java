@@ -7,6 +7,7 @@ import dev.quorate.api.MemberStatus;
 import dev.quorate.api.PlanStatus;
 import dev.quorate.api.ProblemStatus;
 import dev.quorate.api.RolloutStatus;
+import dev.quorate.api.StorageType;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.state.Probed;
@@ -69,6 +70,11 @@ public record ClusterFacts(
   /** Returns the value of an annotation of the resource. */
   public Optional<String> annotation(String key) {
     return Optional.ofNullable(resource.getMetadata().getAnnotations()).map(all -> all.get(key));
+  }
+
+  public boolean hasEphemeralStorage() {
+    var storage = resource.getSpec().storage();
+    return storage != null && storage.type() == StorageType.EPHEMERAL;
   }
 
   public boolean hasQuorum() {

@@ -1,6 +1,5 @@
 package dev.quorate.cli.cluster;
 
-import dev.quorate.api.Condition;
 import dev.quorate.api.ConfigurationChangeStatus;
 import dev.quorate.api.RolloutStatus;
 import dev.quorate.api.ZookeeperCluster;
@@ -16,7 +15,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,10 +22,6 @@ import java.util.stream.Stream;
  * changed settings, so the values come from a pod that has not been restarted since.
  */
 final class LastChangeReader {
-  /** Matches the field path at the start of each violation in a validation message. */
-  private static final Pattern VIOLATION_FIELD =
-      Pattern.compile("(?:^|\\. )(spec\\.[\\w.\\[\\]-]+): ");
-
   private final KubernetesClient client;
 
   LastChangeReader(ApiConnection apiConnection) {
@@ -40,18 +34,17 @@ final class LastChangeReader {
     if (ready.filter(c -> "True".equals(c.status())).isPresent()) {
       return Optional.empty();
     }
-    var invalidSpec = ready.filter(c -> Reason.INVALID_SPEC.text().equals(c.reason()));
-    return invalidSpec.isPresent()
-        ? findRejectedChange(facts, invalidSpec.get())
+    return ready.filter(c -> Reason.INVALID_SPEC.text().equals(c.reason())).isPresent()
+        ? findRejectedChange(facts)
         : findAppliedChange(facts);
   }
 
-  private Optional<LastChange> findRejectedChange(ClusterFacts facts, Condition condition) {
+  private Optional<LastChange> findRejectedChange(ClusterFacts facts) {
     var fields =
-        VIOLATION_FIELD
-            .matcher(Objects.toString(condition.message(), ""))
-            .results()
-            .map(match -> match.group(1))
+        facts.blocked().stream()
+            .filter(blocked -> Reason.INVALID_SPEC.text().equals(blocked.reason()))
+            .flatMap(blocked -> Stream.ofNullable(blocked.subject()))
+            .filter(field -> field.startsWith("spec."))
             .distinct()
             .toList();
     return fields.isEmpty()

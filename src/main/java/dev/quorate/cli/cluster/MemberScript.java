@@ -35,6 +35,13 @@ public record MemberScript(String text) {
     void read(InputStream stdout) throws IOException;
   }
 
+  /** Runs the script, and returns its output without surrounding white space. */
+  public String readText(Target target, String... arguments) {
+    var output = new ByteArrayOutputStream();
+    run(target, stdout -> stdout.transferTo(output), arguments);
+    return output.toString(StandardCharsets.UTF_8).strip();
+  }
+
   /** Runs the script, and streams its output to the reader. */
   public void run(Target target, OutputReader outputReader, String... arguments) {
     run(target, InputStream.nullInputStream(), outputReader, arguments);

@@ -1,5 +1,7 @@
 package dev.quorate.cli.cluster;
 
+import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.ensemble.state.health.DataLossCheck;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
@@ -55,6 +57,20 @@ public final class PodSummaries {
                     status.getInitContainerStatuses().stream(),
                     status.getContainerStatuses().stream())
                 .anyMatch(PodSummaries::hasFailed));
+  }
+
+  /** Whether the server cannot start because it has no data, and no other voter to copy it from. */
+  public static boolean isEmptyOnlyVoter(Pod pod) {
+    return Stream.ofNullable(pod.getStatus())
+        .flatMap(status -> status.getContainerStatuses().stream())
+        .filter(c ->
+            ResourceKeys.SERVER_CONTAINER.equals(c.getName()) && !Boolean.TRUE.equals(c.getReady()))
+        .flatMap(c -> Stream.of(c.getState(), c.getLastState()).flatMap(Stream::ofNullable))
+        .flatMap(state -> Stream.ofNullable(state.getTerminated()))
+        .limit(1)
+        .map(exit ->
+            new PodFacts.Exit(exit.getExitCode(), "", Objects.toString(exit.getMessage(), "")))
+        .anyMatch(DataLossCheck::isEmptyOnlyVoterExit);
   }
 
   private static boolean hasFailed(ContainerStatus container) {

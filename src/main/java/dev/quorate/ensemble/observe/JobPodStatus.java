@@ -128,6 +128,7 @@ public final class JobPodStatus {
         termination(pod).filter(termination -> termination.getExitCode() == 0).isPresent(),
         lastFailure(pod)
             .or(() -> waitingReason(pod).filter(reason -> !STARTUP_REASONS.contains(reason))),
+        jobContainers(pod).findAny().isPresent(),
         termination(pod)
             .map(termination ->
                 RestoreTrialResult.parseSize(NullSafe.text(termination.getMessage())))

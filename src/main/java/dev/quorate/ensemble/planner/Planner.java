@@ -81,7 +81,7 @@ public final class Planner {
       ChangeSlot slot,
       RecentObservations recentObservations) {
     var ensemble = withTemporaryThirdVoter(requested, state);
-    var formationState = FormationState.of(state);
+    var formationState = FormationState.of(ensemble, state);
     var topology = TopologyResolver.resolve(ensemble, state, formationState);
     var builder = new PlanBuilder(ensemble, state, formationState, topology, intervals);
     var earlyPlan = DecisionOrder.earlyExit(ensemble, state, topology.isPresent(), builder);

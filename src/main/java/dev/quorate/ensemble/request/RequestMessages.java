@@ -43,9 +43,10 @@ public record RequestMessages(ResourceNames names) {
             : "If you still want it, give the annotation a new value. Otherwise remove it: "
                 + cancelCommand(request);
     return notice(
-        Reason.REQUEST_EXPIRED,
-        request,
-        "%s will not run, because %s. %s".formatted(describe(request), cause, remedy));
+            Reason.REQUEST_EXPIRED,
+            request,
+            "%s will not run, because %s. %s".formatted(describe(request), cause, remedy))
+        .about(request.value());
   }
 
   /**

@@ -83,6 +83,10 @@ public record PodFacts(
     Optional<String> injectedInitContainer,
     Optional<String> problem,
     AuthStage auth) {
+  /** The node's clock sets the time of readiness. If it is behind, waits must not end early. */
+  public PodFacts {
+    readySince = readySince.map(time -> time.isBefore(createdAt) ? createdAt : time);
+  }
 
   /**
    * Where a pod runs.

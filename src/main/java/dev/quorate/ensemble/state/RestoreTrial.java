@@ -11,6 +11,7 @@ import java.util.OptionalLong;
  * @param revision a hash of the trial pod's settings, which identifies what it reads
  * @param passed whether the pod has read the whole backup
  * @param problem why the trial has not passed yet; empty if no problem is known
+ * @param isScheduled whether the pod has a node. If not, a new node may still solve the problem
  * @param snapshotSize size in bytes of a member's snapshot of the backup; empty if it was not
  *     reported
  * @param startingSince when the pod was created, if its container has not started yet
@@ -19,5 +20,6 @@ public record RestoreTrial(
     String revision,
     boolean passed,
     Optional<String> problem,
+    boolean isScheduled,
     OptionalLong snapshotSize,
     Optional<Instant> startingSince) {}

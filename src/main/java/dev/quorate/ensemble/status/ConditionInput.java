@@ -205,7 +205,7 @@ record ConditionInput(
     return switch (summary) {
       case ReconcileSummary.InvalidSpec invalid ->
           invalid.validated().violations().stream()
-              .map(r -> Blocker.of(Reason.INVALID_SPEC, r.message()));
+              .map(r -> Blocker.of(Reason.INVALID_SPEC, r.message()).about(r.field()));
       case ReconcileSummary.Planned planned ->
           Stream.of(
                   planned.executionResult().failures().map(ConditionInput::toBlocker),

@@ -29,9 +29,21 @@ final class QuorumEvents {
     return Stream.of(
             leaderEvent(before, after, current.get()),
             formedEvent(before, after),
+            dataLostEvent(before, after),
             restoredEvent(before, after, current.get()),
             before.formed().flatMap(_ -> lostEvent(previous.get(), current.get())))
         .flatMap(Optional::stream);
+  }
+
+  private static Optional<ClusterEvent> dataLostEvent(StatusView before, StatusView after) {
+    return before
+        .formed()
+        .filter(_ -> after.formed().isEmpty())
+        .map(_ ->
+            ClusterEvent.of(
+                Reason.EPHEMERAL_DATA_LOST,
+                "All members have lost their ephemeral data, so the ensemble forms again with an empty database. "
+                    + Reason.EPHEMERAL_DATA_LOST.remedy()));
   }
 
   private static Optional<ClusterEvent> formedEvent(StatusView before, StatusView after) {

@@ -127,12 +127,17 @@ public final class StatusComputer {
   }
 
   /**
-   * {@code status.formed} is set once and never changes, even if the configuration changes later.
+   * {@code status.formed} keeps its value when the configuration changes. It is removed only with
+   * the last copy of ephemeral data.
    */
   private static Optional<FormedStatus> formedStatus(
       StatusView before, ReconcileSummary summary, Instant now) {
+    boolean isDataLost =
+        summary instanceof ReconcileSummary.Planned planned
+            && planned.plan().stage().reason() == Reason.EPHEMERAL_DATA_LOST;
     return before
         .formed()
+        .filter(_ -> !isDataLost)
         .or(() ->
             summary instanceof ReconcileSummary.Planned planned && !mayStillRestore(planned)
                 ? planned
@@ -216,7 +221,8 @@ public final class StatusComputer {
             .sourceRequest()
             .map(request ->
                 new SourceServerStatus(request.action().text(), request.host(), request.isLast()))
-            .orElse(null));
+            .orElse(null),
+        blocker.subject().orElse(null));
   }
 
   /**

@@ -136,8 +136,8 @@ class BootstrapDecisionTest {
                 .plan(Ensembles.of(3).ephemeral().build(), states.pvcTemplates())
                 .stage()
                 .message())
-        .doesNotContain("zk recover")
-        .endsWith("kubectl delete zkc zk -n ns");
+        .contains("Do not delete the other pods")
+        .endsWith("kubectl zk recover zk -n ns");
   }
 
   /**

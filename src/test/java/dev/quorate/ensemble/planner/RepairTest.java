@@ -62,6 +62,7 @@ class RepairTest {
   private static ObservedStates unready(ObservedStates states, Duration since) {
     var then = Optional.of(NOW.minus(since));
     return states
+        .podCreatedAt(2, then.orElseThrow())
         .change(2, m -> m.readySince = then)
         .change(
             3,

@@ -274,8 +274,8 @@ class VolumeExpansionRuleTest {
     assertThat(new PvcTemplates(Role.OBSERVER, templates, List.of()).findLayoutViolations())
         .containsExactly(
             "spec.observers.storage.type: cannot change to Persistent, because the members would"
-                + " start without their current data; set it back to Ephemeral, or create a new"
-                + " ZookeeperCluster and copy the data");
+                + " start without their current data; set it back to Ephemeral, or recreate the"
+                + " ensemble from a backup (docs/how-to/storage.md)");
     assertThat(message(withLog, volumes().build()))
         .isEqualTo(
             "spec.storage.log: a separate transaction log volume cannot be added to an existing"

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.testing.Eventually;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +29,11 @@ public final class ClientLoad implements AutoCloseable {
   private static final String ROOT = "/load";
   private static final String READER_PATH = "/reader";
   private static final String WATCHED_PATH = "/bell";
-  private static final int PAUSE_MILLIS = 60;
+  private static final Duration DEFAULT_PAUSE = Duration.ofMillis(60);
+
+  /** Far more than any election or restart takes, even on an overloaded machine. */
+  private static final Duration MAX_WRITE_GAP = Duration.ofMinutes(2);
+
   private static final int BATCH_SIZE = 1_000;
 
   private final Supplier<? extends Map<String, String>> members;
@@ -39,6 +46,7 @@ public final class ClientLoad implements AutoCloseable {
   private final List<LoadActor> actors;
   private final List<Thread> threads = new ArrayList<>();
   private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+  private final Instant start = Instant.now();
   private volatile boolean stopped;
 
   private ClientLoad(Supplier<? extends Map<String, String>> members, ConnectionSettings access)
@@ -73,8 +81,14 @@ public final class ClientLoad implements AutoCloseable {
    */
   public static ClientLoad start(Supplier<? extends Map<String, String>> members)
       throws KeeperException, InterruptedException {
-    return startActors(
-        new ClientLoad(members, ConnectionSettings.plain(() -> members.get().values())));
+    return start(members, DEFAULT_PAUSE);
+  }
+
+  /** Starts clients that pause for the given time after each operation. */
+  public static ClientLoad start(Supplier<? extends Map<String, String>> members, Duration pause)
+      throws KeeperException, InterruptedException {
+    return new ClientLoad(members, ConnectionSettings.plain(() -> members.get().values()))
+        .startActors(pause);
   }
 
   /**
@@ -86,32 +100,32 @@ public final class ClientLoad implements AutoCloseable {
   public static ClientLoad startOverTls(
       Supplier<? extends Map<String, String>> members, Secret keys)
       throws KeeperException, InterruptedException, IOException {
-    return startActors(
-        new ClientLoad(members, ConnectionSettings.encrypted(() -> members.get().values(), keys)));
+    return new ClientLoad(members, ConnectionSettings.encrypted(() -> members.get().values(), keys))
+        .startActors(DEFAULT_PAUSE);
   }
 
   /** Starts clients with the given settings, for example a SASL login, on the given port. */
   public static ClientLoad start(
       Supplier<? extends Map<String, String>> members, int port, ZKClientConfig config)
       throws KeeperException, InterruptedException {
-    return startActors(
-        new ClientLoad(
-            members, new ConnectionSettings(() -> members.get().values(), port, config)));
+    return new ClientLoad(
+            members, new ConnectionSettings(() -> members.get().values(), port, config))
+        .startActors(DEFAULT_PAUSE);
   }
 
-  private static ClientLoad startActors(ClientLoad load) {
-    load.actors.forEach(loadActor -> load.threads.add(load.startThread(loadActor)));
-    return load;
+  private ClientLoad startActors(Duration pause) {
+    actors.forEach(loadActor -> threads.add(startThread(loadActor, pause)));
+    return this;
   }
 
-  private Thread startThread(LoadActor loadActor) {
+  private Thread startThread(LoadActor loadActor, Duration pause) {
     return Thread.ofVirtual()
         .name(loadActor.getClass().getSimpleName())
         .start(() -> {
           try {
             while (!stopped) {
               loadActor.runOnce();
-              Thread.sleep(PAUSE_MILLIS);
+              Thread.sleep(pause);
             }
           } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -158,22 +172,44 @@ public final class ClientLoad implements AutoCloseable {
     List<String> missedNotifications = new ArrayList<>(dataWatcher.missedNotifications());
     missedNotifications.addAll(
         persistentWatcher.missedNotifications(watchTrigger.acknowledgedZxids()));
-    var paths = acknowledgedWrites.paths();
-    List<String> lost = new ArrayList<>();
-    for (var member : members.get().entrySet()) {
-      findMissingOn(member.getValue(), paths)
-          .forEach(path -> lost.add(member.getKey() + " lacks " + path));
-    }
+    var lost = findLostWrites();
     var lostSessions = actors.stream().flatMap(ClientLoad::lostSessions).toList();
     int notifications = Math.min(dataWatcher.notifications(), persistentWatcher.notifications());
     return new Result(
-        paths.size(),
+        acknowledged(),
+        acknowledged() == 0 ? Duration.ZERO : longestWriteGap(start),
         lost,
         consistencyReader.staleReads(),
         notifications,
         missedNotifications,
         lostSessions,
         List.copyOf(failures));
+  }
+
+  /**
+   * Reads every acknowledged write back from every member. This also works after {@link #close}.
+   */
+  public List<String> findLostWrites() {
+    var paths = acknowledgedWrites.paths();
+    List<String> lost = new ArrayList<>();
+    for (var member : members.get().entrySet()) {
+      findMissingOn(member.getValue(), paths)
+          .forEach(path -> lost.add(member.getKey() + " lacks " + path));
+    }
+    return lost;
+  }
+
+  /** Writes the acknowledged writes with their times, and the events of all lost sessions. */
+  public void saveHistory(Path file) {
+    try {
+      Files.write(
+          file,
+          Stream.concat(
+                  acknowledgedWrites.history(), actors.stream().flatMap(ClientLoad::lostSessions))
+              .toList());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static Stream<String> lostSessions(LoadActor loadActor) {
@@ -214,6 +250,7 @@ public final class ClientLoad implements AutoCloseable {
    * The result of verifying the load.
    *
    * @param acknowledged the number of acknowledged writes
+   * @param longestWriteGap the longest time between two of them
    * @param lostWrites acknowledged writes that a member does not have
    * @param staleReads acknowledged writes that the reader did not find after a later write of its
    *     own
@@ -225,6 +262,7 @@ public final class ClientLoad implements AutoCloseable {
    */
   public record Result(
       int acknowledged,
+      Duration longestWriteGap,
       List<String> lostWrites,
       List<String> staleReads,
       int notifications,
@@ -234,12 +272,19 @@ public final class ClientLoad implements AutoCloseable {
 
     /** Fails unless the clients ran without errors and no guarantee was violated. */
     public void assertGuaranteesKept() {
-      assertThat(failures).as("failures of the clients").isEmpty();
-      assertThat(lostWrites).as("writes that a member does not have").isEmpty();
-      assertThat(staleReads).as("writes that a reader did not find").isEmpty();
+      assertDataGuaranteesKept();
       assertThat(notifications).as("notifications of a watcher").isPositive();
       assertThat(missedNotifications).as("changes that a watcher was not notified of").isEmpty();
       assertThat(lostSessions).as("sessions lost").isEmpty();
+    }
+
+    /** Checks what holds even if sessions expire. */
+    public void assertDataGuaranteesKept() {
+      assertThat(failures).as("failures of the clients").isEmpty();
+      assertThat(acknowledged).as("acknowledged writes").isPositive();
+      assertThat(longestWriteGap).as("longest write pause").isLessThan(MAX_WRITE_GAP);
+      assertThat(lostWrites).as("writes that a member does not have").isEmpty();
+      assertThat(staleReads).as("writes that a reader did not find").isEmpty();
     }
   }
 

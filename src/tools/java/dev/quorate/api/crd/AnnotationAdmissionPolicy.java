@@ -96,11 +96,6 @@ final class AnnotationAdmissionPolicy {
                           .collect(Collectors.joining(", ")),
                       FIRST_WORD)),
           new AnnotationRule(
-              Labels.RECOVER_FROM,
-              "!has(object.spec.storage) || !has(object.spec.storage.type) || object.spec.storage.type != 'Ephemeral'",
-              "annotations: {%s: %s-0}}\nspec: {storage: {type: Ephemeral}, "
-                  .formatted(Labels.RECOVER_FROM, NAME_PLACEHOLDER)),
-          new AnnotationRule(
               Labels.RESTORE,
               "!('%s' in variables.all)".formatted(Labels.RECOVER_FROM),
               "annotations: {%s: nightly, %s: %s-0}}\nspec: {"

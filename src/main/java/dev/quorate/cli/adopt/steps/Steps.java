@@ -3,6 +3,7 @@ package dev.quorate.cli.adopt.steps;
 import dev.quorate.cli.adopt.source.SourcePods;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.CommandContext;
+import dev.quorate.cli.cluster.Poller;
 import dev.quorate.cli.text.ProgressPrinter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -11,7 +12,6 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -23,13 +23,12 @@ public final class Steps {
   static final Duration DNS_CACHE_TIME = Duration.ofSeconds(30);
 
   private static final int MAX_ATTEMPTS = 10;
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final ApiConnection api;
   private final SourcePods servers;
   private final ProgressPrinter printer;
   private final boolean dryRun;
-  private final long deadline;
+  private final Poller poller;
 
   /** The command cannot continue now. What it has done so far is safe to leave as it is. */
   public static final class Stopped extends RuntimeException {
@@ -43,7 +42,7 @@ public final class Steps {
     this.servers = new SourcePods(api.client(), context.routes());
     this.printer = new ProgressPrinter(context.out());
     this.dryRun = dryRun;
-    this.deadline = System.nanoTime() + timeout.toNanos();
+    this.poller = new Poller(api, printer, timeout);
   }
 
   public ApiConnection api() {
@@ -106,36 +105,12 @@ public final class Steps {
    * @param pending returns what the command is waiting for; empty once the condition holds
    */
   void await(Supplier<Optional<String>> pending) {
-    while (!dryRun) {
-      var reason = tryCheck(pending);
-      if (reason.isEmpty()) {
-        return;
-      }
-      say("Waiting: " + reason.get());
-      if (deadline - System.nanoTime() <= 0) {
+    try {
+      if (!dryRun && !poller.awaitNone(pending)) {
         throw new Stopped("The timeout has expired. To continue, run the same command again.");
       }
-      pause();
-    }
-  }
-
-  private Optional<String> tryCheck(Supplier<Optional<String>> pending) {
-    try {
-      return pending.get();
-    } catch (KubernetesClientException e) {
-      boolean isRejected =
-          e.getCode() >= HttpURLConnection.HTTP_BAD_REQUEST
-              && e.getCode() < HttpURLConnection.HTTP_NOT_FOUND;
-      if (isRejected) {
-        throw e;
-      }
-      return Optional.of("a request failed and is repeated. " + api.explain(e));
-    }
-  }
-
-  private static void pause() {
-    LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-    if (Thread.currentThread().isInterrupted()) {
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
       throw new Stopped("Interrupted. To continue, run the same command again.");
     }
   }

@@ -221,7 +221,7 @@ public record Takeover(Steps steps, ResourceNames names) {
     if (migration != null
         && Objects.requireNonNullElse(migration.until(), MigrationGoal.FOLLOWING) != goal) {
       throw new Steps.Stopped(
-          "Something else has changed spec.migrateFrom.until, so the command stops and starts no further server. If a GitOps tool"
+          "Something else has changed spec.migrateFrom.until, so the command ends without stopping or starting another server. If a GitOps tool"
               + " applies the ZookeeperCluster, remove that field from its manifest. Then run the same command again.");
     }
   }

@@ -7,7 +7,9 @@ import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.ensemble.state.health.EphemeralData;
 import dev.quorate.ensemble.state.health.LeaderAbsence;
+import dev.quorate.model.MemberId;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
@@ -28,6 +30,18 @@ import java.util.stream.Collectors;
 public final class RecoveryRule implements PlanningRule {
   @Override
   public RuleResult evaluate(PlanInput input) {
+    var ephemeralRecovery =
+        input
+            .ensemble()
+            .newHistory()
+            .filter(
+                request -> request.backup().isEmpty() && input.ensemble().hasEphemeralStorage());
+    if (ephemeralRecovery.isPresent()) {
+      return input.state().membership().ifKnown().isPresent()
+              && !input.state().quorum().isAvailable()
+          ? nextStepInRunningPods(input, ephemeralRecovery.get())
+          : RuleResult.notApplicable();
+    }
     return NewHistoryProgress.findReadyToStart(input.ensemble(), input.state())
         .filter(request -> request.backup().isPresent() || isNoVoterServing(input))
         .map(request -> nextStep(input, request))
@@ -39,12 +53,14 @@ public final class RecoveryRule implements PlanningRule {
    * (invariant I2).
    */
   private static boolean isNoVoterServing(PlanInput input) {
-    var voters =
-        input.topology().servers().stream()
-            .filter(server -> server.role() == Role.VOTER)
-            .map(ServerLine::id)
-            .toList();
-    return LeaderAbsence.of(input.state(), voters).mayServe() == 0;
+    return LeaderAbsence.of(input.state(), voters(input)).mayServe() == 0;
+  }
+
+  private static List<MemberId> voters(PlanInput input) {
+    return input.topology().servers().stream()
+        .filter(server -> server.role() == Role.VOTER)
+        .map(ServerLine::id)
+        .toList();
   }
 
   private static RuleResult nextStep(PlanInput input, NewHistoryRequest request) {
@@ -68,17 +84,57 @@ public final class RecoveryRule implements PlanningRule {
               .formatted(member, pods);
       return new RuleResult.Wait(stage(message), List.of(Blocker.of(Reason.RECOVERING, message)));
     }
+    return beginHistory(input, request, input.state().numbering().ordinal(request.member()) + 1);
+  }
+
+  /**
+   * Ephemeral data does not survive its pod, so no pod is stopped. That is safe only if too few
+   * voters have data to elect a leader with the old configuration. The member begins the new
+   * history when its container restarts, which the operator has no permission to cause.
+   */
+  private static RuleResult nextStepInRunningPods(PlanInput input, NewHistoryRequest request) {
+    var names = input.ensemble().names();
+    String member = input.podName(request.member());
+    if (NewHistoryProgress.hasStarted(request, input.state())) {
+      String message =
+          "%s starts as the only member when its container restarts. Do not delete the pod; run: kubectl zk recover %s -n %s --yes"
+              .formatted(member, names.cluster(), names.namespace());
+      return new RuleResult.Wait(stage(message), List.of(Blocker.of(Reason.RECOVERING, message)));
+    }
+    var voters = voters(input);
+    var withData =
+        voters.stream().filter(id -> EphemeralData.mayHaveData(input.state().member(id))).toList();
+    if (!EphemeralData.mayHaveData(input.state().member(request.member()))
+        || withData.size() > voters.size() / 2
+        || !isNoVoterServing(input)) {
+      return RuleResult.waitIfBlocked(
+          List.of(
+              Blocker.of(
+                  Reason.RECOVERY_REFUSED,
+                  ("a recovery with ephemeral storage requires that %s has data, and that most voters have none, but %d of %d may have data."
+                          + " If that member has the newest data, delete the pods of the other voters. To compare the members: kubectl zk recover %s -n %s")
+                      .formatted(
+                          member,
+                          withData.size(),
+                          voters.size(),
+                          names.cluster(),
+                          names.namespace()))));
+    }
+    return beginHistory(input, request, input.state().replicas(Role.VOTER));
+  }
+
+  private static RuleResult beginHistory(PlanInput input, NewHistoryRequest request, int replicas) {
     String message =
         "%s starts as the only member with %s; the other members then copy its data"
             .formatted(
-                member, request.backup().map(RestoreSource::displayName).orElse("its own data"));
+                input.podName(request.member()),
+                request.backup().map(RestoreSource::displayName).orElse("its own data"));
     return new RuleResult.Act(
         stage(message),
         new Action.BeginHistory(
             request.member(),
             singleMemberConfigMap(input, request),
-            StatefulSetScaling.withReplicas(
-                Role.VOTER, input, input.state().numbering().ordinal(request.member()) + 1),
+            StatefulSetScaling.withReplicas(Role.VOTER, input, replicas),
             message));
   }
 

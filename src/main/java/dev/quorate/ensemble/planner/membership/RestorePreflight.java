@@ -140,6 +140,12 @@ public final class RestorePreflight {
                 .map(passed -> checkSpace(passed, input.state()))
                 .flatMap(space ->
                     space.findShortage().map(shortage -> tooLargeBlocker(backup, space, shortage))))
+        .map(blocker ->
+            backup
+                .backup()
+                .filter(_ -> trial.orElseThrow().isScheduled())
+                .map(blocker::about)
+                .orElse(blocker))
         .orElseGet(() ->
             Blocker.of(
                 Reason.RESTORE_PENDING,

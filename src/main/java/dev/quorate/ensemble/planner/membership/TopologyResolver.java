@@ -65,7 +65,9 @@ public final class TopologyResolver {
         NextTlsStage.of(ensemble, state),
         hasServerCertificate(ensemble, state),
         state.tls().trustStore() == TrustStore.PRESENT,
-        state.history(),
+        // A member that bootstraps records no history, and would discard its data at its next
+        // start.
+        state.history().filter(_ -> formationState.isFormed()),
         NewHistoryProgress.isRestoring(ensemble, state),
         AdminAddressDefault.isLoopback(state),
         state.lastKnownVersion(),

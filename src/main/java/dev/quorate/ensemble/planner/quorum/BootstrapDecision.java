@@ -3,8 +3,11 @@ package dev.quorate.ensemble.planner.quorum;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedMember;
+import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.VolumeContent;
+import dev.quorate.ensemble.state.health.EphemeralData;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +18,7 @@ import java.util.TreeMap;
  * Decides whether members may bootstrap with an empty database. They may only if every configured
  * member has reported empty volumes, and never if a backup is to be restored. Otherwise two empty
  * voters could elect a leader, and a third voter that starts later would discard its data. A voter
- * may vote with an empty disk only at the first bootstrap (invariant I7).
+ * may vote with an empty disk only at a bootstrap (invariant I7).
  */
 public final class BootstrapDecision {
   private BootstrapDecision() {}
@@ -51,8 +54,37 @@ public final class BootstrapDecision {
   }
 
   private static boolean isEmpty(PlanInput input, ObservedMember member) {
-    return member.reportedVolumeContent().equals(Optional.of(VolumeContent.EMPTY))
+    if (input.ensemble().hasEphemeralStorage() && member.id().role() == Role.OBSERVER) {
+      return !EphemeralData.mayHaveData(member) && !needsNewPod(input, member);
+    }
+    return (member.reportedVolumeContent().equals(Optional.of(VolumeContent.EMPTY))
+            && !needsNewPod(input, member))
         || (input.ensemble().hasEphemeralStorage() && !hasNode(member));
+  }
+
+  /**
+   * Whether the member's empty pod was started for an ensemble that has since lost its ephemeral
+   * data. Such a voter may not start with an empty database, and such an observer may have accepted
+   * an epoch that keeps it from following the new leader.
+   */
+  static boolean needsNewPod(PlanInput input, ObservedMember member) {
+    if (!input.ensemble().hasEphemeralStorage() || !EphemeralData.isEmpty(member)) {
+      return false;
+    }
+    var pod = member.pod().orElseThrow();
+    if (member.id().role() == Role.OBSERVER) {
+      return input
+          .state()
+          .pods()
+          .anyMatch(voter ->
+              voter.bootstrap().isAwaitingDecision() && voter.createdAt().isAfter(pod.createdAt()));
+    }
+    boolean hasStarted =
+        pod.latestExit().isPresent() || pod.container() instanceof PodFacts.ContainerState.Running;
+    return pod.bootstrap()
+        .allowed()
+        .map(isAllowed -> !isAllowed)
+        .orElse(hasStarted && member.reportedVolumeContent().isEmpty());
   }
 
   private static boolean hasNode(ObservedMember member) {

@@ -1,30 +1,55 @@
 package dev.quorate.ensemble.planner.quorum;
 
+import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.planner.membership.BrokenPods;
 import dev.quorate.ensemble.planner.membership.UnsyncedMembers;
+import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RestoreSource;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Waits for the first quorum of a new ensemble. Until then it only replaces broken pods, because
- * there is nothing to protect except the bootstrap itself.
+ * Waits for the first quorum of a new ensemble, or of one that has lost all its ephemeral data.
+ * Until then it only replaces broken pods, because there is nothing to protect except the bootstrap
+ * itself.
  */
 public final class BootstrapRule implements PlanningRule {
+  private static final Stage DATA_LOST =
+      new Stage(Reason.EPHEMERAL_DATA_LOST, Reason.EPHEMERAL_DATA_LOST.meaning());
+
   @Override
   public RuleResult evaluate(PlanInput input) {
     if (input.formationState().isFormed()) {
       return RuleResult.notApplicable();
     }
-    var broken = BrokenPods.findPodToReplace(input);
+    // The pods are replaced only after all records are gone. Otherwise their successors would find
+    // a formed ensemble again.
+    if (FormationState.of(input.state()).isFormed()) {
+      return new RuleResult.Wait(DATA_LOST, List.of());
+    }
+    var broken = BrokenPods.findPodToReplace(input).or(() -> findPodOfLostEnsemble(input));
     if (broken.isPresent()) {
       return new RuleResult.Act(stage(input), broken.get());
     }
     return new RuleResult.Wait(stage(input), UnsyncedMembers.blockers(input));
+  }
+
+  private static Optional<Action> findPodOfLostEnsemble(PlanInput input) {
+    return input.state().members().values().stream()
+        .filter(member -> BootstrapDecision.needsNewPod(input, member))
+        .findFirst()
+        .map(member ->
+            Action.DeletePod.of(
+                member.id(),
+                member.pod().orElseThrow(),
+                Reason.HEALING,
+                "the pod has no data, and waits for an ensemble that no longer exists"));
   }
 
   private static Stage stage(PlanInput input) {

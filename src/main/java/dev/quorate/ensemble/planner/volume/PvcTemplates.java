@@ -65,8 +65,8 @@ public record PvcTemplates(
     if (live.isEmpty() && !desired.isEmpty()) {
       return List.of(
           ("%s.type: cannot change to Persistent, because the members would start without their"
-                  + " current data; set it back to Ephemeral, or create a new ZookeeperCluster and copy the"
-                  + " data")
+                  + " current data; set it back to Ephemeral, or recreate the ensemble from a backup"
+                  + " (docs/how-to/storage.md)")
               .formatted(specField()));
     }
     boolean logDesired = find(desired, MemberMount.DATALOG.volume()).isPresent();

@@ -21,6 +21,7 @@ public final class DataLossCheck {
         .filter(pod -> !pod.terminating() && !pod.ready() && !pod.wasReadySinceStart())
         .filter(pod ->
             pod.lastExit().filter(DataLossCheck::isEmptyDiskExit).isPresent()
+                || pod.latestExit().filter(DataLossCheck::isEmptyOnlyVoterExit).isPresent()
                 || joinedWithEmptyVolumes(pod))
         .isPresent();
   }
@@ -28,6 +29,15 @@ public final class DataLossCheck {
   /** After this exit, the member restarts and joins without data. */
   public static boolean isEmptyDiskExit(Exit exit) {
     return exit.code() == MemberExitCode.DISK_WIPED.code();
+  }
+
+  /**
+   * The only voter cannot join anybody, so it keeps exiting. The start script uses the same code
+   * for a damaged volume, whose data a recovery can still use.
+   */
+  public static boolean isEmptyOnlyVoterExit(Exit exit) {
+    return exit.code() == MemberExitCode.NOBODY_TO_JOIN.code()
+        && exit.message().contains("the volume is empty");
   }
 
   private static boolean joinedWithEmptyVolumes(PodFacts pod) {

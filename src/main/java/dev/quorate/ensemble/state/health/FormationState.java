@@ -5,6 +5,7 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts.VolumeContent;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.RecordedMembership;
+import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import java.util.Comparator;
@@ -15,8 +16,8 @@ import java.util.TreeSet;
 
 /**
  * Whether the ensemble has formed, which means that it has had a quorum at least once. That ends
- * its bootstrap permanently: from then on, a member must never vote with an empty disk (invariant
- * I7).
+ * its bootstrap: from then on, a member must never vote with an empty disk (invariant I7). Only an
+ * ensemble with ephemeral storage that has lost all its data forms a second time.
  *
  * <p>Any single record is sufficient, so losing the status, the StatefulSet or the membership
  * ConfigMap does not re-enable the bootstrap. If there is no record, members report what their
@@ -30,6 +31,14 @@ import java.util.TreeSet;
 public record FormationState(
     boolean recorded, Optional<String> version, SortedSet<MemberId> recordedVoters) {
 
+  /** Returns the state to plan with, which ignores the records of data that no longer exists. */
+  public static FormationState of(Ensemble ensemble, ObservedState state) {
+    return EphemeralData.isLost(ensemble, state)
+        ? new FormationState(false, Optional.empty(), new TreeSet<>())
+        : of(state);
+  }
+
+  /** Returns the state according to the records and the serving members. */
   public static FormationState of(ObservedState state) {
     List<DataPvcFacts> pvcs =
         state.members().values().stream().flatMap(m -> m.pvc().stream()).toList();

@@ -9,6 +9,7 @@ import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -24,9 +25,17 @@ import java.util.Optional;
  * @param electing the voters that respond, are looking for a leader and may have a vote
  * @param withoutData the voters that have lost their data and therefore their vote
  * @param isEphemeral whether the voters have no PVCs
+ * @param isOverdue whether a voter has been electing for longer than any election takes
  */
 public record LeaderAbsence(
-    Reason reason, int voters, int mayServe, int electing, int withoutData, boolean isEphemeral) {
+    Reason reason,
+    int voters,
+    int mayServe,
+    int electing,
+    int withoutData,
+    boolean isEphemeral,
+    boolean isOverdue) {
+  private static final Duration LONGEST_ELECTION = Duration.ofMinutes(2);
 
   /** Counts the states of the given voters. All other members are ignored. */
   public static LeaderAbsence of(ObservedState state, Collection<MemberId> voters) {
@@ -43,7 +52,11 @@ public record LeaderAbsence(
         mayServe,
         electing,
         withoutData,
-        isEphemeral);
+        isEphemeral,
+        voters.stream()
+            .filter(id -> isElecting(state, id))
+            .flatMap(id -> state.member(id).pod().flatMap(PodFacts::serverUnreadySince).stream())
+            .anyMatch(since -> since.plus(LONGEST_ELECTION).isBefore(state.now())));
   }
 
   private static Reason reason(int mayServe, int electing, int majority) {
@@ -91,18 +104,23 @@ public record LeaderAbsence(
    * decide that a lost volume will not come back.
    */
   public Optional<String> findRemedy(ResourceNames resourceNames) {
+    String cluster = "%s -n %s".formatted(resourceNames.cluster(), resourceNames.namespace());
+    // The members may have committed a smaller configuration that the operator has not seen.
+    if (reason == Reason.NO_LEADER && withoutData > 0 && isOverdue) {
+      return Optional.of(
+          "the election may depend on a voter that has lost its data. If it does not end, check the recovery options: kubectl zk recover "
+              + cluster);
+    }
     if (reason != Reason.QUORUM_LOST || withoutData == 0 || voters - withoutData >= majority()) {
       return Optional.empty();
     }
     String remedy =
         isEphemeral
-            ? ". Ephemeral storage cannot be recovered. To start with an empty database, delete the ZookeeperCluster, and"
-                + " apply it again unless another resource owns it: kubectl delete zkc"
-            : " until their volumes are restored. If the volumes are permanently lost, check the recovery options: kubectl zk recover";
+            ? ". Do not delete the other pods, which may have the last copy. To check the recovery options: kubectl zk recover "
+            : " until their volumes are restored. If the volumes are permanently lost, check the recovery options: kubectl zk recover ";
     return Optional.of(
-        "%d of %d voters have lost their data, so no leader can be elected%s %s -n %s"
-            .formatted(
-                withoutData, voters, remedy, resourceNames.cluster(), resourceNames.namespace()));
+        "%d of %d voters have lost their data, so no leader can be elected%s%s"
+            .formatted(withoutData, voters, remedy, cluster));
   }
 
   /** Describes the numbers that led to the classification. */

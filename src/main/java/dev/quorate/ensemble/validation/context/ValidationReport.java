@@ -38,6 +38,11 @@ public final class ValidationReport {
     }
   }
 
+  /** Whether an earlier rule has already rejected this field. */
+  public boolean hasRejected(String field) {
+    return violations.stream().anyMatch(violation -> violation.field().equals(field));
+  }
+
   public boolean hasViolations() {
     return !violations.isEmpty();
   }

@@ -1,7 +1,6 @@
 package dev.quorate.ensemble.validation.rule;
 
 import dev.quorate.api.RestoreSpec;
-import dev.quorate.api.StorageType;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
@@ -32,14 +31,6 @@ public final class RecoveryRules {
         SpecValues.sortedMapOrEmpty(input.metadata().getAnnotations()).get(Labels.RECOVER_FROM);
     var resourceNames =
         new ResourceNames("", SpecValues.orDefault(input.metadata().getName(), ""), "");
-    var storage = input.spec().storage();
-    if (marker != null && storage != null && storage.type() == StorageType.EPHEMERAL) {
-      report.reject(
-          "metadata.annotations." + Labels.RECOVER_FROM,
-          "requires Persistent storage, because Ephemeral data does not survive the pod"
-              + " restarts of a recovery",
-          "remove the annotation");
-    }
     if (marker != null
         && (marker.length() > MAX_MARKER_LENGTH
             || !marker.matches("[ -~]*")

@@ -59,9 +59,7 @@ public final class SaslRules {
     if (sasl == null) {
       return;
     }
-    if (sasl.clients() == null
-        && input.spec().unreadable().stream()
-            .noneMatch(message -> message.contains("sasl.clients"))) {
+    if (sasl.clients() == null && !report.hasRejected("spec.sasl.clients")) {
       report.reject(
           "spec.sasl.clients",
           "is required",

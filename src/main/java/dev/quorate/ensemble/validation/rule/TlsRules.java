@@ -44,9 +44,7 @@ public final class TlsRules {
 
   public static void checkClientsModePresent(ValidationInput input, ValidationReport report) {
     var tls = input.spec().tls();
-    boolean isAlreadyReported =
-        input.spec().unreadable().stream().anyMatch(message -> message.contains("tls.clients"));
-    if (tls != null && tls.clients() == null && !isAlreadyReported) {
+    if (tls != null && tls.clients() == null && !report.hasRejected("spec.tls.clients")) {
       report.reject(
           "spec.tls.clients",
           "is required",
