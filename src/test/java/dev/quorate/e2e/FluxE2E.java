@@ -3,6 +3,7 @@ package dev.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
+import dev.quorate.scenario.load.SequentialWriter;
 import dev.quorate.testing.GoPrograms;
 import dev.quorate.testing.SourceKind;
 import java.io.IOException;
@@ -163,7 +164,8 @@ class FluxE2E extends GitOpsTestBase {
   void adoptedEnsembleSurvivesTheRemovalOfItsOldHelmRelease(
       String releaseNamespace, String name, boolean staysSuspended, TestReporter reporter)
       throws IOException {
-    installOldChart(releaseNamespace, name);
+    apply(commitOldChart(releaseNamespace, name));
+    awaitRelease(releaseNamespace, name, "True InstallSucceeded");
     var ensemble = new EnsembleOnCluster(cluster, NAMESPACE, name);
     var cli = CliRunner.using(cluster.kubeconfig());
     suspend(releaseNamespace, name, true);
@@ -190,7 +192,41 @@ class FluxE2E extends GitOpsTestBase {
     assertThat(ensemble.podFingerprints()).isEqualTo(pods);
   }
 
-  private void installOldChart(String releaseNamespace, String name) throws IOException {
+  /** The user may read the cluster, but changes it only through Git. */
+  @Test
+  @Order(7)
+  void ensembleIsAdoptedThroughGitAlone() throws Exception {
+    String name = "committed";
+    String releaseFile = "apps/zookeeper/old-release.yaml";
+    String release = commitOldChart(NAMESPACE, name).replace("  targetNamespace: null\n", "");
+    awaitSuccess(git.commit(releaseFile, release));
+    var ensemble = new EnsembleOnCluster(cluster, NAMESPACE, name);
+    var cli = CliRunner.using(cluster.kubeconfig());
+
+    awaitSuccess(git.commit(releaseFile, release + "  suspend: true\n"));
+    var check = cli.run("adopt", "check", name, "-n", NAMESPACE, "--manifest");
+    assertThat(check.exitCode()).as(check.err()).isZero();
+    try (var client =
+        new SequentialWriter(List.of("%s.%s.svc.cluster.local:2182".formatted(name, NAMESPACE)))) {
+      client.awaitNextWrite();
+      awaitSuccess(git.commit("apps/zookeeper/adopted.yaml", check.out()));
+      var identities = uidsOfStatefulSetAndServices(name);
+      var pods = ensemble.podFingerprints();
+      awaitSuccess(git.remove(releaseFile));
+
+      cluster.await(
+          NAMESPACE,
+          () ->
+              assertThat(cluster.kubectlIn(NAMESPACE, "get", "helmreleases")).doesNotContain(name));
+      ensemble.awaitReady();
+      assertThat(uidsOfStatefulSetAndServices(name)).isEqualTo(identities);
+      assertThat(ensemble.podFingerprints()).isEqualTo(pods);
+      assertThat(client.stopAndGetPaths()).isSorted();
+    }
+  }
+
+  /** Returns the HelmRelease that installs the chart. */
+  private String commitOldChart(String releaseNamespace, String name) throws IOException {
     cluster.kubectl(
         "label",
         "--overwrite",
@@ -207,19 +243,17 @@ class FluxE2E extends GitOpsTestBase {
         () ->
             assertThat(cluster.kubectlIn(FLUX, "get", "gitrepository/flux-system"))
                 .contains(commit));
-    apply(
-        """
-        apiVersion: helm.toolkit.fluxcd.io/v2
-        kind: HelmRelease
-        metadata: {name: %1$s, namespace: %2$s}
-        spec:
-          interval: 5s
-          targetNamespace: %3$s
-          chart:
-            spec: {chart: ./%1$s, sourceRef: {kind: GitRepository, name: flux-system, namespace: flux-system}}
-        """
-            .formatted(name, releaseNamespace, releaseNamespace.equals(FLUX) ? NAMESPACE : "null"));
-    awaitRelease(releaseNamespace, name, "True InstallSucceeded");
+    return """
+    apiVersion: helm.toolkit.fluxcd.io/v2
+    kind: HelmRelease
+    metadata: {name: %1$s, namespace: %2$s}
+    spec:
+      interval: 5s
+      targetNamespace: %3$s
+      chart:
+        spec: {chart: ./%1$s, sourceRef: {kind: GitRepository, name: flux-system, namespace: flux-system}}
+    """
+        .formatted(name, releaseNamespace, releaseNamespace.equals(FLUX) ? NAMESPACE : "null");
   }
 
   private void suspend(String namespace, String release, boolean isSuspended) {

@@ -61,6 +61,12 @@ final class GitServer implements AutoCloseable {
     return commitAll(CONFIG);
   }
 
+  /** Deletes a file of {@code config.git}, and returns the new commit's hash. */
+  String remove(String path) {
+    git(CONFIG, "rm", path);
+    return commitAll(CONFIG);
+  }
+
   /** Reverts the last commit of {@code config.git}, and returns the new commit's hash. */
   String revert() {
     git(CONFIG, "revert", "--no-commit", "HEAD");
