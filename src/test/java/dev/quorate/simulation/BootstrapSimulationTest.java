@@ -70,7 +70,7 @@ class BootstrapSimulationTest {
   /** Returns a new ensemble in which a volume with data is bound to the first member's PVC. */
   private static SimState onOneVolumeWithData() {
     var voterConfig = VoterConfig.at(1, 1, MemberBitSet.first(3));
-    var disk = new Disk(true, 1, 1, Optional.empty(), voterConfig, false, false);
+    var disk = Disk.synced(1, voterConfig);
     return SimState.newlyCreated(3, 3)
         .withCommitted(voterConfig, 1)
         .change(0, m -> new Member(1, Optional.of(Member.Pvc.of(0)), disk, Optional.empty()));

@@ -2,10 +2,12 @@ package dev.quorate.simulation;
 
 import dev.quorate.simulation.Transitions.Transition;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 
 /**
@@ -17,14 +19,19 @@ final class FaultFreeRun {
    * More transitions than any ensemble size needs. Reaching the limit means that the run does not
    * converge.
    */
-  private static final int MAX_TRANSITIONS = 600;
+  private static final int MAX_TRANSITIONS = 1500;
 
   private static final int RECREATED_REPLICAS = 3;
+
+  /** Longer than any wait of the planner that needs no user. */
+  private static final int LONGEST_WAIT_SECONDS = 120;
 
   private final SimOperator simOperator;
   private final Transitions transitions;
   private final Set<SimState> converging;
   private final Set<Invariant> invariants;
+  private Optional<Random> order = Optional.empty();
+  private MemberBitSet broken = MemberBitSet.NONE;
 
   /**
    * Creates a run.
@@ -44,6 +51,21 @@ final class FaultFreeRun {
 
   FaultFreeRun(SimOperator simOperator, Transitions transitions) {
     this(simOperator, transitions, new HashSet<>(), EnumSet.allOf(Invariant.class));
+  }
+
+  /** Takes the transitions in a random order, instead of letting the operator act last. */
+  FaultFreeRun inRandomOrder(Random random) {
+    order = Optional.of(random);
+    return this;
+  }
+
+  /**
+   * Keeps a voter from starting. The run then checks that the others serve, and that the operator
+   * names that voter and stops writing.
+   */
+  FaultFreeRun withBrokenVoter(int ordinal) {
+    broken = MemberBitSet.only(ordinal);
+    return this;
   }
 
   /** Returns empty if the invariants hold and the ensemble converges to its spec. */
@@ -89,9 +111,26 @@ final class FaultFreeRun {
   private Optional<Step> next(SimState simState) {
     List<Transition> possible = new ArrayList<>(transitions.spontaneous(simState).reversed());
     possible.add(transitions.reconcile(simState, true));
+    order.ifPresent(random -> Collections.shuffle(possible, random));
+    return firstThatChanges(simState, possible)
+        .or(() -> simState.clock().isRunning() ? waitOrFollowAdvice(simState) : Optional.empty());
+  }
+
+  private Optional<Step> waitOrFollowAdvice(SimState simState) {
+    var later = simState.withClock(simState.clock().advance(LONGEST_WAIT_SECONDS));
+    var result = simOperator.reconcile(later);
+    if (!result.simState().equals(later)) {
+      return Optional.of(
+          new Step(new Transition("time passes", Invariant.Actor.PLATFORM, () -> later), later));
+    }
+    return firstThatChanges(
+        simState, SimAdministrator.followAdvice(simState, result.plan()).stream().toList());
+  }
+
+  private Optional<Step> firstThatChanges(SimState simState, List<Transition> possible) {
     for (Transition transition : possible) {
-      SimState next = transition.next().get();
-      if (!next.equals(simState)) {
+      SimState next = transition.next().get().afterTransition();
+      if (!next.equals(simState) && broken.isSubsetOf(next.inMode(Member.Mode.DOWN))) {
         return Optional.of(new Step(transition, next));
       }
     }
@@ -100,19 +139,43 @@ final class FaultFreeRun {
 
   private Optional<Counterexample> checkSteadyState(
       SimState simState, List<SimState> visited, List<String> trace) {
-    if (!matchesSpec(simState)) {
+    if (!matchesSpec(simState) && !servesAndExplains(simState)) {
+      var stage = simOperator.reconcile(simState).plan().stage();
+      trace.add(stage.reason() + ": " + stage.message());
       return Optional.of(new Counterexample("is stuck", trace, simState));
     }
     converging.addAll(visited);
     return Optional.empty();
   }
 
-  private boolean matchesSpec(SimState simState) {
+  private boolean servesAndExplains(SimState simState) {
+    var result = simOperator.reconcile(simState);
+    var explanation = result.plan().stage().message() + result.plan().blockers();
+    return !broken.isEmpty()
+        && simState.leader().isPresent()
+        && result.writes() == 0
+        && broken.ids().stream().map(SimOperator.NAMES::pod).allMatch(explanation::contains);
+  }
+
+  private static boolean hasDesiredMembers(SimState simState) {
     MemberBitSet desired = MemberBitSet.first(simState.desiredVoters());
-    var membership = new SimState.MembershipRecord(desired, MemberBitSet.NONE, true, 0);
-    return simState.committed().voters().equals(desired)
+    boolean hasObserver = simState.has(SimState.Option.OBSERVER);
+    var observers = hasObserver ? MemberBitSet.only(SimObserver.BIT) : MemberBitSet.NONE;
+    return simState.committed().hasObserver() == hasObserver
+        && SimObserver.isServing(simState) == hasObserver
+        && simState.committed().voters().equals(desired)
         && desired.isSubsetOf(simState.synced())
-        && simState.membership().filter(membership::hasSameContent).isPresent()
+        && simState
+            .membership()
+            .filter(list ->
+                list.formed()
+                    && list.voters().equals(desired)
+                    && list.observers().equals(observers))
+            .isPresent();
+  }
+
+  private boolean matchesSpec(SimState simState) {
+    return hasDesiredMembers(simState)
         && simState.replicas().equals(Optional.of(simState.desiredVoters()))
         && simState.outdated().isEmpty()
         && simState.rejectingPassword().isEmpty()

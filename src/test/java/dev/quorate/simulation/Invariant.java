@@ -1,7 +1,9 @@
 package dev.quorate.simulation;
 
+import dev.quorate.model.TlsStage;
 import dev.quorate.simulation.Member.Mode;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -70,7 +72,9 @@ enum Invariant {
     boolean isViolated(SimState before, SimState after, Actor actor) {
       MemberBitSet one = before.committed().voters();
       MemberBitSet other = after.committed().voters();
-      return !one.isEmpty() && one.minus(other).or(other.minus(one)).count() > 1;
+      return !one.isEmpty()
+          && !other.isEmpty()
+          && one.minus(other).or(other.minus(one)).count() > 1;
     }
   },
   /**
@@ -123,11 +127,13 @@ enum Invariant {
     @Override
     boolean isViolated(SimState before, SimState after, Actor actor) {
       MemberBitSet voters = before.committed().voters();
+      MemberBitSet withData =
+          before.membersWhere(m -> m.disk().hasDatabase() || !before.clock().isRunning());
       MemberBitSet down = before.inMode(Mode.DOWN).and(voters);
       return actor == Actor.OPERATOR
           && before.leader().isEmpty()
           && before.inMode(Mode.DEPOSED).isSubsetOf(before.outdated())
-          && !after.inMode(Mode.DOWN).and(voters).minus(down).isEmpty()
+          && !after.inMode(Mode.DOWN).and(voters).and(withData).minus(down).isEmpty()
           && !down.minus(before.outdated()).isEmpty();
     }
   },
@@ -138,6 +144,70 @@ enum Invariant {
       return after.members().stream().anyMatch(m -> m.mode() == Mode.LOOKING && m.disk().left());
     }
   },
+  /**
+   * A request begins at most one history, with the requested data, and only when the previous
+   * history can no longer serve (I14).
+   */
+  ONE_HISTORY {
+    @Override
+    boolean isViolated(SimState before, SimState after, Actor actor) {
+      return !after.lineage().violation().isEmpty();
+    }
+  },
+
+  /** Only a fault or the user destroys the last copy of the data. */
+  LAST_COPY_STAYS {
+    @Override
+    boolean isViolated(SimState before, SimState after, Actor actor) {
+      return actor == Actor.OPERATOR && hasLastingCopy(before) && !hasLastingCopy(after);
+    }
+
+    // Ephemeral data does not last if its pod is about to be deleted.
+    private boolean hasLastingCopy(SimState state) {
+      var copies = state.membersWhere(m -> m.disk().hasServed());
+      var lasting =
+          MemberBitSet.first(state.replicas().orElse(0)).minus(PodLifecycle.terminating(state));
+      return !(state.has(SimState.Option.EPHEMERAL) ? copies.and(lasting) : copies).isEmpty();
+    }
+  },
+
+  /** Running members are at most one TLS stage apart, so that they can talk to each other (I13). */
+  COMPATIBLE_STAGES {
+    @Override
+    boolean isViolated(SimState before, SimState after, Actor actor) {
+      var stages =
+          after.members().stream()
+              .filter(m -> m.mode() != Mode.DOWN)
+              .map(m ->
+                  List.of(TlsStage.values())
+                      .indexOf(SimTemplate.tls(m.pod().orElseThrow().template())))
+              .toList();
+      return stages.stream()
+          .anyMatch(one -> stages.stream().anyMatch(other -> Math.abs(one - other) > 1));
+    }
+  },
+
+  /**
+   * When a voter is evicted, clients know the address of another member despite their DNS cache.
+   */
+  CLIENTS_KNOW_AN_ADDRESS {
+    @Override
+    boolean isViolated(SimState before, SimState after, Actor actor) {
+      var evicted =
+          after
+              .membersWhere(m ->
+                  m.pod().filter(p -> p.termination() == Member.Termination.TO_RESTART).isPresent())
+              .minus(PodLifecycle.terminating(before));
+      var others = before.ready().minus(evicted);
+      return actor == Actor.OPERATOR
+          && before.clock().isRunning()
+          && !evicted.isEmpty()
+          && !others.isEmpty()
+          && !SimObserver.isServing(before)
+          && others.ordinals().allMatch(i -> before.clock().age(i) < 30);
+    }
+  },
+
   /** Once the faults stop, the ensemble converges to its spec. {@link FaultFreeRun} checks this. */
   CONVERGES {
     @Override
@@ -163,6 +233,12 @@ enum Invariant {
 
   abstract boolean isViolated(SimState before, SimState after, Actor actor);
 
+  /** These invariants also hold while the user has the members stopped. */
+  private boolean protectsData() {
+    return Set.of(NOTHING_LOST, ONE_LEADER, ONE_HISTORY, LAST_COPY_STAYS, COMPATIBLE_STAGES)
+        .contains(this);
+  }
+
   static Optional<Invariant> findViolated(SimState before, SimState after, Actor actor) {
     return findViolated(before, after, actor, EnumSet.allOf(Invariant.class));
   }
@@ -170,7 +246,8 @@ enum Invariant {
   static Optional<Invariant> findViolated(
       SimState before, SimState after, Actor actor, Set<Invariant> invariants) {
     for (Invariant invariant : invariants) {
-      if (invariant.isViolated(before, after, actor)) {
+      boolean applies = !before.lineage().isOutageWanted() || invariant.protectsData();
+      if (applies && invariant.isViolated(before, after, actor)) {
         return Optional.of(invariant);
       }
     }

@@ -22,7 +22,7 @@ class LeaderlessSimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 5})
   void revertedSettingHealsAnEnsembleWithoutALeader(int voters) {
-    var misconfigured = SimState.serving(voters, voters).withTemplate(SimState.FOLLOWERS_ONLY);
+    var misconfigured = SimState.serving(voters, voters).withTemplate(SimTemplate.FOLLOWERS_ONLY);
     var leaderless = new FaultFreeRun(simOperator, transitions).finalState(misconfigured);
     assertThat(leaderless.leader()).isEmpty();
     assertThat(leaderless.outdated()).isEqualTo(MemberBitSet.NONE);

@@ -2,6 +2,7 @@ package dev.quorate.simulation;
 
 import dev.quorate.ensemble.state.PodFacts;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -45,7 +46,8 @@ record Member(int uid, Optional<Pvc> pvc, Disk disk, Optional<Pod> pod) {
       Mode mode,
       int template,
       int password,
-      BootstrapState bootstrap) {
+      BootstrapState bootstrap,
+      Set<Mark> marks) {
     /**
      * Creates a pod.
      *
@@ -53,23 +55,27 @@ record Member(int uid, Optional<Pvc> pvc, Disk disk, Optional<Pod> pod) {
      */
     static Pod of(int uid, int template, boolean forBootstrap) {
       var start = new BootstrapState(forBootstrap, false, Optional.empty(), Optional.empty());
-      return new Pod(uid, Termination.NONE, Mode.DOWN, template, 0, start);
+      return new Pod(uid, Termination.NONE, Mode.DOWN, template, 0, start, Set.of());
     }
 
     Pod withMode(Mode newMode) {
-      return new Pod(uid, termination, newMode, template, password, bootstrap);
+      return new Pod(uid, termination, newMode, template, password, bootstrap, marks);
     }
 
     Pod withPassword(int newPassword) {
-      return new Pod(uid, termination, mode, template, newPassword, bootstrap);
+      return new Pod(uid, termination, mode, template, newPassword, bootstrap, marks);
     }
 
     Pod withTermination(Termination reason) {
-      return new Pod(uid, reason, mode, template, password, bootstrap);
+      return new Pod(uid, reason, mode, template, password, bootstrap, marks);
     }
 
     Pod with(BootstrapState newBootstrap) {
-      return new Pod(uid, termination, mode, template, password, newBootstrap);
+      return new Pod(uid, termination, mode, template, password, newBootstrap, marks);
+    }
+
+    Pod withMarks(Set<Mark> newMarks) {
+      return new Pod(uid, termination, mode, template, password, bootstrap, newMarks);
     }
 
     boolean terminating() {
@@ -101,6 +107,14 @@ record Member(int uid, Optional<Pvc> pvc, Disk disk, Optional<Pod> pod) {
     BootstrapState withDatabase() {
       return new BootstrapState(enabled, true, reported, allowed);
     }
+  }
+
+  /** What distinguishes a pod from an ordinary one. */
+  enum Mark {
+    /** It has the init container that restores a backup. */
+    RESTORES,
+    /** The user has requested that the member is replaced. */
+    TO_REPLACE
   }
 
   /** Whether a pod is terminating, and why. */
@@ -137,6 +151,10 @@ record Member(int uid, Optional<Pvc> pvc, Disk disk, Optional<Pod> pod) {
     return pod.map(Pod::mode).orElse(Mode.DOWN);
   }
 
+  boolean has(Mark mark) {
+    return pod.filter(p -> p.marks().contains(mark)).isPresent();
+  }
+
   Member withMode(Mode mode) {
     return new Member(uid, pvc, disk, pod.map(p -> p.withMode(mode)));
   }
@@ -159,12 +177,14 @@ record Member(int uid, Optional<Pvc> pvc, Disk disk, Optional<Pod> pod) {
   }
 
   /** Creates a new pod, and a new volume if there is none. */
-  Member withNewPod(SimState.SimStatefulSet set) {
+  Member withNewPod(SimState.SimStatefulSet set, boolean isEphemeral) {
     return new Member(
         (uid + 1) % UIDS,
-        Optional.of(pvc.orElse(Pvc.of(uid))),
+        Optional.of(pvc.orElse(Pvc.of(uid))).filter(_ -> !isEphemeral),
         pvc.isPresent() ? disk : Disk.EMPTY,
-        Optional.of(Pod.of(uid, set.template(), set.bootstrap())));
+        Optional.of(
+            Pod.of(uid, set.template(), set.bootstrap())
+                .withMarks(set.restores() ? Set.of(Mark.RESTORES) : Set.of())));
   }
 
   /** Marks the pod as terminating after a scale-down. */

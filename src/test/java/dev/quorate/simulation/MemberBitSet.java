@@ -20,13 +20,19 @@ record MemberBitSet(int bits) {
   }
 
   static MemberBitSet of(Collection<MemberId> ids) {
-    return new MemberBitSet(
-        ids.stream().mapToInt(id -> 1 << id.ordinal()).reduce(0, (a, b) -> a | b));
+    return new MemberBitSet(ids.stream().mapToInt(id -> 1 << bitOf(id)).reduce(0, (a, b) -> a | b));
+  }
+
+  static int bitOf(MemberId id) {
+    return id.role() == Role.OBSERVER ? SimObserver.BIT : id.ordinal();
   }
 
   SortedSet<MemberId> ids() {
     SortedSet<MemberId> ids = new TreeSet<>();
-    ordinals().forEach(ordinal -> ids.add(MemberId.of(Role.VOTER, ordinal)));
+    ordinals()
+        .forEach(ordinal ->
+            ids.add(
+                ordinal == SimObserver.BIT ? SimObserver.ID : MemberId.of(Role.VOTER, ordinal)));
     return ids;
   }
 

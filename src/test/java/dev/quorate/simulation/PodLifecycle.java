@@ -1,8 +1,10 @@
 package dev.quorate.simulation;
 
 import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.simulation.Member.Mode;
 import dev.quorate.simulation.SimState.MembershipRecord;
+import dev.quorate.simulation.SimState.Option;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,8 +29,12 @@ final class PodLifecycle {
     MemberBitSet terminatingPvcs =
         simState.membersWhere(m -> m.pvc().map(Member.Pvc::terminating).orElse(false));
     return simState
-        .change(present.minus(desired), m -> m.scaledDown(deletePvcs))
-        .change(desired.minus(present).minus(terminatingPvcs), m -> m.withNewPod(set));
+        .change(
+            present.minus(desired),
+            m -> m.scaledDown(deletePvcs && !simState.lineage().isOutageWanted()))
+        .change(
+            desired.minus(present).minus(terminatingPvcs),
+            m -> m.withNewPod(set, simState.has(Option.EPHEMERAL)));
   }
 
   static MemberBitSet terminating(SimState simState) {
@@ -54,7 +60,7 @@ final class PodLifecycle {
             ordinal,
             m -> {
               var gone = m.withPod(Optional.empty());
-              return m.pvc().map(Member.Pvc::terminating).orElse(false)
+              return m.pvc().map(Member.Pvc::terminating).orElse(true)
                   ? gone.with(Disk.EMPTY).with(Optional.<Member.Pvc>empty())
                   : left ? gone.with(gone.disk().leftBehind()) : gone;
             }));
@@ -80,6 +86,9 @@ final class PodLifecycle {
       var found = disk.hasServed() ? PodFacts.VolumeContent.DATA : PodFacts.VolumeContent.EMPTY;
       return simState.change(ordinal, m -> m.changeBootstrap(f -> f.withReport(found)));
     }
+    if (beginsHistory(simState.member(ordinal), ordinal, mounted.get())) {
+      return beginHistory(simState, ordinal, mounted.get().history());
+    }
     if (isCurrent(disk, ordinal, mounted.get())) {
       return simState.change(
           ordinal, m -> m.with(disk.startedAsJoiner(false)).started(Mode.LOOKING, simState));
@@ -87,6 +96,56 @@ final class PodLifecycle {
     return disabled.contains(Safeguard.DATABASE_BEFORE_VOTE)
         ? bootstrapEmpty(simState, ordinal, mounted.get())
         : startWithoutData(simState, ordinal, mounted.get(), disabled);
+  }
+
+  private static boolean beginsHistory(Member member, int ordinal, MembershipRecord mounted) {
+    return isOfAnotherHistory(member.disk(), mounted)
+        && mounted.all().equals(MemberBitSet.only(ordinal))
+        && (member.disk().hasDatabase() || member.has(Member.Mark.RESTORES));
+  }
+
+  private static boolean isOfAnotherHistory(Disk disk, MembershipRecord mounted) {
+    return !mounted.history().isEmpty() && !mounted.history().equals(disk.lineage());
+  }
+
+  /** The member becomes the only voter, with its own data or with a backup of one transaction. */
+  private static SimState beginHistory(SimState simState, int ordinal, String marker) {
+    var member = simState.member(ordinal);
+    boolean restores = member.has(Member.Mark.RESTORES);
+    int transactions = restores ? 1 : member.disk().transactions();
+    int epoch = simState.term().epoch() + 1;
+    var config = VoterConfig.at(epoch, transactions, MemberBitSet.only(ordinal));
+    var running = simState.membersWhere(m -> m.mode() != Mode.DOWN && m.disk().hasDatabase());
+    String violation = "";
+    if (running.isMajorityOf(simState.committed().voters())) {
+      violation = "the previous history can still serve";
+    } else if (simState.lineage().isVoid(marker)) {
+      violation = "the request was canceled or refused, or has expired";
+    } else if (restores != marker.startsWith(NewHistoryRequest.restoreMarker(""))) {
+      violation = "the member has not got the requested data";
+    }
+    return simState
+        .withCommitted(config, transactions)
+        .withTerm(new SimState.Term(epoch, transactions))
+        .withLineage(simState.lineage().begin(marker, violation))
+        .change(
+            ordinal,
+            m ->
+                m.with(Disk.synced(epoch, config).inLineage(marker))
+                    .started(Mode.LOOKING, simState));
+  }
+
+  /** Starts the history anew if a member with ephemeral storage bootstraps a second time. */
+  private static SimState forgetLostData(SimState simState) {
+    if (!simState.has(Option.EPHEMERAL)
+        || simState.committed().equals(VoterConfig.NONE)
+        || simState.leader().isPresent()) {
+      return simState;
+    }
+    boolean hasData = simState.members().stream().anyMatch(m -> m.disk().hasServed());
+    return hasData
+        ? simState
+        : simState.withCommitted(VoterConfig.NONE, 0).withLineage(simState.lineage().begin("", ""));
   }
 
   private static SimState startWithoutData(
@@ -108,12 +167,13 @@ final class PodLifecycle {
 
   private static SimState bootstrapEmpty(SimState simState, int ordinal, MembershipRecord mounted) {
     var bootstrapped = Disk.bootstrapped(mounted.voters());
-    return simState.change(
-        ordinal,
-        m ->
-            m.with(bootstrapped)
-                .changeBootstrap(Member.BootstrapState::withDatabase)
-                .started(Mode.LOOKING, simState));
+    return forgetLostData(simState)
+        .change(
+            ordinal,
+            m ->
+                m.with(bootstrapped)
+                    .changeBootstrap(Member.BootstrapState::withDatabase)
+                    .started(Mode.LOOKING, simState));
   }
 
   private static boolean mayBootstrap(
@@ -130,13 +190,16 @@ final class PodLifecycle {
     }
     Disk disk = simState.member(ordinal).disk();
     boolean confirmed = disk.joiner() || mounted.observers().contains(ordinal);
-    Disk kept = confirmed ? disk : Disk.EMPTY;
+    Disk kept =
+        (confirmed && !isOfAnotherHistory(disk, mounted) ? disk : Disk.EMPTY)
+            .inLineage(mounted.history());
     return simState.change(
         ordinal, m -> m.with(kept.startedAsJoiner(true)).started(Mode.JOINING, simState));
   }
 
   private static boolean isCurrent(Disk disk, int ordinal, MembershipRecord mounted) {
     return disk.hasServed()
+        && !isOfAnotherHistory(disk, mounted)
         && disk.config().voters().contains(ordinal)
         && mounted.all().contains(ordinal);
   }
@@ -150,7 +213,8 @@ final class PodLifecycle {
         simState
             .withDesiredVoters(0)
             .withMembership(Optional.empty())
-            .withStatefulSet(Optional.empty());
+            .withStatefulSet(Optional.empty())
+            .withObserver(SimObserver.NONE);
     for (int i = 0; i < simState.members().size(); i++) {
       gone = gone.member(i).pod().isPresent() ? removePod(gone, i) : gone;
       gone = gone.change(i, m -> m.with(m.disk().startedAsJoiner(false)));

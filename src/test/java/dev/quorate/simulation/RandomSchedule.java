@@ -1,12 +1,19 @@
 package dev.quorate.simulation;
 
 import dev.quorate.simulation.Invariant.Actor;
+import dev.quorate.simulation.SimState.MembershipRecord;
+import dev.quorate.simulation.SimState.Option;
 import dev.quorate.simulation.Transitions.Fault;
 import dev.quorate.simulation.Transitions.Transition;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * One random run of the simulation: edits, faults and crashes in random order, followed by a {@link
@@ -25,6 +32,26 @@ final class RandomSchedule {
 
   private static final List<Integer> SIZES = List.of(1, 3, 5, 7);
 
+  private static final int MAX_STEPS = 120;
+  private static final List<Integer> CLOCK_SKEWS = List.of(0, 0, -45, 45);
+  private static final List<Integer> TIME_STEPS = List.of(1, 5, 5, 10, 31, 31, 120, 4000);
+
+  /** The kinds of event in a schedule with all features. */
+  private enum Event {
+    PLATFORM(6),
+    OPERATOR(3),
+    ANY(3),
+    USER(1),
+    TIME(0),
+    DISASTER(0);
+
+    private final int minWeight;
+
+    Event(int minWeight) {
+      this.minWeight = minWeight;
+    }
+  }
+
   private static final class InvariantViolatedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private final transient Counterexample counterexample;
@@ -35,12 +62,14 @@ final class RandomSchedule {
     }
   }
 
+  private final long seed;
   private final Random random;
   private final SimOperator simOperator;
-  private final List<Integer> sizes;
+  private List<Integer> sizes;
   private final Transitions transitions;
   private final List<String> trace = new ArrayList<>();
   private final List<SimState> past = new ArrayList<>();
+  private int length;
   private int steps;
   private int replacements;
   private boolean isNew;
@@ -58,6 +87,7 @@ final class RandomSchedule {
    * @param replacements how often the superuser Secret may be replaced
    */
   RandomSchedule(long seed, SimOperator simOperator, int replacements) {
+    this.seed = seed;
     this.random = new Random(seed);
     this.replacements = replacements;
     this.simOperator = simOperator;
@@ -81,6 +111,112 @@ final class RandomSchedule {
     return run(SimState.newlyCreated(pick(SIZES.subList(0, 3)), sizes.getLast()));
   }
 
+  /**
+   * Runs with all features and with a clock. Each seed has its own length and its own weights of
+   * events. A schedule that fails is shrunk by leaving out steps.
+   */
+  static Optional<Counterexample> runAllFeatures(long seed, SimOperator simOperator) {
+    var skipped = new HashSet<Integer>();
+    var schedule = new RandomSchedule(seed, simOperator);
+    var shortest = schedule.runAllFeatures(skipped);
+    for (int step = 0; step < schedule.length && shortest.isPresent(); step++) {
+      skipped.add(step);
+      var violation = shortest.get().violation();
+      var shorter =
+          new RandomSchedule(seed, simOperator)
+              .runAllFeatures(skipped)
+              .filter(other -> other.violation().equals(violation));
+      if (shorter.isPresent()) {
+        shortest = shorter;
+      } else {
+        skipped.remove(step);
+      }
+    }
+    return shortest;
+  }
+
+  private Optional<Counterexample> runAllFeatures(Set<Integer> skipped) {
+    var choices = new SplittableRandom(seed);
+    boolean isEphemeral = choices.nextInt(3) == 0;
+    // An edit that needs a restart waits indefinitely for the only copy of ephemeral data.
+    sizes = isEphemeral ? List.of(3, 5) : SIZES.subList(0, 3);
+    var events =
+        Stream.of(Event.values())
+            .flatMap(
+                event -> Collections.nCopies(event.minWeight + choices.nextInt(3), event).stream())
+            .toList();
+    length = choices.nextInt(MAX_STEPS);
+    random.setSeed(choices.nextLong());
+    try {
+      SimState simState = serving(isEphemeral, pick(CLOCK_SKEWS));
+      for (int step = 0; step < length; step++) {
+        random.setSeed(choices.nextLong());
+        if (!skipped.contains(step)) {
+          past.add(simState);
+          SimState now = simState;
+          simState = next(now, pick(events)).map(m -> apply(now, m)).orElse(now);
+        }
+      }
+      random.setSeed(seed);
+      return new FaultFreeRun(simOperator, transitions)
+          .inRandomOrder(random)
+          .run(simState.with(Option.STOPPED, false))
+          .map(this::withFullTrace);
+    } catch (InvariantViolatedException violation) {
+      return Optional.of(violation.counterexample);
+    }
+  }
+
+  private SimState serving(boolean isEphemeral, int skew) {
+    var serving =
+        SimState.serving(pick(sizes), sizes.getLast())
+            .withClock(SimClock.running(skew))
+            .afterTransition();
+    trace.add(
+        "%d voters, ephemeral %s, skew %d".formatted(serving.desiredVoters(), isEphemeral, skew));
+    return serving
+        .with(Option.EPHEMERAL, isEphemeral)
+        .change(
+            isEphemeral ? serving.ready() : MemberBitSet.NONE,
+            m -> m.with(Optional.<Member.Pvc>empty()));
+  }
+
+  /** Breaks one voter for good, and then edits the spec. */
+  Optional<Counterexample> runWithBrokenVoter() {
+    random.setSeed(new SplittableRandom(seed).nextLong());
+    sizes = List.of(3, 5);
+    var serving = serving(random.nextBoolean(), 0);
+    int ordinal = random.nextInt(serving.desiredVoters());
+    var broken =
+        ZabModel.stepDownWithoutQuorum(serving.change(ordinal, m -> m.withMode(Member.Mode.DOWN)))
+            .afterTransition();
+    var edited = apply(broken, edit(broken));
+    return new FaultFreeRun(simOperator, transitions)
+        .inRandomOrder(random)
+        .withBrokenVoter(ordinal)
+        .run(edited)
+        .map(this::withFullTrace);
+  }
+
+  private Optional<Transition> next(SimState simState, Event event) {
+    return switch (simState.desiredVoters() == 0 ? Event.ANY : event) {
+      case PLATFORM -> pickIfAny(transitions.spontaneous(simState));
+      case OPERATOR -> Optional.of(transitions.reconcile(simState, random.nextBoolean()));
+      case ANY -> next(simState);
+      case USER -> pickIfAny(SimAdministrator.choices(simState));
+      case TIME -> {
+        int seconds = pick(TIME_STEPS);
+        yield Optional.of(
+            new Transition(
+                seconds + " s pass",
+                Actor.PLATFORM,
+                () -> simState.withClock(simState.clock().advance(seconds))));
+      }
+      case DISASTER ->
+          random.nextInt(4) == 0 ? pickIfAny(Transitions.disasters(simState)) : Optional.empty();
+    };
+  }
+
   private Optional<Counterexample> run(SimState first) {
     try {
       SimState simState = first;
@@ -101,7 +237,7 @@ final class RandomSchedule {
   }
 
   private SimState apply(SimState simState, Transition transition) {
-    SimState next = transition.next().get();
+    SimState next = transition.next().get().afterTransition();
     lastReconcileEnd =
         transition.description().contains("operator") ? past.size() : lastReconcileEnd;
     if (!next.equals(simState)) {
@@ -216,7 +352,9 @@ final class RandomSchedule {
 
   /** Deletes the cluster, or restarts a container with an outdated membership ConfigMap mounted. */
   private Optional<Transition> rareEvent(SimState simState) {
-    if (random.nextInt(4) == 0) {
+    if (random.nextInt(4) == 0
+        && !simState.has(Option.EPHEMERAL)
+        && simState.spec().request().isEmpty()) {
       past.clear();
       past.add(simState);
       return Optional.of(
@@ -228,7 +366,12 @@ final class RandomSchedule {
         .boxed()
         .findFirst()
         .map(i -> {
-          var mounted = earlierState(simState).membership();
+          // A pod never sees a list from before the one with which it was created.
+          var earlier = earlierState(simState).membership();
+          var current = simState.membership();
+          boolean isSameHistory =
+              earlier.map(MembershipRecord::history).equals(current.map(MembershipRecord::history));
+          var mounted = isSameHistory || !simState.clock().isRunning() ? earlier : current;
           return new Transition(
               "start %d with an older list".formatted(i),
               Actor.PLATFORM,

@@ -1,31 +1,36 @@
 package dev.quorate.simulation;
 
 import dev.quorate.ensemble.desired.DesiredResources;
-import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.execute.PlanExecutor;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.planner.Planner;
 import dev.quorate.ensemble.planner.ReconcileIntervals;
+import dev.quorate.ensemble.request.Request;
+import dev.quorate.ensemble.request.RequestHistory;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.MembershipChange;
+import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.PodDnsMode;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.Revisions;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
-import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
 import dev.quorate.simulation.Member.Mode;
+import dev.quorate.simulation.SimState.Option;
 import dev.quorate.testing.Ensembles;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,23 +38,29 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
 
 /**
  * Runs the real planner and executor against the simulation, optionally with some safeguards
  * disabled.
  */
 final class SimOperator {
-  private static final MemberScripts SCRIPTS = MemberScripts.fromClasspath();
   static final ResourceNames NAMES = Ensembles.three().names();
 
-  private record RenderKey(
-      Map<String, String> config, boolean encrypted, int voters, Topology topology) {}
+  /** The revisions of each template, with persistent and with ephemeral storage. */
+  private static final Map<SpecKey, Revisions> REVISIONS = new ConcurrentHashMap<>();
 
-  private record SpecKey(int voters, int template) {}
+  private record SpecKey(
+      int voters, int template, Set<Option> options, Optional<NewHistoryRequest> request) {}
 
   private record CachedPlan(
-      SimState seen, SimState probed, MemberBitSet silent, Plan plan, QuorumView quorum) {
+      SimState seen,
+      SimState probed,
+      MemberBitSet silent,
+      Plan plan,
+      QuorumView quorum,
+      RequestHistory requests) {
     boolean isOf(SimState otherSeen, SimState otherProbed, MemberBitSet otherSilent) {
       return seen.equals(otherSeen) && probed.equals(otherProbed) && silent.equals(otherSilent);
     }
@@ -70,10 +81,10 @@ final class SimOperator {
   private final Planner planner =
       new Planner(
           this::render, new ReconcileIntervals(Duration.ofSeconds(10), Duration.ofSeconds(1)));
-  private final Map<RenderKey, DesiredResources> rendered = new HashMap<>();
   private final Map<SpecKey, Ensemble> ensembles = new HashMap<>();
   private final Set<Safeguard> disabled;
   private final SimUser simUser;
+  private final Set<Reason> reasons = EnumSet.noneOf(Reason.class);
   private CachedPlan last;
 
   /**
@@ -95,39 +106,50 @@ final class SimOperator {
     this.simUser = simUser;
   }
 
-  private Ensemble ensemble(int voters, int template) {
-    return ensembles.computeIfAbsent(new SpecKey(voters, template), key -> ensemble(key).build());
-  }
-
   private static Ensembles ensemble(SpecKey key) {
-    var ensemble = Ensembles.of(key.voters());
-    return switch (key.template()) {
-      case 0 -> ensemble;
-      case SimState.FOLLOWERS_ONLY -> ensemble.config("tickTime", "1800");
-      case SimState.ENCRYPTED -> ensemble.tls(false);
-      default -> ensemble.config("tickTime", "1900");
-    };
+    var ensemble =
+        Ensembles.of(key.voters()).observers(key.options().contains(Option.OBSERVER) ? 1 : 0);
+    int settings = SimTemplate.settings(key.template());
+    if (settings > 0) {
+      ensemble.config("tickTime", settings == SimTemplate.FOLLOWERS_ONLY ? "1800" : "1900");
+    }
+    if (SimTemplate.tls(key.template()).servesTls()) {
+      ensemble.tls(false);
+    }
+    if (SimTemplate.auth(key.template()).servesSasl()) {
+      ensemble.sasl(SimTemplate.sasl(key.template()) == AuthStage.Sasl.REQUIRED);
+    }
+    if (key.options().contains(Option.EPHEMERAL)) {
+      ensemble.ephemeral();
+    }
+    if (key.options().contains(Option.STOPPED)) {
+      ensemble.stopped();
+    }
+    key.request().ifPresent(ensemble::newHistory);
+    return ensemble;
   }
 
   /** An ensemble with an approval is not cached, because the approval changes. */
-  private Ensemble desiredEnsemble(SimState seen) {
+  private Ensemble desiredEnsemble(SimState.Spec spec, Optional<NewHistoryRequest> request) {
+    var key = new SpecKey(spec.replicas(), spec.template(), spec.options(), request);
     return simUser.requiresApproval()
-        ? simUser.ensemble(ensemble(new SpecKey(seen.desiredVoters(), seen.spec().template())))
-        : ensemble(seen.desiredVoters(), seen.spec().template());
+        ? simUser.ensemble(ensemble(key))
+        : ensembles.computeIfAbsent(key, _ -> ensemble(key).build());
   }
 
-  /** Returns the revision of each template. */
-  private List<String> revisions() {
-    return IntStream.rangeClosed(0, SimState.ENCRYPTED)
-        .mapToObj(template ->
-            template > SimState.FOLLOWERS_ONLY
-                ? render(ensemble(1, SimState.ENCRYPTED), topologyWithTls(SimState.tls(template)))
-                : render(ensemble(1, template), ANY_TOPOLOGY))
-        .map(desired -> desired.revisions().voters())
-        .toList();
+  /** Returns the revisions of each template. */
+  private static IntFunction<Revisions> revisions(SimState state) {
+    var options =
+        state.has(Option.EPHEMERAL)
+            ? Set.of(Option.OBSERVER, Option.EPHEMERAL)
+            : Set.of(Option.OBSERVER);
+    return template ->
+        REVISIONS.computeIfAbsent(
+            new SpecKey(1, template, options, Optional.empty()),
+            key -> SimRenderer.render(ensemble(key).build(), topologyOf(template)).revisions());
   }
 
-  private static Topology topologyWithTls(TlsStage stage) {
+  private static Topology topologyOf(int template) {
     return new Topology(
         ANY_TOPOLOGY.voterReplicas(),
         ANY_TOPOLOGY.observerReplicas(),
@@ -135,7 +157,7 @@ final class SimOperator {
         ANY_TOPOLOGY.formed(),
         ANY_TOPOLOGY.maxUnavailable(),
         ANY_TOPOLOGY.addresses(),
-        stage,
+        SimTemplate.tls(template),
         false,
         false,
         Optional.empty(),
@@ -143,7 +165,7 @@ final class SimOperator {
         false,
         Optional.empty(),
         PodDnsMode.POD_ADDRESS,
-        AuthStage.NONE);
+        SimTemplate.auth(template));
   }
 
   private DesiredResources render(Ensemble ensemble, Topology topology) {
@@ -151,10 +173,7 @@ final class SimOperator {
         disabled.contains(Safeguard.SYNCED_BEFORE_RECORDED)
             ? withEarlyJoiner(ensemble, topology)
             : topology;
-    return rendered.computeIfAbsent(
-        new RenderKey(
-            ensemble.config(), ensemble.tls().isPresent(), ensemble.voters(), effectiveTopology),
-        r -> DesiredResources.of(ensemble, r.topology(), SCRIPTS));
+    return SimRenderer.render(ensemble, effectiveTopology);
   }
 
   private static Topology withEarlyJoiner(Ensemble ensemble, Topology topology) {
@@ -187,13 +206,13 @@ final class SimOperator {
       SimState simState,
       ReconcileFault reconcileFault,
       boolean lowestAckFirst) {
-    SimState seen = withMissingReadLive(cached, probed);
+    SimState seen = withMissingReadLive(cached, probed).withLineage(simState.lineage());
     var cachedPlan = plan(seen, probed, reconcileFault.silent());
     Plan plan = cachedPlan.plan();
     var writer =
         new SimWriter(
-            new SimWriter.Observation(seen, probed.term(), revisions(), cachedPlan.quorum()),
-            simState,
+            new SimWriter.Observation(seen, probed.term(), revisions(seen), cachedPlan.quorum()),
+            simState.withLineage(simState.lineage().withRequests(cachedPlan.requests())),
             reconcileFault,
             disabled,
             lowestAckFirst);
@@ -201,10 +220,13 @@ final class SimOperator {
     SimState after = writer.simState();
     boolean writesStatus =
         executionResult.failure().isEmpty() || reconcileFault.equals(ReconcileFault.NONE);
+    boolean isFormed =
+        plan.formedVersion().isPresent()
+            || (after.formedInStatus() && plan.stage().reason() != Reason.EPHEMERAL_DATA_LOST);
+    reasons.add(plan.stage().reason());
+    plan.blockers().forEach(blocker -> reasons.add(blocker.reason()));
     return new ReconcileResult(
-        writesStatus && plan.formedVersion().isPresent() && after.desiredVoters() > 0
-            ? after.withFormedInStatus(true)
-            : after,
+        writesStatus && after.desiredVoters() > 0 ? after.withFormedInStatus(isFormed) : after,
         plan,
         writer.writes());
   }
@@ -224,10 +246,18 @@ final class SimOperator {
   }
 
   private CachedPlan computePlan(SimState seen, SimState probed, MemberBitSet silent) {
-    var ensemble = desiredEnsemble(seen);
+    var requested = desiredEnsemble(seen.spec(), seen.spec().request());
     var state =
         new SimStateCollector(seen, probed, silent, this::quorumView)
-            .collect(ensemble, render(ensemble, ANY_TOPOLOGY), revisions());
+            .collect(requested, render(requested, ANY_TOPOLOGY), revisions(seen));
+    var annotated = seen.spec().request().map(request -> annotation(request, state.now()));
+    var requests = seen.lineage().requests().update(annotated.stream().toList(), state);
+    boolean isInEffect =
+        annotated
+            .flatMap(requests::find)
+            .filter(request -> RequestHistory.isInEffect(request, state))
+            .isPresent();
+    var ensemble = desiredEnsemble(seen.spec(), seen.spec().request().filter(_ -> isInEffect));
     Plan plan = planner.plan(ensemble, simUser.state(state));
     simUser.observe(plan);
     List<Action> actions = new ArrayList<>(plan.actions());
@@ -255,7 +285,18 @@ final class SimOperator {
             plan.pendingSteps(),
             plan.requeueDelay(),
             plan.rejectionPolicy());
-    return new CachedPlan(seen, probed, silent, changed, state.quorum());
+    return new CachedPlan(
+        seen, probed, silent, changed, state.quorum(), requests.afterPlanning(plan, state));
+  }
+
+  private static Request annotation(NewHistoryRequest request, Instant now) {
+    return request.backup().isPresent()
+        ? new Request(
+            Request.Kind.RESTORE,
+            request.marker().substring(NewHistoryRequest.restoreMarker("").length()),
+            Request.State.WAITING,
+            now)
+        : new Request(Request.Kind.RECOVERY, request.marker(), Request.State.WAITING, now);
   }
 
   private static Action lowestFirst(Action action, SimState seen) {
@@ -296,6 +337,11 @@ final class SimOperator {
         view.leader(), view.config(), view.synced(), joinable, view.observing(), view.external());
   }
 
+  /** Returns the reasons of all stages and blockers that the planner has reached. */
+  Set<Reason> reasons() {
+    return reasons;
+  }
+
   Set<Safeguard> disabled() {
     return disabled;
   }
@@ -322,7 +368,8 @@ final class SimOperator {
     var result = reconcile(simState);
     return result.writes() == 0
         && result.simState().equals(simState)
-        && result.plan().stage().reason() == Reason.ENSEMBLE_READY
+        && Set.of(Reason.ENSEMBLE_READY, Reason.RECOVERY_REFUSED)
+            .contains(result.plan().stage().reason())
         && simState.inMode(Mode.DOWN).and(simState.committed().voters()).isEmpty();
   }
 }

@@ -1,15 +1,19 @@
 package dev.quorate.simulation;
 
-import dev.quorate.model.TlsStage;
+import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.simulation.Member.Mode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The complete state of the simulation. It is immutable, so that states can be compared and
@@ -39,16 +43,24 @@ record SimState(
     int history,
     Term term,
     int password,
-    Optional<ReconfigRequest> lateRequest) {
+    Optional<ReconfigRequest> lateRequest,
+    SimObserver observer,
+    Lineage lineage,
+    SimClock clock) {
 
   /**
    * The membership ConfigMap, with voters and non-voters.
    *
    * @param formed whether it records that a quorum has ever served
+   * @param history the marker of the history that volumes must belong to; empty text for any
    * @param version the object's version; a write based on a different version is rejected
    */
   record MembershipRecord(
-      MemberBitSet voters, MemberBitSet observers, boolean formed, int version) {
+      MemberBitSet voters, MemberBitSet observers, boolean formed, int version, String history) {
+    MembershipRecord(MemberBitSet voters, MemberBitSet observers, boolean formed, int version) {
+      this(voters, observers, formed, version, "");
+    }
+
     MemberBitSet all() {
       return voters.or(observers);
     }
@@ -57,7 +69,8 @@ record SimState(
     boolean hasSameContent(MembershipRecord other) {
       return voters.equals(other.voters)
           && observers.equals(other.observers)
-          && formed == other.formed;
+          && formed == other.formed
+          && history.equals(other.history);
     }
   }
 
@@ -66,35 +79,38 @@ record SimState(
    *
    * @param template the template for new pods
    * @param bootstrap whether new pods are created for the bootstrap of the ensemble
+   * @param restores whether new pods restore a backup
    */
-  record SimStatefulSet(int replicas, int template, boolean bootstrap, int version) {}
+  record SimStatefulSet(
+      int replicas, int template, boolean bootstrap, boolean restores, int version) {}
 
   record Term(int epoch, int from) {}
-
-  /** Returns the TLS stage of pods with the given template. */
-  static TlsStage tls(int template) {
-    return STAGES.get(Math.max(0, template - FOLLOWERS_ONLY));
-  }
-
-  /** A template with a setting with which servers can follow but not lead. */
-  static final int FOLLOWERS_ONLY = 2;
-
-  /**
-   * The template with TLS fully enabled. The templates of the intermediate stages have the
-   * preceding numbers.
-   */
-  static final int ENCRYPTED = 5;
-
-  private static final List<TlsStage> STAGES = List.of(TlsStage.values());
 
   /**
    * The spec of the resource.
    *
    * @param replicas the number of voters; 0 if the resource is deleted
-   * @param template the desired template: 0, 1, {@code FOLLOWERS_ONLY} or {@code ENCRYPTED}
+   * @param template the desired {@link SimTemplate}
    * @param generation the number of edits
+   * @param request the restore or recovery that an annotation requests
    */
-  record Spec(int replicas, int template, int generation) {}
+  record Spec(
+      int replicas,
+      int template,
+      int generation,
+      Set<Option> options,
+      Optional<NewHistoryRequest> request) {
+    static Spec of(int replicas) {
+      return new Spec(replicas, 0, 1, Set.of(), Optional.empty());
+    }
+  }
+
+  /** The parts of a spec that are either set or not. */
+  enum Option {
+    EPHEMERAL,
+    STOPPED,
+    OBSERVER
+  }
 
   /**
    * A request to add or remove a member.
@@ -103,14 +119,19 @@ record SimState(
    */
   record ReconfigRequest(int member, boolean joins, long from) {
     MemberBitSet applyTo(MemberBitSet voters) {
-      return joins ? voters.with(member) : voters.without(member);
+      return (joins ? voters.with(member) : voters.without(member)).without(SimObserver.BIT);
+    }
+
+    VoterConfig applyTo(VoterConfig config, int epoch, int transactionIndex) {
+      return VoterConfig.at(epoch, transactionIndex, applyTo(config.voters()))
+          .withObserver(member == SimObserver.BIT ? joins : config.hasObserver());
     }
   }
 
   /** Returns a newly created resource, whose members have neither pods nor volumes. */
   static SimState newlyCreated(int voters, int maxMembers) {
     return new SimState(
-        new Spec(voters, 0, 1),
+        Spec.of(voters),
         Collections.nCopies(maxMembers, Member.ABSENT),
         Optional.empty(),
         Optional.empty(),
@@ -120,7 +141,10 @@ record SimState(
         0,
         new Term(0, 0),
         -1,
-        Optional.empty());
+        Optional.empty(),
+        SimObserver.NONE,
+        Lineage.ORIGINAL,
+        SimClock.STILL);
   }
 
   /**
@@ -130,7 +154,7 @@ record SimState(
     var voterConfig = VoterConfig.at(1, 1, MemberBitSet.first(voters));
     List<Member> members = new ArrayList<>();
     for (int i = 0; i < maxMembers; i++) {
-      var disk = new Disk(true, 1, 1, Optional.empty(), voterConfig, false, false);
+      var disk = Disk.synced(1, voterConfig);
       var pvc =
           new Member.Pvc(
               0, voterConfig.version(), voterConfig.voters(), VoterConfig.NONE.version(), false);
@@ -139,17 +163,20 @@ record SimState(
           i < voters ? new Member(1, Optional.of(pvc), disk, Optional.of(pod)) : Member.ABSENT);
     }
     return new SimState(
-        new Spec(voters, 0, 1),
+        Spec.of(voters),
         List.copyOf(members),
         Optional.of(new MembershipRecord(voterConfig.voters(), MemberBitSet.NONE, true, 0)),
-        Optional.of(new SimStatefulSet(voters, 0, false, 0)),
+        Optional.of(new SimStatefulSet(voters, 0, false, false, 0)),
         true,
         true,
         voterConfig,
         1,
         new Term(1, 0),
         0,
-        Optional.empty());
+        Optional.empty(),
+        SimObserver.NONE,
+        Lineage.ORIGINAL,
+        SimClock.STILL);
   }
 
   Member member(int ordinal) {
@@ -202,18 +229,7 @@ record SimState(
   }
 
   private SimState withMembers(List<Member> changed) {
-    return new SimState(
-        spec,
-        List.copyOf(changed),
-        membership,
-        statefulSet,
-        formedInStatus,
-        clientsAdmitted,
-        committed,
-        history,
-        term,
-        password,
-        lateRequest);
+    return copy(next -> next.members = List.copyOf(changed));
   }
 
   Optional<Integer> replicas() {
@@ -232,140 +248,73 @@ record SimState(
 
   /** Creates or replaces the superuser password. */
   SimState withOtherPassword() {
-    return new SimState(
-        spec,
-        members,
-        membership,
-        statefulSet,
-        formedInStatus,
-        clientsAdmitted,
-        committed,
-        history,
-        term,
-        password + 1,
-        lateRequest);
+    return copy(next -> next.password++);
   }
 
   int desiredVoters() {
     return spec.replicas();
   }
 
-  SimState withDesiredVoters(int voters) {
-    return with(new Spec(voters, spec.template(), spec.generation() + 1));
+  boolean has(Option option) {
+    return spec.options().contains(option);
   }
 
-  /** Switches the spec between templates 0 and 1. */
+  SimState withDesiredVoters(int voters) {
+    return edit(voters, spec.template(), spec.options(), spec.request());
+  }
+
+  /** Switches the spec between the settings 0 and 1. */
   SimState withOtherTemplate() {
-    return with(new Spec(spec.replicas(), 1 - spec.template(), spec.generation() + 1));
+    return withTemplate(spec.template() ^ 1);
   }
 
   SimState withTemplate(int template) {
-    return with(new Spec(spec.replicas(), template, spec.generation() + 1));
+    return edit(spec.replicas(), template, spec.options(), spec.request());
   }
 
-  private SimState with(Spec edited) {
-    return new SimState(
-        edited,
-        members,
-        membership,
-        statefulSet,
-        formedInStatus,
-        clientsAdmitted,
-        committed,
-        history,
-        term,
-        password,
-        lateRequest);
+  SimState with(Option option, boolean isSet) {
+    var options =
+        Stream.of(Option.values())
+            .filter(each -> each == option ? isSet : has(each))
+            .collect(Collectors.toSet());
+    return edit(spec.replicas(), spec.template(), options, spec.request());
+  }
+
+  SimState withRequest(Optional<NewHistoryRequest> request) {
+    return edit(spec.replicas(), spec.template(), spec.options(), request);
+  }
+
+  private SimState edit(
+      int replicas, int template, Set<Option> options, Optional<NewHistoryRequest> request) {
+    return copy(
+        next -> next.spec = new Spec(replicas, template, spec.generation() + 1, options, request));
   }
 
   SimState withMembership(Optional<MembershipRecord> list) {
-    return new SimState(
-        spec,
-        members,
-        list,
-        statefulSet,
-        formedInStatus,
-        clientsAdmitted,
-        committed,
-        history,
-        term,
-        password,
-        lateRequest);
+    return copy(next -> next.membership = list);
   }
 
   SimState withStatefulSet(Optional<SimStatefulSet> newSet) {
-    return new SimState(
-        spec,
-        members,
-        membership,
-        newSet,
-        formedInStatus,
-        clientsAdmitted,
-        committed,
-        history,
-        term,
-        password,
-        lateRequest);
+    return copy(next -> next.statefulSet = newSet);
   }
 
   SimState withClientsAdmitted(boolean admitted) {
-    return new SimState(
-        spec,
-        members,
-        membership,
-        statefulSet,
-        formedInStatus,
-        admitted,
-        committed,
-        history,
-        term,
-        password,
-        lateRequest);
+    return copy(next -> next.clientsAdmitted = admitted);
   }
 
   SimState withFormedInStatus(boolean formed) {
-    return new SimState(
-        spec,
-        members,
-        membership,
-        statefulSet,
-        formed,
-        clientsAdmitted,
-        committed,
-        history,
-        term,
-        password,
-        lateRequest);
+    return copy(next -> next.formedInStatus = formed);
   }
 
   SimState withCommitted(VoterConfig voterConfig, int transactions) {
-    return new SimState(
-        spec,
-        members,
-        membership,
-        statefulSet,
-        formedInStatus,
-        clientsAdmitted,
-        voterConfig,
-        transactions,
-        term,
-        password,
-        lateRequest);
+    return copy(next -> {
+      next.committed = voterConfig;
+      next.history = transactions;
+    });
   }
 
   SimState withTerm(Term newTerm) {
-    return new SimState(
-        spec,
-        members,
-        membership,
-        statefulSet,
-        formedInStatus,
-        clientsAdmitted,
-        committed,
-        history,
-        newTerm,
-        password,
-        lateRequest);
+    return copy(next -> next.term = newTerm);
   }
 
   /**
@@ -373,32 +322,102 @@ record SimState(
    * would show.
    */
   SimState withStaleObjects(SimState then, boolean list, boolean pods, boolean ofMembers) {
-    return new SimState(
-        spec,
-        ofMembers ? then.members : members,
-        list ? then.membership : membership,
-        pods ? then.statefulSet : statefulSet,
-        formedInStatus,
-        clientsAdmitted,
-        committed,
-        history,
-        term,
-        password,
-        lateRequest);
+    return copy(next -> {
+      next.members = ofMembers ? then.members : members;
+      next.clock =
+          ofMembers
+              ? new SimClock(clock.isRunning(), clock.now(), clock.skew(), then.clock.pods())
+              : clock;
+      next.membership = list ? then.membership : membership;
+      next.statefulSet = pods ? then.statefulSet : statefulSet;
+    });
   }
 
   SimState withLateRequest(Optional<ReconfigRequest> reconfigRequest) {
+    return copy(next -> next.lateRequest = reconfigRequest);
+  }
+
+  SimState withObserver(SimObserver newObserver) {
+    return copy(next -> next.observer = newObserver);
+  }
+
+  SimState withLineage(Lineage newLineage) {
+    return copy(next -> next.lineage = newLineage);
+  }
+
+  SimState withClock(SimClock newClock) {
+    return copy(next -> next.clock = newClock);
+  }
+
+  /** Records the times of the pods, and the end of an outage that the user had asked for. */
+  SimState afterTransition() {
+    if (!clock.isRunning()) {
+      return this;
+    }
+    boolean isOver =
+        !has(Option.STOPPED)
+            && spec.request().stream()
+                .allMatch(request -> request.marker().equals(lineage.marker()))
+            && leader().isPresent()
+            && replicas().filter(pods -> pods >= committed.voters().requiredReplicas()).isPresent()
+            && membership.filter(list -> committed.voters().isSubsetOf(list.all())).isPresent()
+            && PodLifecycle.terminating(this).isEmpty();
+    return withClock(clock.observe(this))
+        .withLineage(isOver ? lineage.withOutageWanted(false) : lineage);
+  }
+
+  private SimState copy(Consumer<Draft> change) {
+    var next = new Draft(this);
+    change.accept(next);
     return new SimState(
-        spec,
-        members,
-        membership,
-        statefulSet,
-        formedInStatus,
-        clientsAdmitted,
-        committed,
-        history,
-        term,
-        password,
-        reconfigRequest);
+        next.spec,
+        next.members,
+        next.membership,
+        next.statefulSet,
+        next.formedInStatus,
+        next.clientsAdmitted,
+        next.committed,
+        next.history,
+        next.term,
+        next.password,
+        next.lateRequest,
+        next.observer,
+        next.lineage,
+        next.clock);
+  }
+
+  /** A state while it is being changed. */
+  private static final class Draft {
+    private Spec spec;
+    private List<Member> members;
+    private Optional<MembershipRecord> membership;
+    private Optional<SimStatefulSet> statefulSet;
+    private boolean formedInStatus;
+    private boolean clientsAdmitted;
+    private VoterConfig committed;
+    private int history;
+    private Term term;
+    private int password;
+    private Optional<ReconfigRequest> lateRequest;
+    private SimObserver observer;
+    private Lineage lineage;
+    private SimClock clock;
+
+    Draft(SimState state) {
+      spec = state.spec;
+      members = state.members;
+      membership = state.membership;
+      statefulSet = state.statefulSet;
+      formedInStatus = state.formedInStatus;
+      clientsAdmitted = state.clientsAdmitted;
+      committed = state.committed;
+      history = state.history;
+      term = state.term;
+      password = state.password;
+      lateRequest = state.lateRequest;
+      observer = state.observer;
+      lineage = state.lineage;
+      clock = state.clock;
+    }
   }
 }

@@ -2,6 +2,7 @@ package dev.quorate.simulation;
 
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.state.DataPvcFacts;
+import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.ObservedState;
@@ -16,22 +17,23 @@ import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.SuperuserFacts;
 import dev.quorate.ensemble.state.TlsFacts;
-import dev.quorate.model.AuthStage;
+import dev.quorate.ensemble.state.health.MemberExitCode;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.Revisions;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
-import dev.quorate.model.TlsStage;
 import dev.quorate.simulation.Member.Mode;
 import dev.quorate.simulation.SimState.MembershipRecord;
-import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.RestoreTrials;
 import dev.quorate.testing.StatefulSetsBuilder;
 import dev.quorate.testing.TlsFactsBuilder;
 import dev.quorate.testing.TlsSecrets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +43,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -62,10 +65,9 @@ record SimStateCollector(
       new StatefulSetFacts.ObjectVersion("set", "1", false);
   private static final int EPOCH_BITS = 32;
 
-  /** The pod template for each TLS stage, reduced to what the planner reads. */
-  private static final Map<TlsStage, ObservedPodTemplate> TEMPLATES =
-      Stream.of(TlsStage.values())
-          .collect(Collectors.toMap(stage -> stage, StatefulSetsBuilder::templateWithTlsStage));
+  /** Each pod template, reduced to what the planner reads. */
+  private static final List<ObservedPodTemplate> TEMPLATES =
+      IntStream.range(0, SimTemplate.COUNT).mapToObj(SimStateCollector::observedTemplate).toList();
 
   /** Cached, because the server lines are the same in every state. */
   private static final Map<Role, Map<MemberBitSet, List<ServerLine>>> LINES =
@@ -77,8 +79,45 @@ record SimStateCollector(
    * @param desired the desired resources for any topology
    * @param revisions the revision of each template
    */
-  ObservedState collect(Ensemble ensemble, DesiredResources desired, List<String> revisions) {
+  ObservedState collect(
+      Ensemble ensemble, DesiredResources desired, IntFunction<Revisions> revisions) {
     var resourceNames = ensemble.names();
+    var members = members(resourceNames, revisions);
+    Map<Role, StatefulSetFacts> statefulSets = new EnumMap<>(Role.class);
+    objects.statefulSet().ifPresent(set -> statefulSets.put(Role.VOTER, facts(set, desired)));
+    objects
+        .observer()
+        .statefulSet()
+        .ifPresent(set -> statefulSets.put(Role.OBSERVER, facts(set, desired)));
+    List<LiveObject> liveObjects = new ArrayList<>(hasCertificates() ? TlsSecrets.ALL : List.of());
+    ensemble
+        .newHistory()
+        .filter(request ->
+            request.backup().isPresent() && !request.marker().equals(objects.lineage().marker()))
+        .ifPresent(_ -> liveObjects.add(RestoreTrials.passed(ensemble)));
+    return new ObservedState(
+        servers.clock().instant(),
+        liveObjects,
+        objects.formedInStatus(),
+        List.of(),
+        Probed.known(
+            objects
+                .membership()
+                .map(l ->
+                    new RecordedMembership(
+                        lines(resourceNames, l),
+                        l.formed(),
+                        Optional.of(l.history()).filter(h -> !h.isEmpty()),
+                        true))),
+        statefulSets,
+        superuser(),
+        hasCertificates() ? TlsFactsBuilder.of(ensemble).build() : TlsFacts.NONE,
+        members,
+        view.apply(members.values(), servers));
+  }
+
+  private SortedMap<MemberId, ObservedMember> members(
+      ResourceNames resourceNames, IntFunction<Revisions> revisions) {
     SortedMap<MemberId, ObservedMember> members = new TreeMap<>();
     for (int i = 0; i < objects.members().size(); i++) {
       var seen = objects.member(i);
@@ -87,42 +126,86 @@ record SimStateCollector(
         members.put(member.id(), member);
       }
     }
-    return new ObservedState(
-        ObservedStates.NOW,
-        hasCertificates() ? TlsSecrets.ALL : List.of(),
-        objects.formedInStatus(),
+    if (objects.observer().replicas() > 0
+        || objects.observer().pod().isPresent()
+        || isRecorded(SimObserver.BIT)) {
+      members.put(SimObserver.ID, observer(resourceNames, revisions));
+    }
+    return members;
+  }
+
+  private static ObservedPodTemplate observedTemplate(int template) {
+    var observed = StatefulSetsBuilder.templateWithTlsStage(SimTemplate.tls(template));
+    observed
+        .pod()
+        .getMetadata()
+        .getAnnotations()
+        .putAll(SimTemplate.auth(template).toAnnotations());
+    return observed;
+  }
+
+  private static StatefulSetFacts facts(SimState.SimStatefulSet set, DesiredResources desired) {
+    return new StatefulSetFacts(
+        SET,
+        set.replicas(),
+        desired.voters().getSpec().getVolumeClaimTemplates(),
         List.of(),
-        Probed.known(
-            objects
-                .membership()
-                .map(l ->
-                    new RecordedMembership(
-                        lines(resourceNames, l), l.formed(), Optional.empty(), true))),
-        objects
-            .statefulSet()
-            .map(set ->
-                new StatefulSetFacts(
-                    SET,
-                    set.replicas(),
-                    desired.voters().getSpec().getVolumeClaimTemplates(),
-                    List.of(),
-                    Optional.of(TEMPLATES.get(SimState.tls(set.template()))),
-                    List.of()))
-            .map(set -> Map.of(Role.VOTER, set))
-            .orElseGet(Map::of),
-        superuser(),
-        hasCertificates() ? TlsFactsBuilder.of(ensemble).build() : TlsFacts.NONE,
-        members,
-        view.apply(members.values(), servers));
+        Optional.of(TEMPLATES.get(set.template())),
+        List.of());
   }
 
   private boolean hasCertificates() {
-    return objects.spec().template() == SimState.ENCRYPTED
-        || objects.statefulSet().filter(set -> SimState.tls(set.template()).servesTls()).isPresent()
-        || !objects
-            .membersWhere(
-                m -> m.pod().filter(p -> SimState.tls(p.template()).servesTls()).isPresent())
-            .isEmpty();
+    return Stream.of(
+            Stream.of(objects.spec().template()),
+            Stream.of(objects.statefulSet(), objects.observer().statefulSet())
+                .flatMap(Optional::stream)
+                .map(SimState.SimStatefulSet::template),
+            Stream.concat(
+                    objects.members().stream().map(Member::pod),
+                    Stream.of(objects.observer().pod()))
+                .flatMap(Optional::stream)
+                .map(Member.Pod::template))
+        .flatMap(templates -> templates)
+        .anyMatch(template -> SimTemplate.tls(template).servesTls());
+  }
+
+  private ObservedMember observer(ResourceNames resourceNames, IntFunction<Revisions> revisions) {
+    var seen = objects.observer().pod();
+    var mode = SimObserver.isServing(objects) ? Mode.FOLLOWING : Mode.LOOKING;
+    Probed<ServerFacts> server = Probed.unknown("connection refused");
+    if (seen.isPresent()
+        && seen.equals(servers.observer().pod())
+        && seen.get().mode() != Mode.DOWN) {
+      server =
+          SimObserver.isServing(servers)
+              ? observing(resourceNames)
+              : Probed.known(new ServerFacts.NotServing());
+    }
+    return new ObservedMember(
+        SimObserver.ID,
+        seen.map(p ->
+            pod(
+                resourceNames,
+                revisions,
+                SimObserver.ID,
+                p.mode() == Mode.FOLLOWING ? p.withMode(mode) : p)),
+        Optional.empty(),
+        server);
+  }
+
+  /** Until it is in the configuration, the observer follows without a vote. */
+  private Probed<ServerFacts> observing(ResourceNames resourceNames) {
+    var leader = servers.member(servers.leader().orElseThrow());
+    boolean isConfigured = leader.disk().config().hasObserver();
+    return serving(
+        resourceNames,
+        leader,
+        isConfigured ? ServerFacts.Mode.OBSERVER : ServerFacts.Mode.FOLLOWER,
+        new ServerFacts.Sync(
+            (isConfigured ? "observing" : "following") + " - broadcast",
+            OptionalLong.empty(),
+            OptionalLong.empty(),
+            OptionalLong.empty()));
   }
 
   /** Reports the members that started with an earlier password, if they respond. */
@@ -155,7 +238,8 @@ record SimStateCollector(
             ids, m -> m.ids().stream().map(id -> resourceNames.serverLine(id, role)).toList());
   }
 
-  private ObservedMember member(ResourceNames resourceNames, List<String> revisions, int ordinal) {
+  private ObservedMember member(
+      ResourceNames resourceNames, IntFunction<Revisions> revisions, int ordinal) {
     var seen = objects.member(ordinal);
     var now = servers.member(ordinal);
     MemberId id = MemberId.of(Role.VOTER, ordinal);
@@ -164,10 +248,8 @@ record SimStateCollector(
             && seen.pod().map(Member.Pod::uid).equals(now.pod().map(Member.Pod::uid));
     return new ObservedMember(
         id,
-        seen.pod()
-            .map(p ->
-                pod(resourceNames, revisions.get(p.template()), id, p, isElectingTooLong(ordinal))),
-        seen.pvc().map(c -> pvc(resourceNames, id, c)),
+        seen.pod().map(p -> pod(resourceNames, revisions, id, p)),
+        seen.pvc().map(c -> pvc(resourceNames, id, c, seen)),
         samePod ? server(resourceNames, ordinal) : Probed.unknown("nobody has its address"));
   }
 
@@ -179,18 +261,20 @@ record SimStateCollector(
         && ZabModel.possibleWinners(servers, ZabModel.reachableGroup(servers, ordinal)).isEmpty();
   }
 
-  private static PodFacts pod(
-      ResourceNames resourceNames,
-      String revision,
-      MemberId id,
-      Member.Pod pod,
-      boolean isElectingTooLong) {
+  private PodFacts pod(
+      ResourceNames resourceNames, IntFunction<Revisions> revisions, MemberId id, Member.Pod pod) {
+    int ordinal = MemberBitSet.bitOf(id);
+    boolean isVoter = id.role() == Role.VOTER;
     boolean runs = pod.mode() != Mode.DOWN;
+    String revision = revisions.apply(pod.template()).forMember(id).orElseThrow();
+    var clock = objects.clock();
+    var lastExit =
+        isVoter && clock.isRunning() ? lastExit(ordinal) : Optional.<PodFacts.Exit>empty();
     return new PodFacts(
         resourceNames.pod(id),
         Integer.toString(pod.uid()),
         "1",
-        ObservedStates.NOW,
+        isVoter ? clock.createdAt(ordinal) : clock.instant(),
         Optional.empty(),
         runs ? Phase.RUNNING : pod.terminating() ? Phase.SUCCEEDED : Phase.PENDING,
         pod.mode().serves(),
@@ -206,29 +290,58 @@ record SimStateCollector(
             ? new ContainerState.Running(true)
             : new ContainerState.Waiting("ContainerCreating", ""),
         Optional.empty(),
-        0,
-        Optional.empty(),
-        runs,
-        isElectingTooLong ? Optional.of(ObservedStates.NOW.minusSeconds(600)) : Optional.empty(),
-        Optional.empty(),
+        lastExit.isPresent() ? 1 : 0,
+        lastExit,
+        runs && hasServed(id),
+        Optional.of(clock.instant().minusSeconds(600)).filter(_ -> isElectingTooLong(ordinal)),
+        clock.readySince(ordinal),
         new PodFacts.Bootstrap(pod.bootstrap().reported(), pod.bootstrap().allowed()),
-        PodFacts.UserRequests.NONE,
+        new PodFacts.UserRequests(pod.marks().contains(Member.Mark.TO_REPLACE), false),
         false,
         false,
-        SimState.tls(pod.template()),
+        SimTemplate.tls(pod.template()),
         false,
         true,
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        AuthStage.NONE);
+        SimTemplate.auth(pod.template()));
+  }
+
+  private boolean hasServed(MemberId id) {
+    return id.role() == Role.VOTER
+        ? !objects.clock().isRunning() || objects.member(id.ordinal()).disk().hasServed()
+        : objects.observer().hasData();
+  }
+
+  /** The start script exits once to report a lost volume, and always if there is nobody to join. */
+  private Optional<PodFacts.Exit> lastExit(int ordinal) {
+    var member = objects.member(ordinal);
+    var listed = objects.membership().map(MembershipRecord::voters).orElse(MemberBitSet.NONE);
+    boolean hasBootstrapped = member.pod().orElseThrow().bootstrap().allowed().orElse(false);
+    if (member.disk().hasDatabase()) {
+      return Optional.of(new PodFacts.Exit(137, "Error", ""))
+          .filter(_ -> member.mode() == Mode.DOWN && objects.has(SimState.Option.EPHEMERAL));
+    }
+    if (member.mode() == Mode.DOWN) {
+      boolean waitsForAnswer =
+          member.pod().orElseThrow().bootstrap().enabled()
+              && (hasBootstrapped || member.pod().orElseThrow().bootstrap().allowed().isEmpty());
+      return Optional.of(
+              new PodFacts.Exit(
+                  MemberExitCode.NOBODY_TO_JOIN.code(), "Error", "the volume is empty"))
+          .filter(_ -> listed.equals(MemberBitSet.only(ordinal)) && !waitsForAnswer);
+    }
+    return Optional.of(new PodFacts.Exit(MemberExitCode.DISK_WIPED.code(), "Error", ""))
+        .filter(_ -> listed.contains(ordinal) && !hasBootstrapped);
   }
 
   static String address(MemberId id) {
     return "127.0.1." + id.value();
   }
 
-  private static DataPvcFacts pvc(ResourceNames resourceNames, MemberId id, Member.Pvc pvc) {
+  private static DataPvcFacts pvc(
+      ResourceNames resourceNames, MemberId id, Member.Pvc pvc, Member member) {
     return new DataPvcFacts(
         resourceNames.pvc("data", id),
         id,
@@ -238,7 +351,10 @@ record SimStateCollector(
         hex(pvc.left()),
         pvc.terminating(),
         Optional.empty(),
-        Optional.empty());
+        member
+            .pod()
+            .filter(_ -> member.has(Member.Mark.TO_REPLACE))
+            .map(pod -> Integer.toString(pod.uid())));
   }
 
   private static Optional<String> hex(long version) {
@@ -266,7 +382,13 @@ record SimStateCollector(
       case LEADING -> {
         MemberBitSet followers = servers.inMode(Mode.FOLLOWING);
         MemberBitSet withoutVote = followers.minus(member.disk().config().voters());
-        yield leading(resourceNames, member, followers.count(), withoutVote.count());
+        int joiningObservers =
+            SimObserver.isServing(servers) && !member.disk().config().hasObserver() ? 1 : 0;
+        yield leading(
+            resourceNames,
+            member,
+            followers.count() + joiningObservers,
+            withoutVote.count() + joiningObservers);
       }
       // A deposed leader has not noticed that it has lost its followers.
       case DEPOSED ->
@@ -309,7 +431,10 @@ record SimStateCollector(
   }
 
   static QuorumConfig config(ResourceNames resourceNames, VoterConfig voterConfig) {
+    var observers =
+        voterConfig.hasObserver() ? MemberBitSet.only(SimObserver.BIT) : MemberBitSet.NONE;
     return new QuorumConfig(
-        voterConfig.version(), lines(resourceNames, voterConfig.voters(), Role.VOTER));
+        voterConfig.version(),
+        lines(resourceNames, new MembershipRecord(voterConfig.voters(), observers, true, 0)));
   }
 }

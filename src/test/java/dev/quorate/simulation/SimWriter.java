@@ -3,11 +3,13 @@ package dev.quorate.simulation;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.RemainingVoters;
 import dev.quorate.ensemble.plan.WriteResult;
+import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Revisions;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import dev.quorate.simulation.ReconcileFault.Kind;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -32,7 +35,7 @@ final class SimWriter implements UnmodelledWrites {
   private static final Map<String, MembershipRecord> PARSED_MEMBERSHIPS = new ConcurrentHashMap<>();
   private final SimState seen;
   private final SimState.Term term;
-  private final List<String> revisions;
+  private final IntFunction<Revisions> revisions;
   private final QuorumView quorum;
   private final ReconcileFault reconcileFault;
   private final Set<Safeguard> disabled;
@@ -51,7 +54,7 @@ final class SimWriter implements UnmodelledWrites {
    * @param quorum the quorum as the members reported it
    */
   record Observation(
-      SimState seen, SimState.Term term, List<String> revisions, QuorumView quorum) {}
+      SimState seen, SimState.Term term, IntFunction<Revisions> revisions, QuorumView quorum) {}
 
   /**
    * Creates a writer.
@@ -119,7 +122,9 @@ final class SimWriter implements UnmodelledWrites {
           writeMembership(
               PARSED_MEMBERSHIPS.computeIfAbsent(
                   map.getData().get("servers"), WrittenObjectParser::parseMembership),
-              "true".equals(map.getData().get("formed")));
+              "true".equals(map.getData().get("formed")),
+              map.getData().getOrDefault("history", ""));
+      case StatefulSet set when isOfObservers(set) -> scaleObservers(set);
       case StatefulSet set -> {
         replicas = Optional.of(set.getSpec().getReplicas());
         yield scale(set);
@@ -136,8 +141,8 @@ final class SimWriter implements UnmodelledWrites {
         : applyWrite(nextFault(), w -> w.withClientsAdmitted(clients));
   }
 
-  private WriteResult writeMembership(MembershipRecord servers, boolean formed) {
-    var desired = new MembershipRecord(servers.voters(), servers.observers(), formed, 0);
+  private WriteResult writeMembership(MembershipRecord servers, boolean formed, String history) {
+    var desired = new MembershipRecord(servers.voters(), servers.observers(), formed, 0, history);
     writtenMembership = Optional.of(desired);
     if (seen.membership().filter(desired::hasSameContent).isPresent()) {
       return WriteResult.unchanged();
@@ -152,17 +157,17 @@ final class SimWriter implements UnmodelledWrites {
                 w.withMembership(
                     Optional.of(
                         new MembershipRecord(
-                            desired.voters(), desired.observers(), formed, version))));
+                            desired.voters(), desired.observers(), formed, version, history))));
   }
 
   private WriteResult scale(StatefulSet set) {
     int pods = set.getSpec().getReplicas();
-    int template =
-        revisions.indexOf(
-            set.getSpec().getTemplate().getMetadata().getAnnotations().get(Labels.REVISION));
+    int template = templateOf(set);
+    boolean restores = WrittenObjectParser.isForRestore(set);
     boolean bootstrap = WrittenObjectParser.isForBootstrap(set);
     var same =
-        seen.statefulSet().map(s -> new SimStatefulSet(pods, template, bootstrap, s.version()));
+        seen.statefulSet()
+            .map(s -> new SimStatefulSet(pods, template, bootstrap, restores, s.version()));
     if (seen.statefulSet().isPresent() && seen.statefulSet().equals(same)) {
       return WriteResult.unchanged();
     }
@@ -174,7 +179,59 @@ final class SimWriter implements UnmodelledWrites {
             kind,
             w ->
                 w.withStatefulSet(
-                    Optional.of(new SimStatefulSet(pods, template, bootstrap, version))));
+                    Optional.of(new SimStatefulSet(pods, template, bootstrap, restores, version))));
+  }
+
+  private int templateOf(StatefulSet set) {
+    var revision = set.getSpec().getTemplate().getMetadata().getAnnotations().get(Labels.REVISION);
+    var role = isOfObservers(set) ? Role.OBSERVER : Role.VOTER;
+    var observed = new ObservedPodTemplate(set.getSpec().getTemplate(), Map.of());
+    return IntStream.rangeClosed(0, SimTemplate.FOLLOWERS_ONLY)
+        .map(settings -> SimTemplate.of(settings, observed.tlsStage(), observed.authStage().sasl()))
+        .filter(
+            i -> revisions.apply(i).forMember(MemberId.of(role, 0)).equals(Optional.of(revision)))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("the revision is not that of any SimTemplate"));
+  }
+
+  private static boolean isOfObservers(StatefulSet set) {
+    return set.getMetadata().getName().equals(SimOperator.NAMES.observersStatefulSet());
+  }
+
+  private WriteResult scaleObservers(StatefulSet set) {
+    var known = seen.observer().statefulSet();
+    var desired = new SimStatefulSet(set.getSpec().getReplicas(), templateOf(set), false, false, 0);
+    if (known.equals(Optional.of(desired))) {
+      return WriteResult.unchanged();
+    }
+    Kind kind = nextFault();
+    return isOutdated(known, simState.observer().statefulSet())
+        ? failed(Reason.SITUATION_CHANGED)
+        : applyWrite(kind, w -> w.withObserver(w.observer().withStatefulSet(desired)));
+  }
+
+  private WriteResult removeObserver(Kind kind) {
+    return seen.observer().equals(simState.observer())
+        ? applyWrite(kind, w -> w.withObserver(w.observer().withoutPod()))
+        : failed(Reason.SITUATION_CHANGED);
+  }
+
+  @Override
+  public WriteResult retryStart(Action.RetryStart action) {
+    return WriteResult.unchanged();
+  }
+
+  @Override
+  public WriteResult replaceVolumes(Action.ReplaceVolumes action) {
+    int ordinal = Integer.parseInt(action.pod().substring(action.pod().lastIndexOf('-') + 1));
+    Kind kind = nextFault();
+    return podExists(ordinal, action.uid())
+        ? applyWrite(
+            kind,
+            w ->
+                PodLifecycle.removePod(
+                    w.change(ordinal, m -> m.with(Optional.<Member.Pvc>empty())), ordinal))
+        : failed(Reason.SITUATION_CHANGED);
   }
 
   private boolean isOutdated(Optional<?> then, Optional<?> now) {
@@ -183,7 +240,7 @@ final class SimWriter implements UnmodelledWrites {
 
   @Override
   public WriteResult scaleStatefulSet(Action action, StatefulSet set) {
-    return scale(set);
+    return isOfObservers(set) ? scaleObservers(set) : scale(set);
   }
 
   @Override
@@ -240,6 +297,9 @@ final class SimWriter implements UnmodelledWrites {
   public WriteResult deletePod(Action.DeletePod action) {
     int ordinal = action.member().ordinal();
     Kind kind = nextFault();
+    if (action.member().equals(SimObserver.ID)) {
+      return removeObserver(kind);
+    }
     return podExists(ordinal, action.uid()) && isPodUnchanged(ordinal)
         ? applyWrite(kind, w -> PodLifecycle.removePod(w, ordinal))
         : failed(Reason.SITUATION_CHANGED);
@@ -267,7 +327,11 @@ final class SimWriter implements UnmodelledWrites {
     boolean samePods =
         IntStream.range(0, simState.members().size())
             .allMatch(i -> identity(seen.member(i)).equals(identity(simState.member(i))));
-    if (!samePods) {
+    if (!samePods
+        || !seen.observer()
+            .pod()
+            .map(Member.Pod::uid)
+            .equals(simState.observer().pod().map(Member.Pod::uid))) {
       return Optional.of("the member pods have changed");
     }
     boolean overtaken =
@@ -320,6 +384,9 @@ final class SimWriter implements UnmodelledWrites {
   public WriteResult evictPod(Action.EvictPod action) {
     int ordinal = action.member().ordinal();
     Kind kind = nextFault();
+    if (action.member().equals(SimObserver.ID)) {
+      return removeObserver(kind);
+    }
     if (!podExists(ordinal, action.uid())) {
       return failed(Reason.SITUATION_CHANGED);
     }
@@ -404,8 +471,8 @@ final class SimWriter implements UnmodelledWrites {
     long version = disabled.contains(Safeguard.COMPARE_AND_SET) ? -1 : from.version();
     var change = action.change();
     return change.leaving().isEmpty()
-        ? new ReconfigRequest(change.joining().getFirst().id().ordinal(), true, version)
-        : new ReconfigRequest(change.leaving().first().ordinal(), false, version);
+        ? new ReconfigRequest(MemberBitSet.bitOf(change.joining().getFirst().id()), true, version)
+        : new ReconfigRequest(MemberBitSet.bitOf(change.leaving().first()), false, version);
   }
 
   private static boolean isFence(Action.Reconfigure action) {

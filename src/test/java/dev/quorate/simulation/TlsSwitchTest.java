@@ -51,7 +51,8 @@ class TlsSwitchTest {
     }
 
     void edit() {
-      int template = simState.spec().template() == SimState.ENCRYPTED ? 0 : SimState.ENCRYPTED;
+      int template =
+          simState.spec().template() == SimTemplate.ENCRYPTED ? 0 : SimTemplate.ENCRYPTED;
       advance("TLS for " + template, simState.withTemplate(template));
       previousTemplates.clear();
     }

@@ -72,6 +72,7 @@ final class Transitions {
                         PodLifecycle.runStartScript(
                             simState, i, simState.membership(), simOperator.disabled()))));
     addElections(simState, transitions);
+    transitions.addAll(SimObserver.spontaneous(simState));
     simState
         .inMode(Mode.DEPOSED)
         .ordinals()
@@ -289,6 +290,30 @@ final class Transitions {
       }
     }
     return faults;
+  }
+
+  /** Returns the losses of the data of most voters, and of all members. */
+  static List<Transition> disasters(SimState simState) {
+    var voters = simState.committed().voters();
+    if (voters.count() < 3
+        || simState.leader().isEmpty()
+        || !simState.inMode(Mode.DEPOSED).isEmpty()) {
+      return List.of();
+    }
+    var all = simState.membersWhere(m -> m.pod().isPresent());
+    return List.of(dataLoss(simState, all.without(1)), dataLoss(simState, all));
+  }
+
+  static Transition dataLoss(SimState simState, MemberBitSet lost) {
+    return loss(
+        "data is lost " + lost,
+        () -> {
+          var next = simState.change(lost, m -> m.with(Disk.EMPTY));
+          for (int ordinal : lost.ordinals().toArray()) {
+            next = PodLifecycle.removePod(next, ordinal);
+          }
+          return next;
+        });
   }
 
   /** Returns the possible losses of the ensemble's records. At least one record always remains. */

@@ -17,11 +17,6 @@ interface UnmodelledWrites extends ClusterWriter {
   }
 
   @Override
-  default WriteResult replaceVolumes(Action.ReplaceVolumes action) {
-    throw new AssertionError("nobody asks for new volumes here");
-  }
-
-  @Override
   default WriteResult createCertificates(Action.CreateCertificates action) {
     throw new AssertionError("nobody asked for TLS");
   }
@@ -34,11 +29,6 @@ interface UnmodelledWrites extends ClusterWriter {
   @Override
   default WriteResult copyCredentials(Action.CopyCredentials action) {
     throw new AssertionError("nobody asked for TLS");
-  }
-
-  @Override
-  default WriteResult retryStart(Action.RetryStart action) {
-    throw new AssertionError("no time passes here");
   }
 
   @Override

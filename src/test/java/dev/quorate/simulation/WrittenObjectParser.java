@@ -1,6 +1,7 @@
 package dev.quorate.simulation;
 
 import dev.quorate.model.MemberId;
+import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import dev.quorate.simulation.SimState.MembershipRecord;
@@ -20,7 +21,7 @@ final class WrittenObjectParser {
     int observers = 0;
     for (String line : servers.lines().toList()) {
       var server = ServerLine.parse(line).orElseThrow();
-      int bit = 1 << server.id().ordinal();
+      int bit = 1 << MemberBitSet.bitOf(server.id());
       voters |= server.role() == Role.VOTER ? bit : 0;
       observers |= server.role() == Role.OBSERVER ? bit : 0;
     }
@@ -30,6 +31,11 @@ final class WrittenObjectParser {
   static boolean isForBootstrap(StatefulSet set) {
     return set.getSpec().getTemplate().getSpec().getContainers().getFirst().getEnv().stream()
         .anyMatch(variable -> variable.getName().equals("QUORATE_BOOTSTRAP"));
+  }
+
+  static boolean isForRestore(StatefulSet set) {
+    return set.getSpec().getTemplate().getSpec().getInitContainers().stream()
+        .anyMatch(container -> container.getName().equals(ResourceKeys.RESTORE_CONTAINER));
   }
 
   static long parseVersion(String hex) {

@@ -42,7 +42,7 @@ final class ZabModel {
     return simState
         .member(winner)
         .pod()
-        .filter(pod -> pod.template() == SimState.FOLLOWERS_ONLY)
+        .filter(pod -> SimTemplate.settings(pod.template()) == SimTemplate.FOLLOWERS_ONLY)
         .isEmpty();
   }
 
@@ -240,7 +240,8 @@ final class ZabModel {
     MemberBitSet old = simState.committed().voters();
     MemberBitSet voters = reconfigRequest.applyTo(old);
     int history = simState.history() + 1;
-    VoterConfig voterConfig = VoterConfig.at(simState.term().epoch(), history, voters);
+    VoterConfig voterConfig =
+        reconfigRequest.applyTo(simState.committed(), simState.term().epoch(), history);
     MemberBitSet reached = minimalAckSet(simState, lowestAckFirst, old, voters);
     return stepDownWithoutQuorum(
         simState
@@ -268,9 +269,7 @@ final class ZabModel {
       SimState simState, int deposed, Optional<ReconfigRequest> reconfigRequest) {
     Disk disk = simState.member(deposed).disk();
     var voterConfig =
-        reconfigRequest.map(r ->
-            VoterConfig.at(
-                disk.epoch(), disk.transactions() + 1, r.applyTo(disk.config().voters())));
+        reconfigRequest.map(r -> r.applyTo(disk.config(), disk.epoch(), disk.transactions() + 1));
     boolean isRejected =
         voterConfig
             .filter(
@@ -288,11 +287,8 @@ final class ZabModel {
       SimState simState, Optional<ReconfigRequest> reconfigRequest, MemberBitSet reached) {
     int leader = simState.leader().orElseThrow();
     Optional<VoterConfig> voterConfig =
-        reconfigRequest.map(r ->
-            VoterConfig.at(
-                simState.term().epoch(),
-                simState.history() + 1,
-                r.applyTo(simState.committed().voters())));
+        reconfigRequest.map(
+            r -> r.applyTo(simState.committed(), simState.term().epoch(), simState.history() + 1));
     MemberBitSet current =
         new MemberBitSet(
             reached

@@ -243,6 +243,11 @@ public final class Ensembles {
     return this;
   }
 
+  public Ensembles newHistory(NewHistoryRequest request) {
+    newHistoryRequest = Optional.of(request);
+    return this;
+  }
+
   /** Requests that the existing data is replaced with the given backup. */
   public Ensembles restoreInPlace(RestoreSource backup) {
     newHistoryRequest =

@@ -1,0 +1,54 @@
+package dev.quorate.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.model.Reason;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Simulates restores, recoveries, stops, replacements, observers, ephemeral storage, TLS and SASL
+ * together, with a clock that advances, jumps and is skewed. To replay a failure, use {@code
+ * -Dquorate.seed=N -Dquorate.schedules=1}.
+ */
+class AllFeaturesSimulationTest {
+  private static final int DEFAULT_SCHEDULES = 250;
+  private static final int SCHEDULES = Integer.getInteger("quorate.schedules", DEFAULT_SCHEDULES);
+  private static final long FIRST_SEED = Long.getLong("quorate.seed", 0);
+
+  private final SimOperator simOperator = new SimOperator(Set.of());
+
+  @Test
+  void invariantsHoldAndTheEnsembleConvergesIfTheUserFollowsTheAdvice() {
+    var failures =
+        LongStream.range(FIRST_SEED, FIRST_SEED + SCHEDULES)
+            .mapToObj(seed -> RandomSchedule.runAllFeatures(seed, simOperator))
+            .flatMap(Optional::stream);
+
+    assertThat(failures.findFirst()).isEmpty();
+    if (SCHEDULES >= DEFAULT_SCHEDULES) {
+      assertThat(simOperator.reasons())
+          .as("the stages that the schedules reach")
+          .contains(
+              Reason.STOPPED,
+              Reason.RECOVERING,
+              Reason.RECOVERY_REFUSED,
+              Reason.EPHEMERAL_DATA_LOST,
+              Reason.FORMING,
+              Reason.QUORUM_LOST,
+              Reason.REPLACING_MEMBER,
+              Reason.ADDING_MEMBER,
+              Reason.REMOVING_MEMBER,
+              Reason.CLIENTS_SETTLING);
+    }
+  }
+
+  @Test
+  void majorityServesAndTheStatusNamesAVoterThatStaysBroken() {
+    for (long seed = FIRST_SEED; seed <= FIRST_SEED + SCHEDULES / 10; seed++) {
+      assertThat(new RandomSchedule(seed, simOperator).runWithBrokenVoter()).isEmpty();
+    }
+  }
+}
