@@ -12,8 +12,11 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A comparable description of all objects in a namespace, regardless of their owner. It omits what
@@ -24,6 +27,11 @@ final class EndState {
   private static final List<String> CONTENT_FIELDS = List.of("spec", "data", "immutable", "type");
   private static final List<String> GENERATED_FIELDS =
       List.of("volumeName", "clusterIP", "clusterIPs", "nodeName", ResourceKeys.CLUSTER_UID);
+
+  /** The paths at which an ensemble records what has happened to it. */
+  private static final Pattern PAST =
+      Pattern.compile(
+          ".*/(history|restore|repair|restart-at|revision|bootstrap|start-awaited|hostAliases)");
 
   private EndState() {}
 
@@ -37,6 +45,44 @@ final class EndState {
       }
     }
     return objects;
+  }
+
+  /**
+   * Like {@link #of} for the ensemble {@code zk}, without what records its past: the requests that
+   * have run, the history of its data, and the PVCs and Services of members that have left.
+   */
+  static SortedMap<String, Object> ofEnsemble(KubernetesClient client, List<String> pods) {
+    var objects = of(client, "default");
+    objects.remove("ConfigMap/zk-requests");
+    objects
+        .keySet()
+        .removeIf(key ->
+            key.matches("(PersistentVolumeClaim/|Service/zk-member-).*")
+                && pods.stream().noneMatch(key.replace("member-", "")::endsWith));
+    return objects;
+  }
+
+  /** Lists the paths at which two descriptions differ, each with both values. */
+  static List<String> differences(Object expected, Object actual) {
+    return differences("", expected, actual).toList();
+  }
+
+  private static Stream<String> differences(String path, Object expected, Object actual) {
+    if (expected instanceof Map<?, ?> one && actual instanceof Map<?, ?> other) {
+      return Stream.concat(one.keySet().stream(), other.keySet().stream())
+          .distinct()
+          .flatMap(key -> differences(path + "/" + key, one.get(key), other.get(key)));
+    }
+    if (expected instanceof Set<?> one && actual instanceof Set<?> other) {
+      return Stream.concat(one.stream(), other.stream())
+          .filter(key -> one.contains(key) != other.contains(key))
+          .flatMap(key -> differences(path + "/" + key, one.contains(key), other.contains(key)));
+    }
+    // The operator keeps the Secrets of TLS and SASL after these features are disabled.
+    boolean isKeptSecret = expected == null && path.matches("/Secret/[^/]+");
+    return Objects.equals(expected, actual) || isKeptSecret || PAST.matcher(path).matches()
+        ? Stream.empty()
+        : Stream.of("%s: expected %s, but was %s".formatted(path, expected, actual));
   }
 
   private static Object describe(KubernetesClient client, HasMetadata object) {

@@ -11,6 +11,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /**
  * Injects faults into the members of one ensemble, such as frozen processes, missing DNS names,
@@ -64,7 +69,55 @@ final class MemberFaultInjector {
 
   /** Deletes the pod. Its replacement finds an empty volume. */
   void replaceOnEmptyDisk(String pod) {
-    replace(pod, _ -> kubelet.wipePvc(NAMESPACE, pvcName(pod)));
+    replaceOnEmptyDisks(List.of(pod));
+  }
+
+  /** Deletes the pods. No replacement starts before all of them find empty volumes. */
+  void replaceOnEmptyDisks(List<String> pods) {
+    replace(pods, pod -> kubelet.wipePvc(NAMESPACE, pvcName(pod)));
+  }
+
+  /** Deletes the pods. No replacement starts before all of them are gone. */
+  void replaceTogether(List<String> pods) {
+    replace(pods, _ -> {});
+  }
+
+  /** Deletes the pod. Its replacement finds a transaction log that ends inside a record. */
+  void replaceOnTruncatedLog(String pod) {
+    replace(pod, disk -> changeNewestLog(disk, (log, end) -> Arrays.copyOf(log, end - 3)));
+  }
+
+  /** Deletes the pod. Its replacement finds one wrong bit in its last transaction. */
+  void replaceOnFlippedBit(String pod) {
+    replace(
+        pod,
+        disk ->
+            changeNewestLog(
+                disk,
+                (log, end) -> {
+                  log[end - 3] ^= 1;
+                  return log;
+                }));
+  }
+
+  /** The change gets the content of the log, and the offset at which its zero padding begins. */
+  private static void changeNewestLog(Path disk, BiFunction<byte[], Integer, byte[]> change)
+      throws IOException {
+    try (var files = Files.list(disk.resolve("version-2"))) {
+      var newest =
+          files
+              .filter(file -> file.getFileName().toString().startsWith("log."))
+              .max(
+                  Comparator.comparingLong(
+                      file -> Long.parseLong(file.getFileName().toString().substring(4), 16)))
+              .orElseThrow();
+      var log = Files.readAllBytes(newest);
+      int end = log.length;
+      while (log[end - 1] == 0) {
+        end--;
+      }
+      Files.write(newest, change.apply(log, end));
+    }
   }
 
   /** Deletes the pod. Its replacement finds a database that cannot be read. */
@@ -150,26 +203,36 @@ final class MemberFaultInjector {
     void applyTo(Path disk) throws IOException;
   }
 
-  /** Damages the disk after the old pod is gone and before the new pod reads it. */
   private void replace(String pod, DiskDamage diskDamage) {
-    var old = cluster.local().client().pods().inNamespace(NAMESPACE).withName(pod).get();
-    suspendDns(pod);
-    deletePod(pod);
-    cluster.await(
-        "another pod " + pod,
-        () -> {
-          var pods = cluster.local().client().pods().inNamespace(NAMESPACE);
-          var current = pods.withName(pod).get();
-          return current != null
-              && !current.getMetadata().getUid().equals(old.getMetadata().getUid())
-              && kubelet.pid(NAMESPACE, pod).isPresent();
+    replace(
+        List.of(pod),
+        _ -> {
+          try {
+            diskDamage.applyTo(kubelet.volumeDirectory(NAMESPACE, pvcName(pod)));
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
         });
-    try {
-      diskDamage.applyTo(kubelet.volumeDirectory(NAMESPACE, pvcName(pod)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  }
+
+  /** Damages each pod's disk after the old pods are gone and before the new pods read them. */
+  private void replace(List<String> pods, Consumer<String> damage) {
+    var oldUids = cluster.liveMembers(ensemble).uids();
+    pods.forEach(this::suspendDns);
+    pods.forEach(this::deletePod);
+    for (var pod : pods) {
+      cluster.await(
+          "another pod " + pod,
+          () -> {
+            var current =
+                cluster.local().client().pods().inNamespace(NAMESPACE).withName(pod).get();
+            return current != null
+                && !oldUids.contains(current.getMetadata().getUid())
+                && kubelet.pid(NAMESPACE, pod).isPresent();
+          });
     }
-    resumeDns(pod);
+    pods.forEach(damage);
+    pods.forEach(this::resumeDns);
   }
 
   private static String pvcName(String pod) {

@@ -66,6 +66,11 @@ final class RunningCluster implements AutoCloseable {
     return Path.of("target", "scenarios", testName);
   }
 
+  /** Returns the folder with the logs and volumes. */
+  Path folder() {
+    return work;
+  }
+
   LocalCluster local() {
     return local;
   }

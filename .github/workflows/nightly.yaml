@@ -1,0 +1,40 @@
+# Searches for faults with seeds that no earlier run has used. Actions are pinned by commit.
+name: Nightly
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  search:
+    name: ${{ matrix.name }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: simulation
+            command: ./mvnw test -Dtest=AllFeaturesSimulationTest -Dquorate.schedules=100000 -Dquorate.seed="$(date +%s)00000"
+          - name: campaign
+            command: dev/campaign --count 200 --workers 4
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: |
+            25
+            17
+          cache: maven
+      - run: ${{ matrix.command }}
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        if: failure()
+        with:
+          name: evidence-${{ matrix.name }}
+          path: |
+            target/*-reports
+            target/scenarios/campaign-*

@@ -1,0 +1,120 @@
+package dev.quorate.scenario;
+
+import static dev.quorate.scenario.EnsembleTestBase.ZK;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.cli.CliRunner;
+import dev.quorate.cli.CliRunner.Output;
+import dev.quorate.testing.Manifests;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Uses the CLI during a campaign. In an outage, it runs the commands that the product prints. */
+final class CampaignAdministrator {
+  private static final Pattern RECOVER_COMMAND =
+      Pattern.compile("kubectl zk (recover \\w+(?: -n \\w+)?(?: --from \\S+)?(?: --yes)?)");
+
+  private final RunningCluster cluster;
+  private final ClusterUser user;
+  private final CliRunner cli;
+
+  CampaignAdministrator(RunningCluster cluster) {
+    this.cluster = cluster;
+    this.user = cluster.user();
+    this.cli = CliRunner.using(cluster.local().kubeconfig());
+  }
+
+  /** Waits until the ensemble matches the spec, and no request is pending. */
+  void awaitFinished(CampaignSpec spec) {
+    var members = cluster.liveMembers(ZK);
+    cluster.await(() -> {
+      assertThat(user.isReady(ZK)).as(user.message(ZK, "Ready")).isTrue();
+      assertThat(members.pods()).hasSize(spec.members());
+      assertThat(members.allServe() && members.areAllVotersSynced() && members.podsAreReady())
+          .isTrue();
+      succeed("wait", ZK, "--timeout=1s");
+    });
+  }
+
+  private Output succeed(String... command) {
+    var output = cli.run(command);
+    assertThat(output.exitCode())
+        .as("%s: %s%s", String.join(" ", command), output.out(), output.err())
+        .isZero();
+    return output;
+  }
+
+  /** Lets the command run into its timeout, and then repeats it without waiting. */
+  void interruptAndRepeat(String... command) {
+    var interrupted =
+        cli.run(
+            Stream.concat(Stream.of(command), Stream.of("--wait", "--timeout=2s"))
+                .toArray(String[]::new));
+    assertThat(interrupted.exitCode()).as(interrupted.err()).isLessThan(2);
+    succeed(command);
+  }
+
+  /** Returns the name of a new, completed backup. */
+  String backUp() {
+    var name = "backup-" + System.nanoTime();
+    user.apply(Manifests.backup("default", name));
+    cluster.await(
+        () -> assertThat(cli.run("backups", ZK).out()).containsPattern(name + " .*Completed"));
+    return name;
+  }
+
+  void restore(CampaignSpec spec, String backup) {
+    user.apply(spec.manifest("restoreFrom: {storage: {claimName: backups}}"));
+    succeed("restore", ZK, "--backup", backup, "--yes", "--wait", "--timeout=4m");
+    user.apply(spec.manifest());
+  }
+
+  /** Runs the command in the Ready message, and then the command that its preview prints. */
+  void followRecoveryAdvice(CampaignSpec spec) {
+    var preview = awaitRecoveryAdvice();
+    cluster.await(() ->
+        assertThat(cli.run("doctor", ZK).out().replaceAll("\\s+", " "))
+            .containsPattern(RECOVER_COMMAND));
+    var recovery = findCommand(succeed(preview).out()).orElseThrow();
+    var running = CompletableFuture.runAsync(() -> succeed(recovery), Thread::startVirtualThread);
+    if (!spec.isPersistent()) {
+      restartContainers(List.of(recovery).get(List.of(recovery).indexOf("--from") + 1));
+    }
+    running.join();
+  }
+
+  /**
+   * The local cluster does not let a command in a pod kill the server, so the test does that for
+   * the CLI. EphemeralE2E tests the real command.
+   */
+  private void restartContainers(String last) {
+    var members = cluster.liveMembers(ZK);
+    cluster.awaitThroughout(
+        2, "the request to restart", () -> user.message(ZK, "Ready").contains("--yes"));
+    members.kill(members.pods().stream().filter(pod -> !pod.equals(last)).toList());
+    members.kill(List.of(last));
+  }
+
+  /** No member has data, so the command must not start a recovery. */
+  void assertRecoveryIsRefused() {
+    var preview = awaitRecoveryAdvice();
+    var output = cli.run(preview);
+    assertThat(output.exitCode()).as(output.out()).isNotZero();
+  }
+
+  private String[] awaitRecoveryAdvice() {
+    cluster.await(() -> assertThat(user.message(ZK, "Ready")).containsPattern(RECOVER_COMMAND));
+    return findCommand(user.message(ZK, "Ready")).orElseThrow();
+  }
+
+  private static Optional<String[]> findCommand(String text) {
+    return RECOVER_COMMAND
+        .matcher(text)
+        .results()
+        .map(match -> match.group(1).split(" ", -1))
+        .findFirst();
+  }
+}

@@ -1,0 +1,78 @@
+package dev.quorate.scenario;
+
+import static dev.quorate.scenario.EnsembleTestBase.ZK;
+import static org.apache.zookeeper.CreateMode.PERSISTENT_SEQUENTIAL;
+import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.scenario.load.ClientLoad;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The clients of one sequence. They stop during intended outages, and remember all their writes.
+ */
+final class CampaignClients implements AutoCloseable {
+  /** Longer than that of other tests, because several sequences share the machine. */
+  private static final Duration PAUSE = Duration.ofMillis(400);
+
+  private final RunningCluster cluster;
+  private final LiveMembers members;
+  private final List<ClientLoad> loads = new ArrayList<>();
+
+  CampaignClients(RunningCluster cluster) {
+    this.cluster = cluster;
+    this.members = cluster.liveMembers(ZK);
+  }
+
+  void start() throws Exception {
+    var load = ClientLoad.start(members::addresses, PAUSE);
+    loads.add(load);
+    cluster.await("a write", () -> load.acknowledged() > 0);
+  }
+
+  /** Faults may end sessions, but must break no other guarantee. */
+  void stop() throws Exception {
+    try (var load = loads.getLast()) {
+      int before = load.acknowledged();
+      cluster.await("another write", () -> load.acknowledged() > before);
+      load.stopAndVerify().assertDataGuaranteesKept();
+    }
+  }
+
+  void assertNoWriteIsLost() {
+    loads.forEach(load -> assertThat(load.findLostWrites()).isEmpty());
+  }
+
+  void forgetWrites() {
+    loads.clear();
+  }
+
+  /** Returns the path of a new znode. */
+  String writeOnce() throws Exception {
+    var client = members.connect();
+    try {
+      return client.create("/once-", new byte[0], OPEN_ACL_UNSAFE, PERSISTENT_SEQUENTIAL);
+    } finally {
+      client.close();
+    }
+  }
+
+  boolean exists(String path) throws Exception {
+    var client = members.connect();
+    try {
+      return client.exists(path, false) != null;
+    } finally {
+      client.close();
+    }
+  }
+
+  @Override
+  public void close() {
+    for (int i = 0; i < loads.size(); i++) {
+      loads.get(i).close();
+      loads.get(i).saveHistory(cluster.folder().resolve("clients-%d.txt".formatted(i)));
+    }
+  }
+}

@@ -1,0 +1,272 @@
+package dev.quorate.scenario;
+
+import static dev.quorate.scenario.EnsembleTestBase.ZK;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.local.api.rest.FaultInjector.Fault;
+import dev.quorate.testing.StatusHistory;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+/**
+ * Performs the steps of one sequence under client load, and checks what must hold for any sequence.
+ */
+final class CampaignRun implements AutoCloseable {
+  private final RunningCluster cluster;
+  private final ClusterUser user;
+  private final LiveMembers members;
+  private final MemberFaultInjector faults;
+  private final CampaignClients clients;
+  private final CampaignAdministrator administrator;
+  private final StatusHistory statuses;
+  private CampaignSpec spec;
+  private Instant settledAt = Instant.now();
+  private int allowedEvictions;
+  private int maxMembers;
+  private boolean hasFault;
+
+  CampaignRun(RunningCluster cluster, CampaignSpec spec) {
+    this.cluster = cluster;
+    this.spec = spec;
+    user = cluster.user();
+    members = cluster.liveMembers(ZK);
+    faults = new MemberFaultInjector(cluster, ZK);
+    clients = new CampaignClients(cluster);
+    administrator = new CampaignAdministrator(cluster);
+    statuses = new StatusHistory(user.resource(ZK));
+    maxMembers = spec.members();
+  }
+
+  /** Returns the spec after the last step. */
+  CampaignSpec perform(List<CampaignStep> steps) throws Exception {
+    clients.start();
+    for (var step : steps) {
+      if (!step.mayOverlap()) {
+        settle();
+      }
+      if (step.isFault() && !hasFault) {
+        assertNoCriticalProblem();
+        hasFault = true;
+      }
+      spec = step.applyTo(spec);
+      maxMembers = Math.max(maxMembers, spec.members());
+      allowedEvictions += step.restartsPerMember();
+      perform(step);
+      cluster.awaitReconciles(2);
+    }
+    settle();
+    clients.stop();
+    clients.assertNoWriteIsLost();
+    cluster.awaitReconcilesWithoutWrites(2);
+    if (!hasFault) {
+      assertNoCriticalProblem();
+    }
+    assertThat(statuses.statuses())
+        .noneMatch(status -> status.toString().contains("UnexpectedError"));
+    return spec;
+  }
+
+  private void assertNoCriticalProblem() {
+    assertThat(
+            statuses.statuses().stream()
+                .flatMap(status -> Stream.ofNullable(status.problems()))
+                .flatMap(List::stream))
+        .as("critical problems without a fault")
+        .noneMatch(problem -> problem.level().equals("Critical"));
+  }
+
+  /**
+   * Waits until the operator has finished, and checks that it has restarted no member without need.
+   */
+  private void settle() {
+    administrator.awaitFinished(spec);
+    assertThat(cluster.operatorRequests().successfulEvictionsSince(settledAt))
+        .as("evictions")
+        .isLessThanOrEqualTo((long) allowedEvictions * maxMembers);
+    settledAt = Instant.now();
+    allowedEvictions = 0;
+    maxMembers = spec.members();
+  }
+
+  private void perform(CampaignStep step) throws Exception {
+    switch (step) {
+      case SCALE_UP, SCALE_DOWN, TOGGLE_OBSERVER, TOGGLE_TLS, TOGGLE_SASL, TOGGLE_SETTING ->
+          user.apply(spec.manifest());
+      case INVALID_EDIT -> applyAndRevert(spec.invalidManifest(), "Stalled", "True InvalidSpec");
+      case MISSING_IMAGE ->
+          applyAndRevert(
+              spec.manifest("image: localhost/missing:3.9.6"), "Stalled", "True ImageUnavailable");
+      case PAUSE -> applyAndRevert(spec.manifest("paused: true"), "Paused", "True Paused");
+      case STOP -> duringOutage(this::stopAndStart);
+      case RESTART_COMMAND -> administrator.interruptAndRepeat("restart", ZK);
+      case REPLACE_COMMAND -> replaceLeader();
+      case RESTORE_COMMAND -> duringOutage(this::restoreOverLaterWrite);
+      case KILL_OPERATOR -> restartOperator();
+      case STALE_CACHE -> hideEventsFromOperator();
+      case LOSE_STATUS ->
+          user.resource(ZK)
+              .subresource("status")
+              .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\":null}");
+      case RECREATE_ORPHANED -> recreateAroundRunningPods();
+      case RECREATE_FROM_PVCS -> duringOutage(this::recreateFromPvcs);
+      default -> injectFault(step);
+    }
+  }
+
+  private void injectFault(CampaignStep step) throws Exception {
+    var leader = members.awaitLeader();
+    switch (step) {
+      case KILL_LEADER -> members.kill(List.of(leader));
+      case FREEZE_MEMBER -> freeze(leader);
+      case LOSE_MEMBER_DATA -> loseData(List.of(leader));
+      case CORRUPT_DATA -> faults.replaceOnCorruptData(leader);
+      case TRUNCATE_LOG -> faults.replaceOnTruncatedLog(leader);
+      case FLIP_BIT -> faults.replaceOnFlippedBit(leader);
+      case LOSE_MAJORITY -> duringOutage(this::loseMajority);
+      case LOSE_ALL_DATA -> duringOutage(this::loseAllData);
+      default -> throw new IllegalArgumentException(step + " is not a fault");
+    }
+  }
+
+  private void applyAndRevert(String manifest, String condition, String value) {
+    user.apply(manifest);
+    user.awaitCondition(ZK, condition, value);
+    user.apply(spec.manifest());
+  }
+
+  /** Stops the clients, because the step makes the ensemble unavailable on purpose. */
+  private void duringOutage(Outage outage) throws Exception {
+    clients.stop();
+    outage.run();
+    administrator.awaitFinished(spec);
+    clients.start();
+  }
+
+  private interface Outage {
+    void run() throws Exception;
+  }
+
+  private void stopAndStart() {
+    user.apply(spec.manifest("stopped: true"));
+    cluster.await("all pods have stopped", () -> members.pods().isEmpty());
+    user.apply(spec.manifest());
+  }
+
+  private void replaceLeader() {
+    administrator.interruptAndRepeat("replace", ZK, "--member", members.awaitLeader(), "--yes");
+  }
+
+  private void restoreOverLaterWrite() throws Exception {
+    var backup = administrator.backUp();
+    var laterWrite = clients.writeOnce();
+    administrator.restore(spec, backup);
+    assertThat(clients.exists(laterWrite)).as("a write after the backup").isFalse();
+  }
+
+  private void restartOperator() {
+    cluster.operator().close();
+    cluster.startOperator(CampaignCluster.OPERATOR_SETTINGS);
+  }
+
+  /**
+   * The operator's next watches miss all events for a while, and it catches up when it restarts.
+   */
+  private void hideEventsFromOperator() {
+    var isHiding = new AtomicBoolean();
+    try (var _ =
+        cluster
+            .local()
+            .api()
+            .faultInjector()
+            .inject(
+                request ->
+                    request.verb().equals("watch")
+                        && request
+                            .http()
+                            .header("user-agent")
+                            .filter("quorate"::equals)
+                            .isPresent(),
+                new Fault.LoseEvents(_ -> isHiding.get()))) {
+      restartOperator();
+      cluster.awaitReconciles(1);
+      isHiding.set(true);
+      cluster.awaitReconciles(4);
+      isHiding.set(false);
+    }
+    restartOperator();
+  }
+
+  /** Includes the annotations with the requests that have run, as Git or a backup tool would. */
+  private String saveManifest() {
+    var annotations = user.resource(ZK).get().getMetadata().getAnnotations();
+    var json = cluster.local().client().getKubernetesSerialization().asJson(annotations);
+    return spec.manifest().replace("metadata:", "metadata:\n  annotations: " + json);
+  }
+
+  private void recreateAroundRunningPods() {
+    var saved = saveManifest();
+    var pods = members.uids();
+    user.resource(ZK).withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
+    cluster.await("the resource is gone", () -> user.resource(ZK).get() == null);
+    user.apply(saved);
+    administrator.awaitFinished(spec);
+    assertThat(members.uids()).as("pods").isEqualTo(pods);
+  }
+
+  private void recreateFromPvcs() {
+    var saved = saveManifest();
+    user.delete(ZK);
+    user.apply(saved);
+  }
+
+  private void freeze(String leader) {
+    long epoch = members.epoch();
+    faults.freeze(leader);
+    try {
+      cluster.await("another leader", () -> members.hasLeaderAfterEpoch(epoch));
+    } finally {
+      faults.thaw(leader);
+    }
+  }
+
+  private void loseData(List<String> pods) {
+    if (spec.isPersistent()) {
+      faults.replaceOnEmptyDisks(pods);
+    } else {
+      faults.replaceTogether(pods);
+    }
+  }
+
+  /** The survivor has neither the lowest nor the highest ordinal, and has every write. */
+  private void loseMajority() {
+    loseData(Stream.of("zk-0", "zk-2", "zk-3").limit(spec.voters() / 2 + 1).toList());
+    administrator.followRecoveryAdvice(spec);
+  }
+
+  private void loseAllData() {
+    if (spec.isPersistent()) {
+      var backup = administrator.backUp();
+      loseData(members.pods());
+      administrator.assertRecoveryIsRefused();
+      administrator.restore(spec, backup);
+    } else {
+      var before = user.status(ZK).orElseThrow().formed();
+      loseData(members.pods());
+      cluster.await(() ->
+          assertThat(user.status(ZK).orElseThrow().formed()).isNotNull().isNotEqualTo(before));
+      user.awaitEvents(ZK, "EphemeralDataLost");
+      clients.forgetWrites();
+    }
+  }
+
+  @Override
+  public void close() {
+    statuses.close();
+    clients.close();
+  }
+}

@@ -1,0 +1,109 @@
+package dev.quorate.scenario;
+
+import dev.quorate.scenario.CampaignSpec.Feature;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/** Something that users or failures do to an ensemble. {@link CampaignRun} performs it. */
+@SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
+enum CampaignStep {
+  SCALE_UP(spec -> spec.voters() < 5, 0, spec -> spec.withVoters(spec.voters() + 2)),
+  SCALE_DOWN(
+      spec -> spec.voters() > (spec.isPersistent() ? 1 : 3),
+      0,
+      spec -> spec.withVoters(spec.voters() - 2)),
+  TOGGLE_OBSERVER(_ -> true, 0, spec -> spec.toggle(Feature.OBSERVER)),
+  TOGGLE_TLS(CampaignSpec::canRestart, 3, spec -> spec.toggle(Feature.TLS)),
+  TOGGLE_SASL(CampaignSpec::canRestart, 3, spec -> spec.toggle(Feature.SASL)),
+  TOGGLE_SETTING(CampaignSpec::canRestart, 1, spec -> spec.toggle(Feature.SETTING)),
+  INVALID_EDIT(Kind.OVERLAPS, _ -> true, 0),
+  MISSING_IMAGE(Kind.ALONE, CampaignSpec::isRedundant, 1),
+  PAUSE(Kind.OVERLAPS, _ -> true, 0),
+  STOP(Kind.ALONE, CampaignSpec::isPersistent, 0),
+  RESTART_COMMAND(Kind.OVERLAPS, CampaignSpec::canRestart, 2),
+  REPLACE_COMMAND(Kind.ALONE, CampaignSpec::isRedundant, 1),
+  RESTORE_COMMAND(Kind.ALONE, _ -> true, 0),
+  KILL_OPERATOR(Kind.OVERLAPS, _ -> true, 0),
+  STALE_CACHE(Kind.OVERLAPS, _ -> true, 0),
+  LOSE_STATUS(Kind.OVERLAPS, _ -> true, 0),
+  RECREATE_ORPHANED(Kind.ALONE, _ -> true, 0),
+  RECREATE_FROM_PVCS(Kind.ALONE, CampaignSpec::isPersistent, 0),
+  KILL_LEADER(Kind.OVERLAPS, _ -> true, 0),
+  FREEZE_MEMBER(Kind.ALONE, CampaignSpec::isRedundant, 0),
+  LOSE_MEMBER_DATA(Kind.ALONE, CampaignSpec::isRedundant, 0),
+  CORRUPT_DATA(Kind.ALONE, CampaignStep::hasSpareVolume, 0),
+  TRUNCATE_LOG(Kind.ALONE, CampaignStep::hasSpareVolume, 0),
+  FLIP_BIT(Kind.ALONE, CampaignStep::hasSpareVolume, 0),
+  LOSE_MAJORITY(Kind.ALONE, CampaignSpec::isRedundant, 0),
+  LOSE_ALL_DATA(Kind.ALONE, _ -> true, 0);
+
+  /** Whether a step may begin while the operator still works on the previous one. */
+  private enum Kind {
+    OVERLAPS,
+    /** The step needs a settled ensemble, for example because it destroys one copy of the data. */
+    ALONE
+  }
+
+  private final Kind kind;
+  private final Predicate<CampaignSpec> precondition;
+  private final int restartsPerMember;
+  private final UnaryOperator<CampaignSpec> edit;
+
+  CampaignStep(Kind kind, Predicate<CampaignSpec> precondition, int restartsPerMember) {
+    this(kind, precondition, restartsPerMember, spec -> spec);
+  }
+
+  CampaignStep(
+      Predicate<CampaignSpec> precondition,
+      int restartsPerMember,
+      UnaryOperator<CampaignSpec> edit) {
+    this(Kind.OVERLAPS, precondition, restartsPerMember, edit);
+  }
+
+  CampaignStep(
+      Kind kind,
+      Predicate<CampaignSpec> precondition,
+      int restartsPerMember,
+      UnaryOperator<CampaignSpec> edit) {
+    this.kind = kind;
+    this.precondition = precondition;
+    this.restartsPerMember = restartsPerMember;
+    this.edit = edit;
+  }
+
+  private static boolean hasSpareVolume(CampaignSpec spec) {
+    return spec.isPersistent() && spec.isRedundant();
+  }
+
+  static CampaignStep parse(String text) {
+    return valueOf(text.toUpperCase(Locale.ROOT).replace('-', '_'));
+  }
+
+  boolean isPossible(CampaignSpec spec) {
+    return precondition.test(spec);
+  }
+
+  boolean mayOverlap() {
+    return kind == Kind.OVERLAPS;
+  }
+
+  /** Whether the step harms a member, so that the operator may report a critical problem. */
+  boolean isFault() {
+    return this == MISSING_IMAGE || this == RECREATE_FROM_PVCS || compareTo(KILL_LEADER) >= 0;
+  }
+
+  /** Returns how often the operator may evict each member because of this step. */
+  int restartsPerMember() {
+    return restartsPerMember;
+  }
+
+  CampaignSpec applyTo(CampaignSpec spec) {
+    return edit.apply(spec);
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}
