@@ -135,13 +135,19 @@ class RestoreCommandTest {
     }
   }
 
+  /** The second word of the message is the subject. */
   private void writeStatus(String name, String reason, String message) {
     putWithStatus(
         "ZookeeperCluster",
         name,
         client.getKubernetesSerialization().asJson(resource(name).get().getSpec()),
-        "{observedGeneration: %d, blocked: [{reason: %s, message: '%s'}], conditions: [{type: Ready, status: 'False', reason: %2$s, message: '%3$s', lastTransitionTime: '%s'}]}"
-            .formatted(resource(name).get().getMetadata().getGeneration(), reason, message, start));
+        "{observedGeneration: %d, blocked: [{reason: %s, message: '%s', subject: %s}], conditions: [{type: Ready, status: 'False', reason: %2$s, message: '%3$s', lastTransitionTime: '%s'}]}"
+            .formatted(
+                resource(name).get().getMetadata().getGeneration(),
+                reason,
+                message,
+                message.split(" ", 3)[1],
+                start));
   }
 
   @Test

@@ -56,11 +56,6 @@ spec:
       \ value') + ' does not start with the name of a voter\\'s pod; use a value such\
       \ as ' + object.metadata.name + '-0. To recover from the same pod again, append\
       \ a space and the current time'"
-  - expression: "!('zookeeper.quorate.dev/recover-from' in variables.written) || !has(object.spec.storage)\
-      \ || !has(object.spec.storage.type) || object.spec.storage.type != 'Ephemeral'"
-    messageExpression: "'metadata.annotations.zookeeper.quorate.dev/recover-from:\
-      \ requires Persistent storage, because Ephemeral data does not survive the pod\
-      \ restarts of a recovery; remove the annotation'"
   - expression: "!('zookeeper.quorate.dev/restore' in variables.written) || !('zookeeper.quorate.dev/recover-from'\
       \ in variables.all)"
     messageExpression: "'metadata.annotations.zookeeper.quorate.dev/restore: cannot\
