@@ -121,6 +121,11 @@ final class ReplaceCommand implements Callable<Integer> {
     if (pvc != null && pvc.isMarkedForDeletion()) {
       return "The PVCs of %s are being deleted, so the replacement continues.".formatted(pod);
     }
+    if (pvc == null
+        && apiConnection.client().pods().inNamespace(apiConnection.namespace()).withName(pod).get()
+            == null) {
+      return "%s has neither a pod nor a PVC, so there is no request to withdraw.".formatted(pod);
+    }
     new AnnotationWriter(apiConnection).annotatePod(pod, Labels.REPLACE, "false");
     return "The request was withdrawn, so no further PVC of %s will be deleted.".formatted(pod);
   }

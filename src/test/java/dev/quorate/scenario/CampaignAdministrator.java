@@ -54,7 +54,8 @@ final class CampaignAdministrator {
             Stream.concat(Stream.of(command), Stream.of("--wait", "--timeout=2s"))
                 .toArray(String[]::new));
     assertThat(interrupted.exitCode()).as(interrupted.err()).isLessThan(2);
-    succeed(command);
+    // A command refuses while the pod that it names is being recreated.
+    cluster.await(() -> succeed(command));
   }
 
   /** Returns the name of a new, completed backup. */
