@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -235,7 +236,8 @@ final class RecoverCommand implements Callable<Integer> {
     return readable.entrySet().stream()
         .max(Map.Entry.comparingByValue(Comparator.naturalOrder()))
         .map(Map.Entry::getKey)
-        .or(() -> unknown.stream().filter(_ -> facts.memberNames().size() == 1).findFirst())
+        .or(() ->
+            unknown.stream().filter(pod -> facts.memberNames().equals(Set.of(pod))).findFirst())
         .orElseThrow(() -> new CommandException(describeMissingData(facts, results, unknown)));
   }
 
