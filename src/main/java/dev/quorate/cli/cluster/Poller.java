@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 /**
  * The wait loop of all commands. It repeats a check until the check has a result or the timeout
- * expires. A request that fails is repeated, unless the API server has rejected it for good.
+ * expires. A request that fails is repeated, unless the API server answers 400 to 403.
  */
 public final class Poller {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
