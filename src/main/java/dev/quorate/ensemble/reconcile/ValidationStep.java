@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.reconcile;
 
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.ensemble.observe.LastRestartRequest;
 import dev.quorate.ensemble.observe.Observation;
 import dev.quorate.ensemble.validation.EnsembleValidator;
 import dev.quorate.ensemble.validation.ValidationContext;
@@ -46,6 +47,7 @@ record ValidationStep(EnsembleValidator validator, Supplier<OperatorDefaults> de
         AffectedUserFinder.of(context).find(cluster, state),
         new RequestedBackupCheck(context.getClient()).findViolation(cluster, state),
         name -> observation.objects().get("Service", name).map(Service.class::cast),
-        AppliedConfigReader.of(resourceNames, observation.objects()).read(state));
+        AppliedConfigReader.of(resourceNames, observation.objects()).read(state),
+        LastRestartRequest.of(resourceNames, observation.objects()));
   }
 }

@@ -41,20 +41,18 @@ import dev.quorate.model.StorageSettings;
 import dev.quorate.model.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.Service;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 
 /** Converts a spec that has passed all validation rules to an {@link Ensemble}. */
 final class EnsembleMapper {
   private EnsembleMapper() {}
 
-  static Ensemble toEnsemble(ValidationInput input, Function<String, Optional<Service>> services) {
+  static Ensemble toEnsemble(ValidationInput input, ValidationContext context) {
     ZookeeperClusterSpec spec = input.spec();
     ZooKeeperVersion version = VersionRules.desiredVersion(input).orElseThrow();
     OperatorDefaults defaults = input.defaults();
@@ -77,7 +75,7 @@ final class EnsembleMapper {
         new JvmSettings(memory.heapMebibytes(), spec.jvm().options()),
         loggingSettings(spec.logging()),
         storageSettings(spec.storage()),
-        new ClientServiceMapper(spec.clientService(), resourceNames, services)
+        new ClientServiceMapper(spec.clientService(), resourceNames, context.services())
             .toClientService(spec.replicas()),
         Optional.ofNullable(spec.tls())
             .map(tls -> TlsMapper.toTls(tls, input.metadata(), resourceNames)),
@@ -96,7 +94,7 @@ final class EnsembleMapper {
         probeInterval(spec.diagnosis().performanceProbe()),
         spec.paused(),
         spec.stopped(),
-        annotation(input, Labels.RESTART_AT),
+        annotation(input, Labels.RESTART_AT).or(context::lastRestartAt),
         newHistoryRequest(input, resourceNames),
         new ApprovalSettings(
             spec.rollout().approval() == ApprovalMode.MANUAL

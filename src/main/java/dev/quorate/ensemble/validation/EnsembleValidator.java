@@ -183,8 +183,7 @@ public final class EnsembleValidator {
     validationContext.restoreViolation().ifPresent(report::reject);
     return report.hasViolations()
         ? new ValidationResult.Invalid(report.violations(), TlsRules.isTlsRequiredForClients(input))
-        : toValidResult(
-            EnsembleMapper.toEnsemble(input, validationContext.services()), input, report);
+        : toValidResult(EnsembleMapper.toEnsemble(input, validationContext), input, report);
   }
 
   /** Looks up advisories for the running version, which may differ from the desired version. */

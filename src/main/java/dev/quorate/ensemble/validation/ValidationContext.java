@@ -26,6 +26,7 @@ import java.util.function.Function;
  * @param restoreViolation why the backup that is requested for an in-place restore cannot be used
  * @param services looks up a live Service by name, with the addresses that Kubernetes has assigned
  * @param appliedConfig the settings that the ensemble's data was written with
+ * @param lastRestartAt the value to use if the resource has no {@code restart-at} annotation
  */
 public record ValidationContext(
     OperatorDefaults defaults,
@@ -36,7 +37,8 @@ public record ValidationContext(
     UsersByAuthMethod users,
     Optional<Violation> restoreViolation,
     Function<String, Optional<Service>> services,
-    AppliedConfig appliedConfig) {
+    AppliedConfig appliedConfig,
+    Optional<String> lastRestartAt) {
 
   /** Creates a context for a cluster that has no Services yet. */
   public ValidationContext(
@@ -56,7 +58,8 @@ public record ValidationContext(
         users,
         restoreViolation,
         _ -> Optional.empty(),
-        AppliedConfig.NONE);
+        AppliedConfig.NONE,
+        Optional.empty());
   }
 
   public ValidationContext(OperatorDefaults defaults, Optional<ZooKeeperVersion> runningVersion) {

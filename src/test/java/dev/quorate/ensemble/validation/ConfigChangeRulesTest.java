@@ -140,7 +140,8 @@ class ConfigChangeRulesTest {
             UsersByAuthMethod.NONE,
             Optional.empty(),
             _ -> Optional.empty(),
-            new AppliedConfig(List.of(applied), pods)));
+            new AppliedConfig(List.of(applied), pods),
+            Optional.empty()));
   }
 
   private static String violationMessage(ValidationResult validationResult) {
