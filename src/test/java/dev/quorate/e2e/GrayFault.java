@@ -94,7 +94,7 @@ enum GrayFault {
         .isZero();
   }
 
-  private static ProcessHandle findServerProcess(String podIp) {
+  static ProcessHandle findServerProcess(String podIp) {
     return ProcessHandle.allProcesses()
         .filter(process -> read(proc(process).resolve("comm")).equals("java\n"))
         .filter(

@@ -124,7 +124,7 @@ final class RealCluster implements AutoCloseable {
     Eventually.passes(assertions, () -> diagnostics(namespace));
   }
 
-  private String diagnostics(String namespace) {
+  String diagnostics(String namespace) {
     return String.join(
         "\n",
         tryKubectl("", "-n", namespace, "get", "zkc,pods,pvc", "-o", "wide").text(),

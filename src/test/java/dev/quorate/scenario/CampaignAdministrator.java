@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
 import dev.quorate.cli.CliRunner.Output;
+import dev.quorate.testing.Kubectl;
 import dev.quorate.testing.Manifests;
 import java.util.List;
 import java.util.Optional;
@@ -16,20 +17,21 @@ import java.util.stream.Stream;
 final class CampaignAdministrator {
   private static final Pattern RECOVER_COMMAND =
       Pattern.compile("kubectl zk (recover \\w+(?: -n \\w+)?(?: --from \\S+)?(?: --yes)?)");
+  private static final Pattern SHELL_WORD = Pattern.compile("(?:'[^']*'|\\S)+");
 
-  private final RunningCluster cluster;
+  private final CampaignPlatform cluster;
   private final ClusterUser user;
   private final CliRunner cli;
 
-  CampaignAdministrator(RunningCluster cluster) {
+  CampaignAdministrator(CampaignPlatform cluster) {
     this.cluster = cluster;
-    this.user = cluster.user();
-    this.cli = CliRunner.using(cluster.local().kubeconfig());
+    this.user = new ClusterUser(cluster.client(), cluster::diagnostics);
+    this.cli = CliRunner.using(cluster.kubeconfig());
   }
 
   /** Waits until the ensemble matches the spec, and no request is pending. */
   void awaitFinished(CampaignSpec spec) {
-    var members = cluster.liveMembers(ZK);
+    var members = new MemberQueries(cluster.client(), ZK);
     cluster.await(() -> {
       assertThat(user.isReady(ZK)).as(user.message(ZK, "Ready")).isTrue();
       assertThat(members.pods()).hasSize(spec.members());
@@ -76,27 +78,55 @@ final class CampaignAdministrator {
   /** Runs the command in the Ready message, and then the command that its preview prints. */
   void followRecoveryAdvice(CampaignSpec spec) {
     var preview = awaitRecoveryAdvice();
-    cluster.await(() ->
-        assertThat(cli.run("doctor", ZK).out().replaceAll("\\s+", " "))
-            .containsPattern(RECOVER_COMMAND));
+    var runbook = awaitRunbookCommands();
+    int recoveryStep = runbook.indexOf("kubectl zk " + String.join(" ", preview));
+    assertThat(recoveryStep).as("the command of the Ready message in %s", runbook).isNotNegative();
+    runbook.subList(0, recoveryStep).forEach(this::runFromRunbook);
     var recovery = findCommand(succeed(preview).out()).orElseThrow();
     var running = CompletableFuture.runAsync(() -> succeed(recovery), Thread::startVirtualThread);
-    if (!spec.isPersistent()) {
+    if (!spec.isPersistent() && !cluster.canKillFromInsidePod()) {
       restartContainers(List.of(recovery).get(List.of(recovery).indexOf("--from") + 1));
     }
     running.join();
+    runbook.subList(recoveryStep + 1, runbook.size()).forEach(this::runFromRunbook);
   }
 
-  /**
-   * The local cluster does not let a command in a pod kill the server, so the test does that for
-   * the CLI. EphemeralE2E tests the real command.
-   */
+  /** Waits until doctor recommends a recovery, and returns the commands of its runbook. */
+  private List<String> awaitRunbookCommands() {
+    cluster.await(() ->
+        assertThat(cli.run("doctor", ZK).out().replaceAll("\\s+", " "))
+            .contains("NoQuorum")
+            .containsPattern(RECOVER_COMMAND));
+    return succeed("explain", "NoQuorum")
+        .out()
+        .lines()
+        .map(String::strip)
+        .filter(line -> line.matches("kubectl .*<name>.*"))
+        .map(line -> line.replace("<name>", ZK).replace("<namespace>", "default"))
+        .toList();
+  }
+
+  private void runFromRunbook(String command) {
+    var words =
+        SHELL_WORD.matcher(command).results().map(word -> word.group().replace("'", "")).toList();
+    if (words.get(1).equals("zk")) {
+      // The exit code 1 of doctor means that it has found a problem.
+      var output = cli.run(words.stream().skip(2).toArray(String[]::new));
+      assertThat(output.exitCode()).as("%s: %s", command, output.err()).isLessThan(2);
+      assertThat(output.out()).as(command).isNotBlank();
+    } else {
+      new Kubectl(cluster.kubeconfig())
+          .runOrFail("", words.stream().skip(1).toArray(String[]::new));
+    }
+  }
+
+  /** Does what the CLI does where a command in a pod may kill the server. */
   private void restartContainers(String last) {
-    var members = cluster.liveMembers(ZK);
-    cluster.awaitThroughout(
-        2, "the request to restart", () -> user.message(ZK, "Ready").contains("--yes"));
-    members.kill(members.pods().stream().filter(pod -> !pod.equals(last)).toList());
-    members.kill(List.of(last));
+    var members = new MemberQueries(cluster.client(), ZK);
+    cluster.await("the request to restart", () -> user.message(ZK, "Ready").contains("--yes"));
+    cluster.awaitReconciles(2);
+    cluster.kill(members.pods().stream().filter(pod -> !pod.equals(last)).toList());
+    cluster.kill(List.of(last));
   }
 
   /** No member has data, so the command must not start a recovery. */

@@ -17,13 +17,13 @@ final class CampaignClients implements AutoCloseable {
   /** Longer than that of other tests, because several sequences share the machine. */
   private static final Duration PAUSE = Duration.ofMillis(400);
 
-  private final RunningCluster cluster;
-  private final LiveMembers members;
+  private final CampaignPlatform cluster;
+  private final MemberQueries members;
   private final List<ClientLoad> loads = new ArrayList<>();
 
-  CampaignClients(RunningCluster cluster) {
+  CampaignClients(CampaignPlatform cluster) {
     this.cluster = cluster;
-    this.members = cluster.liveMembers(ZK);
+    this.members = new MemberQueries(cluster.client(), ZK);
   }
 
   void start() throws Exception {

@@ -15,33 +15,31 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
- * A local cluster that runs one sequence after another, and compares each result with a fresh
- * ensemble of the same spec. After a failure it keeps its files, and continues with a new cluster.
+ * A cluster that runs one sequence after another, and compares each result with a fresh ensemble of
+ * the same spec. After a failure it keeps its files, and continues with a new cluster.
  */
 final class CampaignCluster implements AutoCloseable {
-  static final Map<String, String> OPERATOR_SETTINGS =
-      Map.of("QUORATE_RESYNC", "2s", "QUORATE_DIAGNOSIS_INTERVAL", "3s");
-
   private static final Map<CampaignSpec, SortedMap<String, Object>> FRESH_STATES =
       new ConcurrentHashMap<>();
 
   private final String name;
+  private final Function<String, CampaignPlatform> platforms;
   private int failures;
-  private RunningCluster cluster;
+  private CampaignPlatform cluster;
 
-  CampaignCluster(String name) {
+  CampaignCluster(String name, Function<String, CampaignPlatform> platforms) {
+    this.platforms = platforms;
     this.name = name;
   }
 
   /** Returns what went wrong; empty if the sequence has passed. */
   Optional<String> run(CampaignSequence sequence) {
     if (cluster == null) {
-      cluster = RunningCluster.withoutOperator("campaign-%s-%d".formatted(name, failures));
-      cluster.startOperator(OPERATOR_SETTINGS);
-      cluster.user().apply(Manifests.BACKUP_PVC);
+      cluster = platforms.apply("campaign-%s-%d".formatted(name, failures));
+      user().apply(Manifests.BACKUP_PVC);
     }
     try {
       runAndCompare(sequence);
@@ -54,6 +52,10 @@ final class CampaignCluster implements AutoCloseable {
       close();
       return Optional.of(failure);
     }
+  }
+
+  private ClusterUser user() {
+    return new ClusterUser(cluster.client(), cluster::diagnostics);
   }
 
   private void runAndCompare(CampaignSequence sequence) throws Exception {
@@ -74,8 +76,8 @@ final class CampaignCluster implements AutoCloseable {
   }
 
   private void create(CampaignSpec spec) {
-    cluster.user().apply(spec.manifest());
-    cluster.user().awaitReady(ZK);
+    user().apply(spec.manifest());
+    user().awaitReady(ZK);
     if (!FRESH_STATES.containsKey(spec)) {
       cluster.awaitReconcilesWithoutWrites(2);
       FRESH_STATES.put(spec, describe());
@@ -83,26 +85,20 @@ final class CampaignCluster implements AutoCloseable {
   }
 
   private SortedMap<String, Object> describe() {
-    var members = cluster.liveMembers(ZK);
-    var state = EndState.ofEnsemble(cluster.local().client(), members.pods());
+    var members = new MemberQueries(cluster.client(), ZK);
+    var state = EndState.ofEnsemble(cluster.client(), members.pods());
     members
         .addresses()
-        .forEach((pod, address) -> {
-          var settings = new EffectiveSettings(cluster.local(), address, pod);
-          state.put(
-              "settings of " + pod,
-              Stream.of("maxClientCnxns", "secureClientPort", "zookeeper.authProvider.sasl")
-                  .map(settings::get)
-                  .toList());
-        });
+        .forEach((pod, address) ->
+            state.put("settings of " + pod, cluster.serverSettings(pod, address)));
     return state;
   }
 
   private void delete() {
-    var client = cluster.local().client();
-    client.resources(ZookeeperBackup.class).delete();
-    cluster.user().delete(ZK);
-    var pvcs = client.persistentVolumeClaims().withLabel(Labels.CLUSTER, ZK);
+    var client = cluster.client();
+    client.resources(ZookeeperBackup.class).inNamespace("default").delete();
+    user().delete(ZK);
+    var pvcs = client.persistentVolumeClaims().inNamespace("default").withLabel(Labels.CLUSTER, ZK);
     pvcs.delete();
     cluster.await("no PVC is left", () -> pvcs.list().getItems().isEmpty());
   }

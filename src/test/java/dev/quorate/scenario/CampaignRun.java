@@ -3,24 +3,21 @@ package dev.quorate.scenario;
 import static dev.quorate.scenario.EnsembleTestBase.ZK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.local.api.rest.FaultInjector.Fault;
 import dev.quorate.testing.StatusHistory;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /**
  * Performs the steps of one sequence under client load, and checks what must hold for any sequence.
  */
 final class CampaignRun implements AutoCloseable {
-  private final RunningCluster cluster;
+  private final CampaignPlatform cluster;
   private final ClusterUser user;
-  private final LiveMembers members;
-  private final MemberFaultInjector faults;
+  private final MemberQueries members;
   private final CampaignClients clients;
   private final CampaignAdministrator administrator;
   private final StatusHistory statuses;
@@ -30,12 +27,11 @@ final class CampaignRun implements AutoCloseable {
   private int maxMembers;
   private boolean hasFault;
 
-  CampaignRun(RunningCluster cluster, CampaignSpec spec) {
+  CampaignRun(CampaignPlatform cluster, CampaignSpec spec) {
     this.cluster = cluster;
     this.spec = spec;
-    user = cluster.user();
-    members = cluster.liveMembers(ZK);
-    faults = new MemberFaultInjector(cluster, ZK);
+    user = new ClusterUser(cluster.client(), cluster::diagnostics);
+    members = new MemberQueries(cluster.client(), ZK);
     clients = new CampaignClients(cluster);
     administrator = new CampaignAdministrator(cluster);
     statuses = new StatusHistory(user.resource(ZK));
@@ -85,7 +81,7 @@ final class CampaignRun implements AutoCloseable {
    */
   private void settle() {
     administrator.awaitFinished(spec);
-    assertThat(cluster.operatorRequests().successfulEvictionsSince(settledAt))
+    assertThat(cluster.evictionsSince(settledAt))
         .as("evictions")
         .isLessThanOrEqualTo((long) allowedEvictions * maxMembers);
     settledAt = Instant.now();
@@ -106,30 +102,20 @@ final class CampaignRun implements AutoCloseable {
       case RESTART_COMMAND -> administrator.interruptAndRepeat("restart", ZK);
       case REPLACE_COMMAND -> replaceLeader();
       case RESTORE_COMMAND -> duringOutage(this::restoreOverLaterWrite);
-      case KILL_OPERATOR -> restartOperator();
-      case STALE_CACHE -> hideEventsFromOperator();
+      case KILL_OPERATOR -> cluster.restartOperator();
       case LOSE_STATUS ->
           user.resource(ZK)
               .subresource("status")
               .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\":null}");
       case RECREATE_ORPHANED -> recreateAroundRunningPods();
       case RECREATE_FROM_PVCS -> duringOutage(this::recreateFromPvcs);
-      default -> injectFault(step);
-    }
-  }
-
-  private void injectFault(CampaignStep step) throws Exception {
-    var leader = members.awaitLeader();
-    switch (step) {
-      case KILL_LEADER -> members.kill(List.of(leader));
-      case FREEZE_MEMBER -> freeze(leader);
-      case LOSE_MEMBER_DATA -> loseData(List.of(leader));
-      case CORRUPT_DATA -> faults.replaceOnCorruptData(leader);
-      case TRUNCATE_LOG -> faults.replaceOnTruncatedLog(leader);
-      case FLIP_BIT -> faults.replaceOnFlippedBit(leader);
+      case KILL_LEADER -> cluster.kill(List.of(members.awaitLeader()));
+      case FREEZE_MEMBER -> freezeLeader();
+      case LOSE_MEMBER_DATA -> loseData(List.of(members.awaitLeader()));
       case LOSE_MAJORITY -> duringOutage(this::loseMajority);
       case LOSE_ALL_DATA -> duringOutage(this::loseAllData);
-      default -> throw new IllegalArgumentException(step + " is not a fault");
+      case STALE_CACHE, CORRUPT_DATA, TRUNCATE_LOG, FLIP_BIT, PARTITION_FOLLOWERS ->
+          cluster.inject(step);
     }
   }
 
@@ -168,43 +154,10 @@ final class CampaignRun implements AutoCloseable {
     assertThat(clients.exists(laterWrite)).as("a write after the backup").isFalse();
   }
 
-  private void restartOperator() {
-    cluster.operator().close();
-    cluster.startOperator(CampaignCluster.OPERATOR_SETTINGS);
-  }
-
-  /**
-   * The operator's next watches miss all events for a while, and it catches up when it restarts.
-   */
-  private void hideEventsFromOperator() {
-    var isHiding = new AtomicBoolean();
-    try (var _ =
-        cluster
-            .local()
-            .api()
-            .faultInjector()
-            .inject(
-                request ->
-                    request.verb().equals("watch")
-                        && request
-                            .http()
-                            .header("user-agent")
-                            .filter("quorate"::equals)
-                            .isPresent(),
-                new Fault.LoseEvents(_ -> isHiding.get()))) {
-      restartOperator();
-      cluster.awaitReconciles(1);
-      isHiding.set(true);
-      cluster.awaitReconciles(4);
-      isHiding.set(false);
-    }
-    restartOperator();
-  }
-
   /** Includes the annotations with the requests that have run, as Git or a backup tool would. */
   private String saveManifest() {
     var annotations = user.resource(ZK).get().getMetadata().getAnnotations();
-    var json = cluster.local().client().getKubernetesSerialization().asJson(annotations);
+    var json = cluster.client().getKubernetesSerialization().asJson(annotations);
     return spec.manifest().replace("metadata:", "metadata:\n  annotations: " + json);
   }
 
@@ -224,22 +177,15 @@ final class CampaignRun implements AutoCloseable {
     user.apply(saved);
   }
 
-  private void freeze(String leader) {
+  private void freezeLeader() throws Exception {
     long epoch = members.epoch();
-    faults.freeze(leader);
-    try {
+    try (var _ = cluster.freeze(members.awaitLeader())) {
       cluster.await("another leader", () -> members.hasLeaderAfterEpoch(epoch));
-    } finally {
-      faults.thaw(leader);
     }
   }
 
   private void loseData(List<String> pods) {
-    if (spec.isPersistent()) {
-      faults.replaceOnEmptyDisks(pods);
-    } else {
-      faults.replaceTogether(pods);
-    }
+    cluster.loseData(pods, spec.isPersistent());
   }
 
   /** The survivor has neither the lowest nor the highest ordinal, and has every write. */

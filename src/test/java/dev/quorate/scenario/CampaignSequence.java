@@ -4,6 +4,7 @@ import dev.quorate.scenario.CampaignSpec.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -22,7 +23,7 @@ record CampaignSequence(CampaignSpec spec, List<CampaignStep> steps) {
     steps = List.copyOf(steps);
   }
 
-  static CampaignSequence generate(long seed) {
+  static CampaignSequence generate(long seed, Set<CampaignStep> unsupported) {
     // Consecutive seeds of Random begin with nearly the same number.
     var random = new Random(new Random(seed).nextLong());
     var first =
@@ -35,7 +36,7 @@ record CampaignSequence(CampaignSpec spec, List<CampaignStep> steps) {
     var spec = first;
     while (steps.size() < STEPS) {
       var step = pick(List.of(CampaignStep.values()), random);
-      if (step.isPossible(spec)) {
+      if (step.isPossible(spec) && !unsupported.contains(step)) {
         steps.add(step);
         spec = step.applyTo(spec);
       }

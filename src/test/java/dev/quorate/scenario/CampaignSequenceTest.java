@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class CampaignSequenceTest {
   private static final List<CampaignSequence> NIGHTLY =
-      LongStream.range(0, 200).mapToObj(CampaignSequence::generate).toList();
+      LongStream.range(0, 200).mapToObj(seed -> CampaignSequence.generate(seed, Set.of())).toList();
 
   @Test
   void everyPairOfFeaturesAndEveryStepOccurs() {

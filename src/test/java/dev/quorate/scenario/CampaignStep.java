@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 
 /** Something that users or failures do to an ensemble. {@link CampaignRun} performs it. */
 @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
-enum CampaignStep {
+public enum CampaignStep {
   SCALE_UP(spec -> spec.voters() < 5, 0, spec -> spec.withVoters(spec.voters() + 2)),
   SCALE_DOWN(
       spec -> spec.voters() > (spec.isPersistent() ? 1 : 3),
@@ -18,7 +18,7 @@ enum CampaignStep {
   TOGGLE_SASL(CampaignSpec::canRestart, 3, spec -> spec.toggle(Feature.SASL)),
   TOGGLE_SETTING(CampaignSpec::canRestart, 1, spec -> spec.toggle(Feature.SETTING)),
   INVALID_EDIT(Kind.OVERLAPS, _ -> true, 0),
-  MISSING_IMAGE(Kind.ALONE, CampaignSpec::isRedundant, 1),
+  MISSING_IMAGE(Kind.FAULT, CampaignSpec::isRedundant, 1),
   PAUSE(Kind.OVERLAPS, _ -> true, 0),
   STOP(Kind.ALONE, CampaignSpec::isPersistent, 0),
   RESTART_COMMAND(Kind.OVERLAPS, CampaignSpec::canRestart, 2),
@@ -28,21 +28,25 @@ enum CampaignStep {
   STALE_CACHE(Kind.OVERLAPS, _ -> true, 0),
   LOSE_STATUS(Kind.OVERLAPS, _ -> true, 0),
   RECREATE_ORPHANED(Kind.ALONE, _ -> true, 0),
-  RECREATE_FROM_PVCS(Kind.ALONE, CampaignSpec::isPersistent, 0),
-  KILL_LEADER(Kind.OVERLAPS, _ -> true, 0),
-  FREEZE_MEMBER(Kind.ALONE, CampaignSpec::isRedundant, 0),
-  LOSE_MEMBER_DATA(Kind.ALONE, CampaignSpec::isRedundant, 0),
-  CORRUPT_DATA(Kind.ALONE, CampaignStep::hasSpareVolume, 0),
-  TRUNCATE_LOG(Kind.ALONE, CampaignStep::hasSpareVolume, 0),
-  FLIP_BIT(Kind.ALONE, CampaignStep::hasSpareVolume, 0),
-  LOSE_MAJORITY(Kind.ALONE, CampaignSpec::isRedundant, 0),
-  LOSE_ALL_DATA(Kind.ALONE, _ -> true, 0);
+  RECREATE_FROM_PVCS(Kind.FAULT, CampaignSpec::isPersistent, 0),
+  KILL_LEADER(Kind.OVERLAPPING_FAULT, _ -> true, 0),
+  FREEZE_MEMBER(Kind.FAULT, CampaignSpec::isRedundant, 0),
+  LOSE_MEMBER_DATA(Kind.FAULT, CampaignSpec::isRedundant, 0),
+  CORRUPT_DATA(Kind.FAULT, CampaignStep::hasSpareVolume, 0),
+  TRUNCATE_LOG(Kind.FAULT, CampaignStep::hasSpareVolume, 0),
+  FLIP_BIT(Kind.FAULT, CampaignStep::hasSpareVolume, 0),
+  PARTITION_FOLLOWERS(Kind.FAULT, spec -> spec.voters() == 3, 1),
+  LOSE_MAJORITY(Kind.FAULT, CampaignSpec::isRedundant, 0),
+  LOSE_ALL_DATA(Kind.FAULT, _ -> true, 0);
 
   /** Whether a step may begin while the operator still works on the previous one. */
   private enum Kind {
     OVERLAPS,
-    /** The step needs a settled ensemble, for example because it destroys one copy of the data. */
-    ALONE
+    ALONE,
+    /** The step harms a member at any time. */
+    OVERLAPPING_FAULT,
+    /** The step harms members of a settled ensemble, for example by destroying their data. */
+    FAULT
   }
 
   private final Kind kind;
@@ -85,12 +89,12 @@ enum CampaignStep {
   }
 
   boolean mayOverlap() {
-    return kind == Kind.OVERLAPS;
+    return kind == Kind.OVERLAPS || kind == Kind.OVERLAPPING_FAULT;
   }
 
   /** Whether the step harms a member, so that the operator may report a critical problem. */
   boolean isFault() {
-    return this == MISSING_IMAGE || this == RECREATE_FROM_PVCS || compareTo(KILL_LEADER) >= 0;
+    return kind == Kind.FAULT || kind == Kind.OVERLAPPING_FAULT;
   }
 
   /** Returns how often the operator may evict each member because of this step. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.testing.EnsembleObjects;
+import dev.quorate.testing.Eventually;
 import dev.quorate.testing.PodAnnotation;
 import dev.quorate.testing.ReportedStatus;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
@@ -15,18 +16,22 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A user with all permissions in the namespace {@code default}, who writes resources and reads
  * their status.
  */
 final class ClusterUser {
-  private final RunningCluster cluster;
   private final KubernetesClient client;
+  private final Supplier<String> diagnostics;
 
-  ClusterUser(RunningCluster cluster) {
-    this.cluster = cluster;
-    this.client = cluster.local().client();
+  /**
+   * @param diagnostics the text to add to the failure if a wait times out
+   */
+  ClusterUser(KubernetesClient client, Supplier<String> diagnostics) {
+    this.client = client;
+    this.diagnostics = diagnostics;
   }
 
   /** Applies a resource as {@code kubectl apply --server-side} does. */
@@ -86,7 +91,7 @@ final class ClusterUser {
 
   /** Waits for events. An event is recorded after the status that it refers to. */
   void awaitEvents(String name, String... reasons) {
-    cluster.await(() -> assertThat(eventReasons(name)).contains(reasons));
+    Eventually.passes(() -> assertThat(eventReasons(name)).contains(reasons), diagnostics);
   }
 
   /**
@@ -95,15 +100,17 @@ final class ClusterUser {
    * shortly before that follower serves clients.
    */
   void awaitReady(String name) {
-    var liveMembers = cluster.liveMembers(name);
-    cluster.await(
+    var liveMembers = new MemberQueries(client, name);
+    Eventually.holds(
         name + " is Ready",
-        () -> isReady(name) && liveMembers.areAllVotersSynced() && liveMembers.allServe());
+        () -> isReady(name) && liveMembers.areAllVotersSynced() && liveMembers.allServe(),
+        diagnostics);
   }
 
   /** Waits until a condition has a value such as {@code False RepairFailed}. */
   void awaitCondition(String name, String type, String value) {
-    cluster.await(() -> assertThat(condition(name, type)).as(type).isEqualTo(value));
+    Eventually.passes(
+        () -> assertThat(condition(name, type)).as(type).isEqualTo(value), diagnostics);
   }
 
   boolean isReady(String name) {
@@ -126,6 +133,7 @@ final class ClusterUser {
   /** Deletes the cluster and waits until only its PVCs are left. */
   void delete(String name) {
     resource(name).delete();
-    cluster.await(name + " is gone", () -> new EnsembleObjects(client, name).hasOnlyPvcsLeft());
+    Eventually.holds(
+        name + " is gone", () -> new EnsembleObjects(client, name).hasOnlyPvcsLeft(), diagnostics);
   }
 }

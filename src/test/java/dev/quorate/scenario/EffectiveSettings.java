@@ -1,5 +1,6 @@
 package dev.quorate.scenario;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.local.LocalCluster;
 import dev.quorate.model.AdminServerAddress;
@@ -11,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -44,13 +46,28 @@ record EffectiveSettings(LocalCluster cluster, String address, String pod) {
         .findFirst();
   }
 
+  /** Returns all settings of ZooKeeper, except paths, which differ between pods. */
+  Map<String, String> all() {
+    var settings = MemberModes.settings(address);
+    systemProperties()
+        .forEachEntry((key, value) -> {
+          if (key.matches("(zookeeper|jute)\\..*") && !value.asText().contains("/")) {
+            settings.put(key, key.matches(".*([dD]igest|[pP]assword)") ? "set" : value.asText());
+          }
+        });
+    return settings;
+  }
+
   private Optional<String> systemProperty(String key) {
+    return Optional.ofNullable(systemProperties().get(key)).map(JsonNode::asText);
+  }
+
+  private JsonNode systemProperties() {
     try (var response =
         URI.create("http://%s:8080/commands/system_properties".formatted(adminAddress()))
             .toURL()
             .openStream()) {
-      return Optional.ofNullable(new ObjectMapper().readTree(response).get(key))
-          .map(value -> value.asText());
+      return new ObjectMapper().readTree(response);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -90,7 +90,7 @@ final class OperatorCrashRunner {
      * that.
      */
     private OperatorMetrics metrics() {
-      return OperatorMetrics.of(cluster.operator()).orElse(new OperatorMetrics(0));
+      return OperatorMetrics.of(cluster.operator()).orElse(new OperatorMetrics("127.0.0.1", 0));
     }
 
     boolean isReached() throws Exception {

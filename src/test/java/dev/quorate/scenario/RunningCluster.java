@@ -76,7 +76,7 @@ final class RunningCluster implements AutoCloseable {
   }
 
   ClusterUser user() {
-    return new ClusterUser(this);
+    return new ClusterUser(local.client(), () -> FailureDiagnostics.of(this));
   }
 
   LiveMembers liveMembers(String ensemble) {

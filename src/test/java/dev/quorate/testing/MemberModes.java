@@ -7,8 +7,10 @@ import dev.quorate.zookeeper.FourLetterCommand;
 import dev.quorate.zookeeper.FourLetterResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -113,5 +115,16 @@ public final class MemberModes {
       case FourLetterResponse.Text(var text) -> text;
       case FourLetterResponse.Failed _ -> "";
     };
+  }
+
+  /** Returns the response to {@code conf}, without paths, sizes and the configuration version. */
+  public static Map<String, String> settings(String address) {
+    Map<String, String> settings = new TreeMap<>();
+    query(address, FourLetterCommand.CONF)
+        .lines()
+        .map(line -> line.split("=", 2))
+        .filter(entry -> entry.length == 2 && !entry[0].matches("data.*|version"))
+        .forEach(entry -> settings.put(entry[0], entry[1]));
+    return settings;
   }
 }

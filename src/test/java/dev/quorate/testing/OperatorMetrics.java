@@ -16,14 +16,14 @@ import java.util.stream.Stream;
  *
  * @param port the port of its metrics endpoint
  */
-public record OperatorMetrics(int port) {
+public record OperatorMetrics(String host, int port) {
   private static final Pattern PORT = Pattern.compile("/readyz on port (\\d+)");
 
   /** Returns empty until the operator has logged its metrics port. */
   public static Optional<OperatorMetrics> of(OperatorJvm operator) {
     var port = PORT.matcher(operator.output());
     return port.find()
-        ? Optional.of(new OperatorMetrics(Integer.parseInt(port.group(1))))
+        ? Optional.of(new OperatorMetrics("127.0.0.1", Integer.parseInt(port.group(1))))
         : Optional.empty();
   }
 
@@ -81,7 +81,8 @@ public record OperatorMetrics(int port) {
   }
 
   private String scrape() {
-    try (var response = new URI("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
+    try (var response =
+        new URI("http", null, host, port, "/metrics", null, null).toURL().openStream()) {
       return new String(response.readAllBytes(), StandardCharsets.UTF_8);
     } catch (URISyntaxException e) {
       throw new IllegalStateException(e);
