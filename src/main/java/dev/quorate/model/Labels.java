@@ -109,6 +109,9 @@ public final class Labels {
    */
   public static final String REPAIR = GROUP + "/repair";
 
+  /** PVC annotation: the UID of the pod in which the member joined the running ensemble. */
+  public static final String JOINED_POD = GROUP + "/joined-pod";
+
   /**
    * Annotation on a pravega resource: {@code "true"} makes the operator leave that resource alone.
    */

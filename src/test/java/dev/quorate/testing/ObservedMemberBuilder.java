@@ -78,6 +78,7 @@ public final class ObservedMemberBuilder {
   boolean pvcTerminating;
   public Optional<RepairMark> repair = Optional.empty();
   public Optional<String> replaceRequestedOnPodUid = Optional.empty();
+  public Optional<String> joinedPodUid = Optional.empty();
   private String restoreFrom = "";
   public Optional<Instant> runningSince = Optional.empty();
   public Optional<Instant> unreadySince = Optional.empty();
@@ -128,6 +129,12 @@ public final class ObservedMemberBuilder {
   void setStarting() {
     setNotRunning(Phase.RUNNING, new ContainerState.Running(false));
     setUnresponsive("connection refused");
+  }
+
+  /** The kubelet has not seen the server respond yet, whatever state the server is in. */
+  public void setStartupProbePending() {
+    container = new ContainerState.Running(false);
+    forceNotReady = true;
   }
 
   void setRevision(String newRevision) {
@@ -286,7 +293,8 @@ public final class ObservedMemberBuilder {
                 pvcTerminating,
                 repair,
                 replaceRequestedOnPodUid,
-                restoreFrom))
+                restoreFrom,
+                joinedPodUid))
         : Optional.empty();
   }
 

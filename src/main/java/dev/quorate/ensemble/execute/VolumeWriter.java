@@ -40,6 +40,7 @@ record VolumeWriter(KubernetesClient client, String namespace) {
           Labels.FORMED,
           Labels.MEMBERS,
           Labels.LEFT,
+          Labels.JOINED_POD,
           Labels.REPAIR,
           Labels.REPLACE,
           Labels.RESTORE_FROM);

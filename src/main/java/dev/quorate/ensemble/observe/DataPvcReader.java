@@ -35,7 +35,8 @@ final class DataPvcReader {
         isBeingDeleted(pvc) || logPvc.map(DataPvcReader::isBeingDeleted).orElse(false),
         Optional.ofNullable(annotations.get(Labels.REPAIR)).flatMap(RepairMark::parse),
         Optional.ofNullable(annotations.get(Labels.REPLACE)),
-        annotations.getOrDefault(Labels.RESTORE_FROM, ""));
+        annotations.getOrDefault(Labels.RESTORE_FROM, ""),
+        Optional.ofNullable(annotations.get(Labels.JOINED_POD)));
   }
 
   /**

@@ -20,6 +20,7 @@ import java.util.SortedSet;
  *     disappears with the PVC
  * @param restoreFrom the record of the {@code spec.restoreFrom} that the PVC was last used with;
  *     empty for none
+ * @param joinedPodUid UID of the pod in which the member joined the running ensemble
  */
 public record DataPvcFacts(
     String name,
@@ -31,7 +32,8 @@ public record DataPvcFacts(
     boolean beingDeleted,
     Optional<RepairMark> repair,
     Optional<String> replaceRequestPodUid,
-    String restoreFrom) {
+    String restoreFrom,
+    Optional<String> joinedPodUid) {
 
   /** Creates the facts for an ensemble without {@code spec.restoreFrom}. */
   @SuppressWarnings("checkstyle:ParameterNumber")
@@ -55,7 +57,8 @@ public record DataPvcFacts(
         beingDeleted,
         repair,
         replaceRequestPodUid,
-        "");
+        "",
+        Optional.empty());
   }
 
   /** Returns a copy with a different record of {@code spec.restoreFrom}. */
@@ -70,7 +73,8 @@ public record DataPvcFacts(
         beingDeleted,
         repair,
         replaceRequestPodUid,
-        record);
+        record,
+        joinedPodUid);
   }
 
   /** Returns a copy with a request for new volumes that was made on the pod with this UID. */
@@ -85,7 +89,8 @@ public record DataPvcFacts(
         beingDeleted,
         repair,
         Optional.of(podUid),
-        restoreFrom);
+        restoreFrom,
+        joinedPodUid);
   }
 
   public DataPvcFacts withoutReplaceRequest() {
@@ -99,7 +104,8 @@ public record DataPvcFacts(
         beingDeleted,
         repair,
         Optional.empty(),
-        restoreFrom);
+        restoreFrom,
+        joinedPodUid);
   }
 
   /** Whether a quorum that included this volume has ever served. */

@@ -50,6 +50,12 @@ public record ObservedMember(
     return markedPodUid.isPresent() && markedPodUid.equals(pod.map(PodFacts::uid));
   }
 
+  /** Whether the current pod started without a vote, because its PVC had no current data. */
+  public boolean hasJoinedInCurrentPod() {
+    return pvc.filter(c -> !c.hasFormed() || c.joinedPodUid().equals(pod.map(PodFacts::uid)))
+        .isPresent();
+  }
+
   /** Whether the current pod has to be deleted before the member joins again. */
   public boolean isPodToBeReplaced() {
     return pod.map(p -> p.userRequests().replace()).orElse(false) || isInRepair();

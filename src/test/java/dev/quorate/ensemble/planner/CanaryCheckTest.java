@@ -13,6 +13,7 @@ import dev.quorate.ensemble.state.ServerFacts.Load;
 import dev.quorate.ensemble.state.ServerFacts.Totals;
 import dev.quorate.ensemble.state.health.MemberExitCode;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.testing.Ensembles;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
@@ -377,5 +379,43 @@ class CanaryCheckTest {
     var stage = steps.planWithActualRevisions(THREE, canary(0)).stage();
     assertThat(stage.reason()).isEqualTo(Reason.RESTARTING_MEMBERS);
     assertThat(stage.message()).contains("is the canary for revision");
+  }
+
+  @Test
+  void canaryThatHasJustJoinedNeedsTwoElections() {
+    assertThat(next(withTotals(soaked().emptyPvc(1), 1, totals(2, 1, 0))))
+        .containsExactly(CONTINUES);
+    assertThat(next(withTotals(soaked().emptyPvc(1), 1, totals(3, 1, 0))))
+        .containsExactly(REGRESSED);
+  }
+
+  @Test
+  void onlyThePodInWhichTheCanaryJoinedMayNeedTwoElections() {
+    var states = withTotals(soaked(), 1, totals(2, 1, 0));
+
+    assertThat(next(states.change(1, m -> m.joinedPodUid = Optional.of("uid-of-zk-0"))))
+        .containsExactly(CONTINUES);
+    assertThat(next(states.change(1, m -> m.joinedPodUid = Optional.of("earlier"))))
+        .containsExactly(REGRESSED);
+  }
+
+  @Test
+  void pvcRecordsThePodInWhichAMemberJoined() {
+    var laterMembership =
+        ObservedStates.healthy(3)
+            .change(1, m -> m.joinedPodUid = Optional.of("earlier"))
+            .committed(1, 2);
+
+    assertThat(recordedJoiners(soaked().emptyPvc(1))).containsExactly("uid-of-zk-0");
+    assertThat(recordedJoiners(laterMembership)).containsExactly("earlier");
+    assertThat(recordedJoiners(soaked().withoutFormedRecord())).isEmpty();
+  }
+
+  private List<String> recordedJoiners(ObservedStates states) {
+    return steps.planWithActualRevisions(THREE, states).actions().stream()
+        .filter(Action.AnnotatePvc.class::isInstance)
+        .map(action -> ((Action.AnnotatePvc) action).annotations().get(Labels.JOINED_POD))
+        .filter(Objects::nonNull)
+        .toList();
   }
 }

@@ -68,9 +68,12 @@ public record CanaryCheck(PlanInput input, ObservedMember member, List<ObservedM
 
   /** Returns the metrics that count immediately. */
   private List<CanaryMetric> events() {
-    return input.ensemble().hasEphemeralStorage()
-        ? List.of(CanaryMetric.RESTARTS_AFTER_EMPTY_START, CanaryMetric.ELECTIONS_AFTER_EMPTY_START)
-        : List.of(CanaryMetric.RESTARTS, CanaryMetric.ELECTIONS);
+    boolean isEphemeral = input.ensemble().hasEphemeralStorage();
+    return List.of(
+        isEphemeral ? CanaryMetric.RESTARTS_AFTER_EMPTY_START : CanaryMetric.RESTARTS,
+        isEphemeral || member.hasJoinedInCurrentPod()
+            ? CanaryMetric.ELECTIONS_AFTER_EMPTY_START
+            : CanaryMetric.ELECTIONS);
   }
 
   private Optional<String> findRegression(List<CanaryMetric> metrics) {

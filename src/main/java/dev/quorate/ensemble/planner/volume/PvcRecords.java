@@ -51,7 +51,7 @@ public final class PvcRecords {
         .filter(id -> !quorum.external().contains(id))
         .flatMap(id -> desiredPvcFacts(input, input.state().member(id)).stream())
         .filter(pvc -> !isCurrent(pvc, config.get(), voters))
-        .map(pvc -> currentRecord(pvc, config.get().versionHex(), voters))
+        .map(pvc -> currentRecord(input, pvc, config.get().versionHex(), voters))
         .forEach(record -> records.put(record.pvc(), record));
     return List.copyOf(records.values());
   }
@@ -144,10 +144,18 @@ public final class PvcRecords {
         && pvc.members().equals(voters);
   }
 
+  /** The first record of a joining member names its pod, which the canary check needs to know. */
   private static Action.AnnotatePvc currentRecord(
-      DataPvcFacts pvc, String version, Set<MemberId> voters) {
-    return annotate(
-        pvc, Map.of(Labels.FORMED, version, Labels.MEMBERS, formatIds(voters)), pvc.repair());
+      PlanInput input, DataPvcFacts pvc, String version, Set<MemberId> voters) {
+    var record = new TreeMap<>(Map.of(Labels.FORMED, version, Labels.MEMBERS, formatIds(voters)));
+    if (!pvc.hasFormed() && input.formationState().recorded()) {
+      input
+          .state()
+          .member(pvc.member())
+          .pod()
+          .ifPresent(p -> record.put(Labels.JOINED_POD, p.uid()));
+    }
+    return annotate(pvc, record, pvc.repair());
   }
 
   /** Adds the repair mark to the existing record. */
@@ -174,6 +182,7 @@ public final class PvcRecords {
     Map<String, String> annotations = new TreeMap<>(record);
     mark.ifPresent(m -> annotations.put(Labels.REPAIR, m.toAnnotationValue()));
     pvc.replaceRequestPodUid().ifPresent(pod -> annotations.put(Labels.REPLACE, pod));
+    pvc.joinedPodUid().ifPresent(pod -> annotations.putIfAbsent(Labels.JOINED_POD, pod));
     if (!pvc.restoreFrom().isEmpty()) {
       annotations.put(Labels.RESTORE_FROM, pvc.restoreFrom());
     }
