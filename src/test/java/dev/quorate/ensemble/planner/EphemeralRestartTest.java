@@ -6,6 +6,7 @@ import dev.quorate.ensemble.state.SuperuserFacts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.ObservedMemberBuilder;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;
 import java.util.TreeSet;
@@ -73,5 +74,30 @@ class EphemeralRestartTest {
 
     assertThat(steps.nextSteps(ephemeral(1), states))
         .containsExactly("wait for RestartWouldLoseData zk-0");
+  }
+
+  @Test
+  void statusExplainsWhyACrashingVoterKeepsItsPod() {
+    var states = outdated(1).crashLooping(1, 1, 9).at(ObservedStates.NOW.plusSeconds(600));
+
+    assertThat(steps.planWithActualRevisions(ephemeral(1), states).stage().message())
+        .contains("does not replace outdated pods (zk-0)", "ephemeral data");
+    states.revision(PlannerFixture.revisions(ephemeral(1)).voters());
+    assertThat(steps.planWithActualRevisions(ephemeral(1), states).stage().message())
+        .doesNotContain("does not replace");
+  }
+
+  /** After a container restart, the server can serve before the kubelet's next startup probe. */
+  @Test
+  void onlyVoterKeepsItsPodIfItServesBeforeItsStartupProbePasses() {
+    var states =
+        outdated(2)
+            .committed(1)
+            .electing(2)
+            .change(1, ObservedMemberBuilder::setStartupProbePending);
+    states.revision(2, PlannerFixture.revisions(ephemeral(3)).voters());
+
+    assertThat(steps.nextStepsWithActualRevisions(ephemeral(3), states))
+        .containsExactly("wait for AddingMember zk-1");
   }
 }

@@ -35,6 +35,20 @@ public final class BrokenPods {
         .findFirst();
   }
 
+  /** Explains why a corrected spec does not reach voters with ephemeral storage, if it does not. */
+  public static Optional<String> describeKeptPods(PlanInput input) {
+    var kept =
+        input.state().members().values().stream()
+            .filter(m -> m.pod().isPresent() && wouldLoseNeededData(input, m.id()))
+            .filter(m -> !m.runsDesiredRevision(input.desired().revisions()))
+            .map(m -> input.podName(m.id()))
+            .toList();
+    return Optional.of(
+            "without a quorum, the operator does not replace outdated pods (%s), because they would lose their ephemeral data"
+                .formatted(String.join(", ", kept)))
+        .filter(_ -> !kept.isEmpty());
+  }
+
   private static Optional<Action> replacement(PlanInput input, ObservedMember member) {
     return member
         .pod()
@@ -48,7 +62,7 @@ public final class BrokenPods {
     if (pod.isInTerminalPhase()) {
       return Optional.of("the pod has terminated: " + pod.problem().orElse("no reason reported"));
     }
-    if (pod.injectedInitContainer().isPresent()) {
+    if (pod.injectedInitContainer().isPresent() || input.state().member(id).serving().isPresent()) {
       return Optional.empty();
     }
     var desired = input.desired().revisions().forMember(id);

@@ -46,8 +46,14 @@ public final class NoQuorumRule implements PlanningRule {
             : "";
     String remedy =
         absence.findRemedy(input.ensemble().names()).map(advice -> "; " + advice).orElse("");
+    String keptPods = BrokenPods.describeKeptPods(input).map(text -> "; " + text).orElse("");
     return new Stage(
         absence.reason(),
-        absence.describe() + quorumDetail + "; " + UnsyncedMembers.describe(input) + remedy);
+        absence.describe()
+            + quorumDetail
+            + keptPods
+            + "; "
+            + UnsyncedMembers.describe(input)
+            + remedy);
   }
 }
