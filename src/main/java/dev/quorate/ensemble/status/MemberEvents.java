@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.status;
 
 import dev.quorate.api.MemberStatus;
+import dev.quorate.api.RolloutStatus;
 import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.model.ClusterEvent;
@@ -34,12 +35,22 @@ final class MemberEvents {
 
   static Stream<ClusterEvent> of(StatusView before, StatusView after, ObservedState observed) {
     return after.members().stream()
+        .filter(current -> !isPlannedEmptyStart(current, after, observed))
         .flatMap(current ->
             before
                 .member(current.name())
                 .flatMap(previous -> findTransition(previous, current, observed))
                 .stream())
         .flatMap(transition -> of(before, after, transition).stream());
+  }
+
+  /** With ephemeral storage, every new pod of a rolling restart starts empty. */
+  private static boolean isPlannedEmptyStart(
+      MemberStatus member, StatusView after, ObservedState observed) {
+    return MemberState.WIPED.text().equals(member.state())
+        && observed.member(new MemberId(member.id())).pvc().isEmpty()
+        && after.rollout().map(RolloutStatus::startedAt).isPresent()
+        && after.isTrue(ConditionType.QUORUM_AVAILABLE);
   }
 
   /**

@@ -7,13 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.ExecutionResult;
+import dev.quorate.ensemble.planner.PlannerFixture;
 import dev.quorate.ensemble.state.SuperuserFacts;
 import dev.quorate.ensemble.validation.context.SpecWarning;
 import dev.quorate.ensemble.validation.context.Violation;
+import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.Plans;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import java.util.List;
 import java.util.TreeSet;
@@ -395,5 +399,36 @@ class StatusEventsTest {
                 + " it with a new password. The members restart one at a time to load the new password",
             "Normal RestartingMembers : 1 of 3 members use the current superuser password; the"
                 + " others restart one at a time");
+  }
+
+  @Test
+  void emptyVolumeInARollingRestartIsReportedOnlyForPersistentStorage() {
+    assertThat(eventsOfEmptyStart(Ensembles.of(3).ephemeral().build(), true))
+        .doesNotContain("Warning DiskWiped zk-2");
+    assertThat(eventsOfEmptyStart(Ensembles.three(), true)).contains("Warning DiskWiped zk-2");
+  }
+
+  @Test
+  void unplannedLossOfEphemeralDataIsReported() {
+    assertThat(eventsOfEmptyStart(Ensembles.of(3).ephemeral().build(), false))
+        .contains("Warning DiskWiped zk-2");
+  }
+
+  /** Returns the events while the pod of the third member is replaced by one without data. */
+  private static List<String> eventsOfEmptyStart(Ensemble ensemble, boolean isOutdated) {
+    String revision = PlannerFixture.revisions(ensemble).voters();
+    var states = healthy(3).revision(revision).revision(3, isOutdated ? "old" : revision);
+    if (ensemble.hasEphemeralStorage()) {
+      List.of(1, 2, 3).forEach(id -> states.pvcTemplates().change(id, m -> m.hasPvc = false));
+    }
+    return ReconcileSequence.startingAfter(summary(ensemble, states))
+        .reconcile(summary(ensemble, states.podMissing(3)))
+        .reconcile(summary(ensemble, states.electing(3).revision(3, revision).exited(3, 47)))
+        .headlines();
+  }
+
+  private static ReconcileSummary summary(Ensemble ensemble, ObservedStates states) {
+    var plan = new PlannerFixture().planWithActualRevisions(ensemble, states);
+    return Plans.reconciliation(ensemble, states, plan, ExecutionResult.none());
   }
 }
