@@ -1,14 +1,15 @@
 package dev.quorate.ensemble.status;
 
 import dev.quorate.api.ProblemStatus;
+import dev.quorate.ensemble.diagnosis.client.MissingClient;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.Reason;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Creates Kubernetes events for diagnosed problems that appeared, became more severe or cleared.
- * Informational problems cause no event.
+ * Creates Kubernetes events for diagnosed problems that appeared, became more severe, name a
+ * further missing client or cleared. Informational problems cause no event.
  */
 final class ProblemEvents {
   private ProblemEvents() {}
@@ -42,7 +43,9 @@ final class ProblemEvents {
 
   private static boolean wasAlreadyReported(ProblemStatus previous, ProblemStatus current) {
     return ProblemStatuses.isSame(previous, current)
-        && ProblemStatuses.severity(previous) >= ProblemStatuses.severity(current);
+        && ProblemStatuses.severity(previous) >= ProblemStatuses.severity(current)
+        && MissingClient.addressesIn(String.valueOf(previous.message()))
+            .containsAll(MissingClient.addressesIn(String.valueOf(current.message())));
   }
 
   private static ClusterEvent toEvent(Reason reason, ProblemStatus problem, String message) {

@@ -8,7 +8,9 @@ import dev.quorate.api.Condition;
 import dev.quorate.api.ProblemStatus;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.diagnosis.Problem;
+import dev.quorate.ensemble.diagnosis.client.MissingClient;
 import dev.quorate.ensemble.diagnosis.rule.Severity;
+import dev.quorate.ensemble.state.ClientPod;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.testing.Kstatus;
@@ -271,5 +273,37 @@ class ProblemStatusesTest {
         .reconcileWith(
             new DiagnosisResult(List.of(many), Probed.known(false), false, Set.of("SlowLogDisk")));
     assertThat(status.problems()).hasSize(20);
+  }
+
+  @Test
+  void furtherMissingClientCausesAnEventButAReturningOneDoesNot() {
+    var pod = new ClientPod("shop/orders-0", List.of("orders"), NOW, false);
+    var first = new MissingClient("10.0.3.17", 2, 0, Optional.empty());
+    var partlyBack = new MissingClient("10.0.3.17", 2, 1, Optional.empty());
+    var second = new MissingClient("10.0.3.1", 1, 0, Optional.of(pod));
+    var third = new MissingClient("fd00:0:0:0:0:0:0:1", 1, 0, Optional.empty());
+    reconcileWith(CLEAR).reconcileWith(missing(first));
+
+    assertThat(reconcileWith(missing(first, second)).events)
+        .containsExactly("Warning ProblemDetected -");
+    assertThat(reconcileWith(missing(partlyBack, second)).events).isEmpty();
+    assertThat(reconcileWith(missing(second)).events).isEmpty();
+    assertThat(reconcileWith(missing(third)).events).containsExactly("Warning ProblemDetected -");
+  }
+
+  private static DiagnosisResult missing(MissingClient... clients) {
+    var listed = Stream.of(clients).map(MissingClient::describe).toList();
+    return resultOf(
+        new Problem(
+            "D55",
+            "ClientsMissing",
+            Severity.WARNING,
+            Optional.empty(),
+            NOW,
+            "zk has clients that did not reconnect (%s)".formatted(String.join("; ", listed)),
+            "Restart them",
+            "kubectl zk clients zk",
+            "docs/runbooks/ClientsMissing.md",
+            Optional.empty()));
   }
 }
