@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.ChangeSlot;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RecentObservations;
+import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.planner.membership.TopologyResolver;
 import dev.quorate.ensemble.planner.restart.EvictionPause;
 import dev.quorate.ensemble.planner.volume.AutomaticExpansion;
@@ -99,13 +100,21 @@ public final class Planner {
             slot,
             recentObservations.dataComparison());
     var blockers = DecisionOrder.failedPrecondition(input);
-    return blockers.isEmpty()
-        ? decide(input, builder, recentObservations)
+    if (blockers.isEmpty()) {
+      return decide(input, evaluation.evaluate(input), builder, recentObservations);
+    }
+    var repairs = new RepairsOnly(input, blockers);
+    return repairs.areAllowed()
+        ? repairs.restrict(
+            decide(input, repairs.select(evaluation.evaluate(input)), builder, recentObservations))
         : builder.buildBlocked(blockers);
   }
 
-  private Plan decide(PlanInput input, PlanBuilder builder, RecentObservations recentObservations) {
-    var result = evaluation.evaluate(input);
+  private Plan decide(
+      PlanInput input,
+      RuleResult result,
+      PlanBuilder builder,
+      RecentObservations recentObservations) {
     var evictionPause = EvictionPause.findReason(input, result, recentObservations);
     var effectiveInput =
         result.removesVoter() || evictionPause.isPresent() ? withoutEvictions(input) : input;

@@ -2,16 +2,21 @@ package dev.quorate.ensemble.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.planner.auth.NextAuthStage;
 import dev.quorate.ensemble.planner.tls.NextTlsStage;
 import dev.quorate.ensemble.state.AuthFacts;
 import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.state.RepairMark;
 import dev.quorate.model.AuthSettings;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.AuthStage.PreviousCertificate;
 import dev.quorate.model.AuthStage.PreviousLogin;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.TlsStage;
 import dev.quorate.testing.Ensembles;
@@ -81,11 +86,71 @@ class AuthStagesTest {
         steps.plan(
             Ensembles.three(), accepting(Probed.known(new AuthFacts.Sessions(SHOP, NOBODY))));
 
-    assertThat(plan.actions()).isEmpty();
+    assertThat(appliedNames(plan)).containsExactly("zk-membership", "zk");
+    assertThat(plan.actions()).hasSize(2);
+    assertThat(plan.revisions()).isEmpty();
     assertThat(plan.blockers())
         .singleElement()
         .asString()
         .contains("ClientsWithLogin", "2 sessions from pod shop/orders-0 (10.0.0.7)");
+  }
+
+  private static List<String> appliedNames(Plan plan) {
+    return plan.actions().stream()
+        .filter(Action.Apply.class::isInstance)
+        .map(action -> ((Action.Apply) action).desired().getMetadata().getName())
+        .toList();
+  }
+
+  private static ObservedState withLoggedInClient(ObservedStates states) {
+    var auth = accepting(Probed.known(new AuthFacts.Sessions(SHOP, NOBODY))).auth();
+    return states.stages(TlsStage.PLAIN, ACCEPTED).build().withAuth(auth);
+  }
+
+  private List<String> stepsWithoutSasl(int voters, ObservedStates states) {
+    return steps.nextSteps(Ensembles.of(voters).build(), withLoggedInClient(states));
+  }
+
+  @Test
+  void failedPodIsReplacedWhileTheRemovalOfSaslWaits() {
+    assertThat(stepsWithoutSasl(3, ObservedStates.healthy(3).podFailed(3, "Evicted")))
+        .containsExactly("delete zk-2", "wait for ClientsWithLogin");
+  }
+
+  @Test
+  void corruptDataIsRepairedWhileTheRemovalOfSaslWaits() {
+    var exit =
+        new PodFacts.Exit(1, "Error", "java.lang.RuntimeException: Unable to run quorum server ");
+    var states = ObservedStates.healthy(3).change(3, m -> m.setCrashLooping(exit, 9));
+    assertThat(steps.plan(Ensembles.three(), withLoggedInClient(states)).actions())
+        .anyMatch(a ->
+            a instanceof Action.AnnotatePvc pvc && pvc.annotations().containsKey(Labels.REPAIR));
+
+    var mark = new RepairMark("uid-of-zk-2", ObservedStates.NOW);
+    states.change(3, m -> m.repair = Optional.of(mark));
+    assertThat(stepsWithoutSasl(3, states).getFirst()).startsWith("leave [3]");
+    assertThat(stepsWithoutSasl(3, states.committed(1, 2)).getFirst()).isEqualTo("delete zk-2");
+    assertThat(stepsWithoutSasl(3, ObservedStates.healthy(3).committed(1, 2)).getFirst())
+        .startsWith("join server.3");
+  }
+
+  /** Its new pod would come from the same template, and be deleted again. */
+  @Test
+  void crashingPodStaysWhileTheRemovalOfSaslWaits() {
+    assertThat(stepsWithoutSasl(3, ObservedStates.healthy(3).crashLooping(3, 44, 1)))
+        .containsExactly("wait for ClientsWithLogin");
+  }
+
+  /** The pod of a third voter cannot be created, and two voters tolerate no failure. */
+  @Test
+  void ensembleIsNotScaledWhileTheRemovalOfSaslWaits() {
+    for (var states :
+        List.of(
+            ObservedStates.healthy(5),
+            ObservedStates.healthy(2),
+            ObservedStates.healthy(2).committed(1))) {
+      assertThat(stepsWithoutSasl(3, states)).containsExactly("wait for ClientsWithLogin");
+    }
   }
 
   @Test
