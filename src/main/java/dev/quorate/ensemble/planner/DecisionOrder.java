@@ -61,7 +61,7 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>{@link #earlyExit} and {@link #PRECONDITIONS}: if one applies, no rule is evaluated and the
- *       desired objects are not applied.
+ *       desired objects are not applied. {@link RepairsOnly} is the exception.
  *   <li>{@link #RULES}: the first rule that acts or waits decides the plan.
  *   <li>{@link #RESTART_GATES}: a rule that wants to restart a member waits for the first gate that
  *       is closed.
@@ -129,6 +129,7 @@ final class DecisionOrder {
               new StorageClassMismatchRule(),
               RecoveryRule::reportIfUnneeded,
               RestorePreflight::evaluate,
+              CertificateRule::warnIfCaLost,
               RestoreConflictCheck::warnIfRestoreSkipped)
           .map(PasswordRotationRule::requireAcceptedPassword)
           .toList();

@@ -211,4 +211,22 @@ class TlsChangeTest {
     assertThat(plan.actions()).isEmpty();
     assertThat(plan.stage().message()).contains("Secret zk-tls already exists and is not managed");
   }
+
+  /** A backup may no longer have the Secret when the renewal is due, months later. */
+  @Test
+  void missingCaSecretIsReportedBeforeTheRenewalIsDue() {
+    var states = members(TlsStage.REQUIRED, "zk-tls", "zk-client-tls").rejectingPlaintext(true);
+    steps
+        .planWithActualRevisions(ENCRYPTED, states)
+        .revisions()
+        .ifPresent(r -> states.revision(r.voters()));
+
+    var plan = steps.planWithActualRevisions(ENCRYPTED, states);
+
+    assertThat(plan.blockers())
+        .singleElement()
+        .asString()
+        .contains("CertificateExpiring", "the CA Secret zk-ca is missing");
+    assertThat(plan.stage().isReady()).isTrue();
+  }
 }

@@ -78,6 +78,21 @@ public final class CertificateRule implements PlanningRule {
         : Optional.empty();
   }
 
+  /** Warns long before the renewal, while backups may still have the CA Secret. */
+  public static RuleResult warnIfCaLost(PlanInput input) {
+    var tls = input.state().tls();
+    return RuleResult.reportIfAny(
+        tls.memberCertificate().stream()
+            .filter(_ -> input.ensemble().tls().isPresent() && tls.cas().isEmpty())
+            .map(member ->
+                Blocker.of(
+                    Reason.CERTIFICATE_EXPIRING,
+                    ("the member certificate expires at %s and cannot be renewed, because the CA Secret"
+                            + " %s is missing or unreadable; restore it from a backup")
+                        .formatted(member.expiresAt(), input.ensemble().names().caSecret())))
+            .toList());
+  }
+
   private static boolean cannotBeIssued(CertificateState certificateState) {
     return certificateState.areNeeded()
         && !certificateState.areCurrent()
