@@ -6,6 +6,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Checks that one server can take part in committing a write now. The operator disrupts a voter
@@ -19,10 +23,12 @@ import java.util.OptionalDouble;
  */
 public final class WriteCheck {
   private static final String FLUSH_METRIC = "sync_processor_queue_flush_time_ms";
+  private static final long POLL_INTERVAL_MILLIS = 50;
 
   private final ZooKeeperAdmin admin;
   private final FourLetterClient fourLetterClient;
   private final Duration timeout;
+  private final Executor nextPoll;
 
   /**
    * Creates a check.
@@ -31,6 +37,23 @@ public final class WriteCheck {
    *     flush
    */
   public WriteCheck(ZooKeeperAdmin admin, FourLetterClient fourLetterClient, Duration timeout) {
+    this(
+        admin,
+        fourLetterClient,
+        timeout,
+        CompletableFuture.delayedExecutor(
+            POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread));
+  }
+
+  /**
+   * @param nextPoll runs a repeated poll when it is due
+   */
+  WriteCheck(
+      ZooKeeperAdmin admin,
+      FourLetterClient fourLetterClient,
+      Duration timeout,
+      Executor nextPoll) {
+    this.nextPoll = nextPoll;
     this.admin = admin;
     this.fourLetterClient = fourLetterClient;
     this.timeout = timeout;
@@ -79,15 +102,15 @@ public final class WriteCheck {
     }
   }
 
-  /** A healthy disk has flushed by the first or second poll, so the polls need no pause. */
+  /** A healthy disk has usually flushed by the first poll, so only the later ones are delayed. */
   private boolean awaitFlushAfter(double before, FourLetterClient client, ClientPort server) {
     var deadline = Deadline.after(timeout);
-    while (flushCount(mntr(client, server)).orElse(before) <= before) {
-      if (deadline.hasPassed()) {
-        return false;
-      }
+    Supplier<Boolean> poll = () -> flushCount(mntr(client, server)).orElse(before) > before;
+    boolean flushed = poll.get();
+    while (!flushed && !deadline.hasPassed()) {
+      flushed = CompletableFuture.supplyAsync(poll, nextPoll).join();
     }
-    return true;
+    return flushed;
   }
 
   private ParsedResponse<MntrReport> mntr(FourLetterClient client, ClientPort server) {
