@@ -7,32 +7,22 @@ import dev.quorate.ensemble.status.DiagnosisResult;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.ensemble.status.RequestReport;
 import dev.quorate.ensemble.status.StatusEvents;
-import dev.quorate.runtime.resource.StatusReporter;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ResourceOperations;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The last step of {@link ClusterReconciler}: computes the new status, writes it if it has changed,
  * and records the changes as Kubernetes events.
  */
 final class StatusStep {
-  private static final Logger LOG = LoggerFactory.getLogger(StatusStep.class);
-
-  private static final Duration ESTIMATES_RETRY_DELAY = Duration.ofHours(1);
-
   private final ReconcilerComponents components;
   private final ClusterOwnershipTracker ownership;
   private final StatusDebouncer debouncer;
   private final PlannedElectionEventFilter elections;
-  private volatile Instant nextEstimatesAttempt = Instant.MIN;
+  private final UndeclaredStatusFields undeclaredFields = new UndeclaredStatusFields();
 
   StatusStep(
       ReconcilerComponents components, ClusterOwnershipTracker ownership, PerClusterState memory) {
@@ -61,9 +51,9 @@ final class StatusStep {
             .statusComputer()
             .compute(
                 previous, cluster.getMetadata().getGeneration(), result, diagnosis, requests, now);
-    var status = now.isBefore(nextEstimatesAttempt) ? computed.withoutEstimates() : computed;
+    var status = undeclaredFields.removeFrom(computed, now);
     if (debouncer.shouldWrite(cluster, status)) {
-      write(cluster, status, context, now);
+      undeclaredFields.write(status, now, declared -> write(cluster, declared, context));
       ownership.recordOwnerIfAbsent(cluster, context);
     }
     var events =
@@ -76,26 +66,12 @@ final class StatusStep {
     return status;
   }
 
-  /** A CRD from an earlier release has no {@code status.estimates}, and rejects the whole apply. */
-  private void write(
-      ZookeeperCluster cluster,
-      ZookeeperClusterStatus status,
-      Context<ZookeeperCluster> context,
-      Instant now) {
-    try {
-      context
-          .resourceOperations()
-          .serverSideApplyPrimaryStatus(
-              statusPatch(cluster, status.withoutOperator()),
-              ResourceOperations.Options.cacheOnly());
-    } catch (KubernetesClientException e) {
-      if (status.estimates() == null || !StatusReporter.isMissingFromCrd("estimates", e)) {
-        throw e;
-      }
-      LOG.warn("the ZookeeperCluster CRD has no status.estimates; upgrade the CRDs");
-      nextEstimatesAttempt = now.plus(ESTIMATES_RETRY_DELAY);
-      write(cluster, status.withoutEstimates(), context, now);
-    }
+  private static void write(
+      ZookeeperCluster cluster, ZookeeperClusterStatus status, Context<ZookeeperCluster> context) {
+    context
+        .resourceOperations()
+        .serverSideApplyPrimaryStatus(
+            statusPatch(cluster, status.withoutOperator()), ResourceOperations.Options.cacheOnly());
   }
 
   /** Builds a new object, because server-side apply takes ownership of every field in it. */
