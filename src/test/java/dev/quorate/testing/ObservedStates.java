@@ -197,6 +197,12 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
     return this;
   }
 
+  /** Sets the TLS stage of the observers' pod template only. */
+  public ObservedStates observerTemplateTls(TlsStage stage) {
+    statefulSets.observerPods = Optional.of(StatefulSetsBuilder.templateWithTlsStage(stage));
+    return this;
+  }
+
   /** Sets the TLS stage of the pod template, which applies to new pods. */
   public ObservedStates templateTls(TlsStage stage) {
     statefulSets.pods = Optional.of(StatefulSetsBuilder.templateWithTlsStage(stage));

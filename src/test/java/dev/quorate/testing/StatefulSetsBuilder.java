@@ -33,6 +33,9 @@ public final class StatefulSetsBuilder {
   /** The pod template. It is empty unless a test depends on it. */
   Optional<ObservedPodTemplate> pods = Optional.empty();
 
+  /** The observers' pod template, if it differs from that of the voters. */
+  Optional<ObservedPodTemplate> observerPods = Optional.empty();
+
   /** Returns a pod template that has only the TLS stage annotation. */
   public static ObservedPodTemplate templateWithTlsStage(TlsStage stage) {
     return new ObservedPodTemplate(
@@ -68,7 +71,8 @@ public final class StatefulSetsBuilder {
       Role role, int replicas, List<PersistentVolumeClaim> templates) {
     var identity =
         new StatefulSetFacts.ObjectVersion("uid-of-set-of-" + role.label() + "s", "200", false);
-    return new StatefulSetFacts(identity, replicas, templates, List.of(), pods, List.of());
+    var template = observerPods.filter(_ -> role == Role.OBSERVER).or(() -> pods);
+    return new StatefulSetFacts(identity, replicas, templates, List.of(), template, List.of());
   }
 
   private static int highestVoter(Collection<ObservedMemberBuilder> members) {

@@ -7,6 +7,7 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.Role;
 import dev.quorate.model.TlsSettings;
 import dev.quorate.model.TlsStage;
 import java.util.Collections;
@@ -55,13 +56,13 @@ final class EncryptedCondition {
   }
 
   /**
-   * Returns the TLS stage of each pod or, while there is no pod, the stage of the pods that will be
-   * created, also when a stopped ensemble starts again.
+   * Returns the TLS stage of each pod or, while there is no pod, the stage of the voters' template,
+   * even if the ensemble is stopped. The template of removed observers may be outdated.
    */
   private static List<TlsStage> memberStages(ConditionInput input) {
     var podStages = input.state().pods().map(PodFacts::tls).toList();
     return podStages.isEmpty()
-        ? input.state().statefulSets().values().stream()
+        ? input.state().statefulSet(Role.VOTER).stream()
             .flatMap(set -> set.template().stream())
             .map(ObservedPodTemplate::tlsStage)
             .toList()

@@ -153,4 +153,22 @@ class EncryptedConditionTest {
                         .build())))
         .contains("Ready=False CertificateInvalid");
   }
+
+  /** The StatefulSet of removed observers stays, and its template is no longer updated. */
+  @Test
+  void stoppedEnsembleIgnoresTheTemplateOfRemovedObservers() {
+    var stopped = Ensembles.of(3).tls(true).stopped().build();
+    var states =
+        TlsSecrets.addTo(ObservedStates.healthy(3), stopped)
+            .replicas(0)
+            .templateTls(TlsStage.REQUIRED)
+            .observerReplicas(0)
+            .observerTemplateTls(TlsStage.PLAIN);
+    List.of(1, 2, 3).forEach(states::podMissing);
+    var summary = ReconcileSummaries.planned(stopped, states);
+
+    assertThat(conditions(summary)).contains("Encrypted=True AsExpected");
+    assertThat(new StatusComputer().compute(null, 1, summary, ObservedStates.NOW).endpoint())
+        .endsWith(":2281");
+  }
 }
