@@ -3,6 +3,7 @@ package dev.quorate.ensemble.monitor;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.NewHistoryRequest;
@@ -17,7 +18,8 @@ import java.util.stream.Collectors;
 /**
  * Tracks the members that the operator is restarting, so that the diagnosis can tell planned
  * restarts from failures. A restart lasts until the member is synced again, or at most three
- * minutes: one to stop and two to start. A restore restarts all members.
+ * minutes: one to stop and two to start. A restore restarts all members, and so does recreating an
+ * ensemble from its retained PVCs.
  */
 record PlannedRestarts(Map<MemberId, Restart> inProgress) {
   static final PlannedRestarts NONE = new PlannedRestarts(Map.of());
@@ -30,7 +32,7 @@ record PlannedRestarts(Map<MemberId, Restart> inProgress) {
   /**
    * The restart of one member.
    *
-   * @param evictedPodUid UID of the evicted pod; empty for a restore
+   * @param evictedPodUid UID of the previous pod; empty for a restore, or if there was none
    */
   record Restart(String evictedPodUid, Instant startedAt) {}
 
@@ -48,7 +50,20 @@ record PlannedRestarts(Map<MemberId, Restart> inProgress) {
       }
       addRestoreRestarts(planned, updated);
     }
+    if (!result.state().formedInStatus()) {
+      addRecreatedVoters(result.state(), updated);
+    }
     return new PlannedRestarts(updated);
+  }
+
+  /** The PVCs of a new resource name voters only if a deleted resource has left them. */
+  private static void addRecreatedVoters(ObservedState state, Map<MemberId, Restart> restarts) {
+    for (MemberId id : FormationState.of(state).recordedVoters()) {
+      var pod = state.member(id).pod();
+      if (pod.map(PodFacts::terminating).orElse(true)) {
+        restarts.putIfAbsent(id, new Restart(pod.map(PodFacts::uid).orElse(""), state.now()));
+      }
+    }
   }
 
   private static void addRestoreRestarts(

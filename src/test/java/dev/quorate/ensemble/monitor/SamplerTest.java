@@ -359,4 +359,52 @@ class SamplerTest implements ServerProbes {
     assertThat(probeCount).isEqualTo(probesBefore);
     assertThat(sampler.diagnosisResult(ZK)).isEqualTo(DiagnosisResult.NONE);
   }
+
+  /** Reconciles a new resource with the PVCs of a deleted one, and then its electing members. */
+  private void recreate(ObservedStates first) {
+    sampler.onReconciled(ZK, reconcileResult(first.formedInStatus(false).at(now())), null);
+    memberStates = ObservedStates.healthy(3).electing();
+    sampler.onReconciled(ZK, reconcileResult(memberStates), null);
+  }
+
+  private List<String> problems() {
+    return sampler.diagnosisResult(ZK).problems().stream().map(p -> p.reason()).toList();
+  }
+
+  @Test
+  void recreatedEnsembleHasThreeMinutesToFormAQuorum() {
+    recreate(ObservedStates.healthy(3).podMissing(1).podMissing(2).podMissing(3));
+
+    advanceSeconds(100);
+    assertThat(problems()).isEmpty();
+    advanceSeconds(75);
+    assertThat(problems()).doesNotContain("NoQuorum");
+    advanceSeconds(45);
+    assertThat(problems()).contains("NoQuorum");
+  }
+
+  @Test
+  void recreatedEnsembleMayWaitForThePodsOfTheDeletedOne() {
+    recreate(ObservedStates.healthy(3).terminating(1).terminating(2).terminating(3));
+    advanceSeconds(100);
+
+    assertThat(problems()).isEmpty();
+  }
+
+  @Test
+  void lostStatusDoesNotDelayTheReportOfAnOutage() {
+    recreate(ObservedStates.healthy(3).electing());
+    advanceSeconds(45);
+
+    assertThat(problems()).contains("NoQuorum");
+  }
+
+  @Test
+  void deletionOfAllPodsIsReportedWithoutDelay() {
+    memberStates = ObservedStates.healthy(3).podMissing(1).podMissing(2).podMissing(3);
+    sampler.onReconciled(ZK, reconcileResult(memberStates.at(now())), null);
+    advanceSeconds(45);
+
+    assertThat(problems()).contains("NoQuorum");
+  }
 }

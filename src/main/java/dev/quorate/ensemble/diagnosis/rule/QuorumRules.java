@@ -170,7 +170,8 @@ public final class QuorumRules {
 
   /**
    * Does not match while the ensemble is forming, when the operator merely cannot query the
-   * members, or while the operator itself restarts a single voter or restores a backup.
+   * members, or while the operator itself restarts a single voter, restores a backup or starts a
+   * recreated ensemble.
    */
   private static Evaluation checkNoQuorum(RecentSamples samples) {
     var now = samples.latest();
