@@ -8,11 +8,13 @@ import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.health.MembershipDiff;
+import dev.quorate.model.EnsembleOrigin;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerLine;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
@@ -383,5 +385,16 @@ class ScalingTest {
     assertThat(next(3, lost)).containsExactly("wait for PodTerminating zk-4");
     assertThat(next(3, lost.at(ObservedStates.NOW.plusSeconds(1))).getFirst())
         .startsWith("leave [4] ");
+  }
+
+  @Test
+  void firstServerIdOfARunningEnsembleCannotChange() {
+    var origin = new EnsembleOrigin(new ServerIdMapping(11), Optional.empty(), Optional.empty());
+    var changed = Ensembles.of(3).withOrigin(origin).build();
+
+    var plan = new PlannerFixture().plan(changed, ObservedStates.healthy(3).build());
+
+    assertThat(plan.actions()).isEmpty();
+    assertThat(plan.blockers().getFirst().message()).endsWith("set spec.firstServerId to 1");
   }
 }

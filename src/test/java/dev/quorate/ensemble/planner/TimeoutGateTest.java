@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.Role;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.VolumeStateBuilder;
 import org.junit.jupiter.api.Test;
 
 /** Tests that no change starts while a timeout is too short for the amount of data. */
@@ -97,5 +99,14 @@ class TimeoutGateTest {
 
     var raised = Ensembles.of(1).config("initLimit", "860").build();
     assertThat(planner.nextStepsWithActualRevisions(raised, slow)).containsExactly("evict zk-0");
+  }
+
+  @Test
+  void volumeIsExpandedWhileARollingRestartWaits() {
+    var larger = Ensembles.of(3).storage(Ensembles.persistent("20Gi")).build();
+    var state = VolumeStateBuilder.of(Role.VOTER, large().revision("outdated").build()).build();
+
+    assertThat(planner.nextSteps(DEFAULT_LIMIT, state)).containsExactly(WAIT);
+    assertThat(planner.nextSteps(larger, state)).containsExactly("grow data-zk-0 to 20Gi");
   }
 }
