@@ -1,6 +1,8 @@
 package dev.quorate.ensemble.execute;
 
 import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.WriteResult;
+import dev.quorate.model.Reason;
 
 /** Describes an {@link Action} in a short phrase for log lines and failure messages. */
 final class ActionDescription {
@@ -47,5 +49,12 @@ final class ActionDescription {
       case Action.EvictPod e -> "evict pod %s (%s)".formatted(e.pod(), e.message());
       case Action.DeletePod d -> "delete pod %s (%s)".formatted(d.pod(), d.message());
     };
+  }
+
+  /** Returns the result of an action whose plan is out of date. */
+  static WriteResult skipped(Action action, String change) {
+    return new WriteResult.Failed(
+        Reason.SITUATION_CHANGED,
+        "%s: skipped, because %s; the operator will plan again".formatted(of(action), change));
   }
 }

@@ -18,6 +18,7 @@ import dev.quorate.zookeeper.ClientCertificate;
 import dev.quorate.zookeeper.Login;
 import io.fabric8.kubernetes.api.Pluralize;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -50,6 +51,7 @@ import java.util.function.Supplier;
  */
 final class KubernetesWriter implements ClusterWriter {
   private static final int HTTP_TOO_MANY_REQUESTS = 429;
+  private static final String DELETED = "the ZookeeperCluster was deleted";
 
   /**
    * How long the observed state of the members is valid. A follower that hears nothing stays with
@@ -110,12 +112,20 @@ final class KubernetesWriter implements ClusterWriter {
   @Override
   public WriteResult apply(Action.Apply action) {
     var object = action.desired();
+    Supplier<WriteResult> write =
+        () -> applier.apply(object, withoutManualEdits(object), client, matcher);
     var result =
-        attempt(action, () -> applier.apply(object, withoutManualEdits(object), client, matcher));
+        getsNewOwner(object) ? attemptUnlessDeleted(action, write) : attempt(action, write);
     if (definesMembership(object) && !(result instanceof WriteResult.Failed)) {
       applied.add(object);
     }
     return result;
+  }
+
+  private boolean getsNewOwner(HasMetadata desired) {
+    String uid = ensemble.owner().uid();
+    return desired.hasOwnerReferenceFor(uid)
+        && live(desired).filter(current -> !current.hasOwnerReferenceFor(uid)).isPresent();
   }
 
   /** Returns the live object, after preparing the removal of what a person has added to it. */
@@ -205,7 +215,7 @@ final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public WriteResult adopt(Action.AdoptObject action) {
-    return attempt(action, () -> new ObjectAdopter(client, ensemble).adopt(action));
+    return attemptUnlessDeleted(action, () -> new ObjectAdopter(client, ensemble).adopt(action));
   }
 
   /**
@@ -219,10 +229,7 @@ final class KubernetesWriter implements ClusterWriter {
         () -> {
           if (action.allowed()
               && !currentPodVersions().keySet().equals(observedPodVersions().keySet())) {
-            return new WriteResult.Failed(
-                Reason.SITUATION_CHANGED,
-                "%s: skipped, because the member pods have changed; the operator will plan again"
-                    .formatted(ActionDescription.of(action)));
+            return ActionDescription.skipped(action, "the member pods have changed");
           }
           String allowed = Boolean.toString(action.allowed());
           action.pods().forEach((pod, uid) -> annotatePod(pod, uid, Labels.BOOTSTRAP, allowed));
@@ -356,18 +363,11 @@ final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public Optional<String> findChangeSincePlan() {
-    var owner = ensemble.owner();
-    var resource =
-        client
-            .genericKubernetesResources(resourceDefinition(owner))
-            .inNamespace(namespace())
-            .withName(owner.name())
-            .get();
-    if (resource == null || !owner.uid().equals(resource.getMetadata().getUid())) {
-      return Optional.of("the ZookeeperCluster was deleted");
+    var resource = readResource().orElse(null);
+    if (resource == null) {
+      return Optional.of(DELETED);
     }
-    if (resource.getMetadata().getDeletionTimestamp() != null
-        || !Objects.equals(resource.getMetadata().getGeneration(), owner.generation())) {
+    if (!Objects.equals(resource.getMetadata().getGeneration(), ensemble.owner().generation())) {
       return Optional.of("the spec has changed");
     }
     // A changed annotation does not change the generation.
@@ -469,11 +469,32 @@ final class KubernetesWriter implements ClusterWriter {
     } catch (KubernetesClientException e) {
       return rejectionResult(action, e);
     } catch (DisruptiveRequestSender.StaleObservationException _) {
-      return new WriteResult.Failed(
-          Reason.SITUATION_CHANGED,
-          "%s: skipped, because %s; the operator will plan again"
-              .formatted(ActionDescription.of(action), observationAgeMessage()));
+      return ActionDescription.skipped(action, observationAgeMessage());
     }
+  }
+
+  /**
+   * After {@code kubectl delete --cascade=orphan}, the caches can show an object without its owner
+   * before they show the deletion. A new owner reference would get the object deleted after all.
+   */
+  private WriteResult attemptUnlessDeleted(Action action, Supplier<WriteResult> write) {
+    return attempt(
+        action,
+        () ->
+            readResource().isPresent() ? write.get() : ActionDescription.skipped(action, DELETED));
+  }
+
+  /** Reads the ZookeeperCluster from the API server; empty if it is deleted or being deleted. */
+  private Optional<GenericKubernetesResource> readResource() {
+    var owner = ensemble.owner();
+    return Optional.ofNullable(
+            client
+                .genericKubernetesResources(resourceDefinition(owner))
+                .inNamespace(namespace())
+                .withName(owner.name())
+                .get())
+        .filter(resource -> owner.uid().equals(resource.getMetadata().getUid()))
+        .filter(resource -> !resource.isMarkedForDeletion());
   }
 
   private String namespace() {

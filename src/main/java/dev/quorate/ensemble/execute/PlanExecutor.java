@@ -168,11 +168,7 @@ public final class PlanExecutor {
       Action action, ClusterWriter writer, Supplier<WriteResult> write) {
     return writer
         .findChangeSincePlan()
-        .<WriteResult>map(change ->
-            new WriteResult.Failed(
-                Reason.SITUATION_CHANGED,
-                "%s: skipped, because %s; the operator will plan again"
-                    .formatted(ActionDescription.of(action), change)))
+        .map(change -> ActionDescription.skipped(action, change))
         .orElseGet(write);
   }
 }

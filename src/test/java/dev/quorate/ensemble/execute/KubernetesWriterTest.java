@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -295,6 +296,28 @@ class KubernetesWriterTest extends ApiServerTestBase {
   @Test
   void preconditionCheckDetectsADeletedResource() {
     assertThat(writer().findChangeSincePlan()).contains("the ZookeeperCluster was deleted");
+  }
+
+  /**
+   * After {@code kubectl delete --cascade=orphan}, the cache can show an object without its owner
+   * before it shows the deletion. A new owner reference would get the object deleted after all.
+   */
+  @Test
+  void orphanedObjectIsNotGivenBackToADeletedCluster() throws Exception {
+    var deleted = createClusterResource();
+    var desired = configMap("true");
+    desired.addOwnerReference(client.resource(Manifests.ensemble("zk", 3)).get());
+    var orphan = client.resource(configMap("true")).create();
+    var adopt =
+        new Action.AdoptObject(
+            "ConfigMap", "zk-membership", orphan.getMetadata().getUid(), Map.of(), Set.of());
+    client.resource(Manifests.ensemble("zk", 3)).delete();
+
+    var writer = writer(deleted, () -> Optional.of(orphan), false);
+
+    assertThat(writer.apply(new Action.Apply(desired))).isInstanceOf(WriteResult.Failed.class);
+    assertThat(writer.adopt(adopt)).isInstanceOf(WriteResult.Failed.class);
+    assertThat(client.resource(orphan).get().getMetadata().getOwnerReferences()).isEmpty();
   }
 
   /** Creates the CRD and a cluster resource, and returns the matching ensemble. */
