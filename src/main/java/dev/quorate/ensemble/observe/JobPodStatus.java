@@ -28,7 +28,7 @@ public final class JobPodStatus {
 
   /** The waiting reasons of a normal container start. */
   private static final List<String> STARTUP_REASONS =
-      List.of("ContainerCreating", "PodInitializing");
+      List.of("", "ContainerCreating", "PodInitializing");
 
   private static final List<String> IMAGE_PULL_ERRORS = List.of("ErrImagePull", "ImagePullBackOff");
 
@@ -90,7 +90,7 @@ public final class JobPodStatus {
         .flatMap(c -> Stream.ofNullable(c.getState().getWaiting()))
         .map(waiting ->
             formatReason(waiting.getReason(), waiting.getMessage())
-                + pullSecretHint(pod, waiting.getReason()))
+                + pullSecretHint(pod, NullSafe.text(waiting.getReason())))
         .findFirst()
         .or(() ->
             Stream.ofNullable(pod.getStatus())
@@ -117,6 +117,12 @@ public final class JobPodStatus {
                     .collect(Collectors.joining(" or ")));
   }
 
+  private static boolean isStarting(Pod pod) {
+    return jobContainers(pod)
+        .flatMap(c -> Stream.ofNullable(c.getState().getWaiting()))
+        .anyMatch(waiting -> STARTUP_REASONS.contains(NullSafe.text(waiting.getReason())));
+  }
+
   private static String formatReason(String reason, String message) {
     return message == null ? reason : reason + ", " + message;
   }
@@ -126,8 +132,7 @@ public final class JobPodStatus {
     return new RestoreTrial(
         NullSafe.text(NullSafe.annotations(pod.getMetadata()).get(Labels.REVISION)),
         termination(pod).filter(termination -> termination.getExitCode() == 0).isPresent(),
-        lastFailure(pod)
-            .or(() -> waitingReason(pod).filter(reason -> !STARTUP_REASONS.contains(reason))),
+        lastFailure(pod).or(() -> waitingReason(pod).filter(_ -> !isStarting(pod))),
         jobContainers(pod).findAny().isPresent(),
         termination(pod)
             .map(termination ->

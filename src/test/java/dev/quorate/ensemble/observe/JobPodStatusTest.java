@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that only the job container determines the status of a backup or trial pod. */
 class JobPodStatusTest {
@@ -40,6 +42,21 @@ class JobPodStatusTest {
         .contains("no such bucket");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'reason: ContainerCreating', false",
+    "'reason: ContainerCreating, message: pulling the image', false",
+    "'reason: PodInitializing, message: waiting for a sidecar', false",
+    "'', false",
+    "'reason: CreateContainerConfigError, message: no such Secret', true"
+  })
+  void normalStartOfATrialIsNoProblem(String waiting, boolean isProblem) {
+    var jobContainer = "{name: restore-trial, state: {waiting: {%s}}}".formatted(waiting);
+
+    assertThat(JobPodStatus.toRestoreTrial(pod(jobContainer)).problem().isPresent())
+        .isEqualTo(isProblem);
+  }
+
   /** Otherwise the restore would wait forever. */
   @Test
   void trialPassesWhileASidecarIsStillRunning() {
@@ -72,7 +89,7 @@ class JobPodStatusTest {
 
   private static Pod pod(String containers) {
     return Serialization.unmarshal(
-        "metadata: {name: nightly}\nstatus: {phase: Running, containerStatuses: [%s]}"
+        "metadata: {name: nightly}\nspec: {}\nstatus: {phase: Running, containerStatuses: [%s]}"
             .formatted(containers),
         Pod.class);
   }
