@@ -22,6 +22,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.persistence.SnapStream;
+import org.apache.zookeeper.txn.DeleteTxn;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -80,6 +81,21 @@ class OfflineDatabaseTest {
     assertThat(read.znodeCount()).isEqualTo(offlineDatabase.znodeCount()).isGreaterThan(NODES);
     assertThat(read.zxid()).isEqualTo(offlineDatabase.zxid()).isGreaterThan(NODES);
     assertThat(read.hasApplicationData()).isTrue();
+  }
+
+  @Test
+  void fuzzySnapshotOfARecreatedParentKeepsItsChildren() throws Exception {
+    var source = SourceDirectory.emptyIn(folder);
+    var delete = SourceDirectory.txn(2, ZooDefs.OpCode.delete, new DeleteTxn("/a"));
+    var parent = SourceDirectory.createTxn(3, "/a", 2);
+    var child = SourceDirectory.createTxn(4, "/a/b", 1);
+    source.writeLog(SourceDirectory.createTxn(1, "/a", 1), delete, parent, child);
+    source.writeSnapshot(1, parent, child);
+    var backup = folder.resolve("backup.gz");
+
+    OfflineDatabase.loadFromMember(folder).writeBackup(backup);
+
+    assertThat(OfflineDatabase.loadFromBackup(backup).children("/a")).containsExactly("b");
   }
 
   /** No client has written since the servers started. */

@@ -9,9 +9,12 @@ import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.Role;
+import dev.quorate.model.ServerLine;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.VolumeStateBuilder;
@@ -22,6 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that an adoption does not harm a serving ensemble. */
 class AdoptionPlannerTest {
@@ -146,6 +151,18 @@ class AdoptionPlannerTest {
         plan(PVCS_RELABELLED, ObservedStates.formedByOtherOperator(5)),
         Reason.ADOPTION_HELD,
         "spec.replicas");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 9, 10, 100})
+  void differentFirstServerIdBlocksTheAdoption(int ordinal) {
+    var host = "zk-%d.zk-headless.ns.svc.cluster.local".formatted(ordinal);
+    var server = ServerLine.of(new MemberId(ordinal + 5), host, Role.VOTER);
+    var membership = Probed.known(Optional.of(new RecordedMembership(List.of(server), true)));
+    var state = ObservedStates.formedByOtherOperator(3).membership(membership).build();
+
+    assertThat(AdoptionChecks.checkAdoptUnchanged(ADOPTED, state).orElseThrow().message())
+        .endsWith("set spec.firstServerId to 5");
   }
 
   @Test
