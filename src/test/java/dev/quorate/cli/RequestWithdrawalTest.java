@@ -151,6 +151,20 @@ class RequestWithdrawalTest {
   }
 
   @Test
+  void replacementOfAMemberWithoutAPodLeavesNoRequest() throws Exception {
+    var task = new FutureTask<>(() -> cli.run(Command.REPLACE.with()));
+    var thread = Thread.ofPlatform().start(task);
+    Eventually.holds("the request", this::isRequested);
+    var pod = client.pods().inNamespace("default").withName("zk-0");
+    pod.withGracePeriod(0).delete();
+    Eventually.holds("the deletion", () -> pod.get() == null);
+
+    thread.interrupt();
+
+    assertThat(task.get().err()).contains("no request to withdraw").doesNotContain("may still run");
+  }
+
+  @Test
   void subtreeRestoreThatCannotFinishIsWithdrawn() throws Exception {
     var task = new FutureTask<>(() -> cli.run(Command.SUBTREE.with("--replace")));
     Thread.ofPlatform().start(task);
