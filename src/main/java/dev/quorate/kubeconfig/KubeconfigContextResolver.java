@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Cluster;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
@@ -52,9 +53,15 @@ record KubeconfigContextResolver(
             .orElseThrow(
                 () -> invalidCluster("has no server field; set it to the URL of the API server"));
     try {
-      return URI.create(server.contains("://") ? server : "http://" + server);
-    } catch (IllegalArgumentException e) {
-      throw invalidCluster("has a server field that is not a valid URL: " + e.getMessage());
+      var uri = new URI(server.contains("://") ? server : "http://" + server);
+      if (uri.parseServerAuthority().getHost() == null) {
+        throw new URISyntaxException(server, "No host name");
+      }
+      return uri;
+    } catch (URISyntaxException e) {
+      throw invalidCluster(
+          "has a server field that is not a valid URL: %s; use the form https://host:port"
+              .formatted(e.getMessage()));
     }
   }
 

@@ -83,6 +83,14 @@ class KubeconfigTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"https://api_server:6443", "https://127.0.0.1:port", "https:///api"})
+  void serverWithoutAValidHostIsReported(String server) {
+    assertThatThrownBy(() -> findAccess(VALID.replace("https://127.0.0.1:6443", server)))
+        .isInstanceOf(ApiAccessException.class)
+        .hasMessageContainingAll("Cluster dev", "server field", "https://host:port");
+  }
+
   @Test
   void malformedProxyUrlIsReportedWithItsFieldAndCluster() {
     var content = VALID.replace("{server:", "{proxy-url: 'http://proxy example', server:");
