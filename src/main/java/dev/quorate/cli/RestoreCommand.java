@@ -202,7 +202,7 @@ final class RestoreCommand implements Callable<Integer> {
                 backup);
         return expectedRejections.isEmpty() ? ExitCode.OK : ExitCode.PROBLEMS;
       }
-      var request = new RestoreRequest(apiConnection, context, facts, backup);
+      var request = new RestoreRequest(apiConnection, context, facts, backup, limit);
       return send(apiConnection, request, delayReason.isPresent(), limit);
     }
   }
@@ -220,13 +220,17 @@ final class RestoreCommand implements Callable<Integer> {
             ? Optional.of(new ChangeWaiter(apiConnection, context, name).expectingNewPods())
             : Optional.<ChangeWaiter>empty();
     long start = System.nanoTime();
+    boolean awaitsTrial = !noWait && !isDelayed;
+    if (awaitsTrial) {
+      request.awaitEndOfEarlierTrial();
+    }
     try (var guard = request.newGuard()) {
       guard.send(request::send);
-      if (noWait || isDelayed) {
+      if (!awaitsTrial) {
         context.out().println(request.describePending());
         return guard.keepIfOk(ExitCode.OK);
       }
-      int exitCode = guard.keepIfOk(request.awaitTrial(limit));
+      int exitCode = guard.keepIfOk(request.awaitTrial());
       if (exitCode != ExitCode.OK || waiter.isEmpty()) {
         return exitCode;
       }

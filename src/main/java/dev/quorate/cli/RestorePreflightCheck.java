@@ -60,15 +60,16 @@ record RestorePreflightCheck(
    * it. A rejection whose request has been removed is outdated, because its cause may be fixed.
    */
   static Optional<String> findReportedRejection(ClusterFacts facts, String backup) {
-    var reasons = List.of(Reason.BACKUP_UNREADABLE.text(), Reason.BACKUP_TOO_LARGE.text());
-    var annotations = facts.resource().getMetadata().getAnnotations();
-    boolean isRequested = annotations != null && annotations.containsKey(Labels.RESTORE);
     return facts.blocked().stream()
-        .filter(
-            blocked -> isRequested && isStatusCurrent(facts) && reasons.contains(blocked.reason()))
-        .filter(blocked -> backup.equals(blocked.subject()))
+        .filter(_ -> facts.annotation(Labels.RESTORE).isPresent() && isStatusCurrent(facts))
+        .filter(blocked -> rejects(blocked, backup))
         .map(BlockedStatus::message)
         .findFirst();
+  }
+
+  static boolean rejects(BlockedStatus blocked, String backup) {
+    var reasons = List.of(Reason.BACKUP_UNREADABLE.text(), Reason.BACKUP_TOO_LARGE.text());
+    return reasons.contains(blocked.reason()) && backup.equals(blocked.subject());
   }
 
   /** Returns whether the status describes the current generation of the spec. */

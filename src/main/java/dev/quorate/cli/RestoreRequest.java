@@ -7,6 +7,7 @@ import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
+import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.Poller;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.ProgressPrinter;
@@ -15,6 +16,7 @@ import dev.quorate.model.CancelCommands;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RequestExpiry;
+import dev.quorate.model.ResourceNames;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -32,17 +34,26 @@ final class RestoreRequest {
   private final String backup;
   private final String annotationValue;
   private final CommandHints commandHints;
+  private final Duration timeout;
+  private final Poller poller;
 
   /**
    * Prepares the request.
    *
    * @param before the cluster's state before this request
+   * @param timeout limits all waits together
    */
   RestoreRequest(
-      ApiConnection apiConnection, CommandContext context, ClusterFacts before, String backup) {
+      ApiConnection apiConnection,
+      CommandContext context,
+      ClusterFacts before,
+      String backup,
+      Duration timeout) {
     this.apiConnection = apiConnection;
     this.context = context;
     this.printer = new ProgressPrinter(context.out());
+    this.timeout = timeout;
+    this.poller = new Poller(apiConnection, printer, timeout);
     this.before = before;
     this.backup = backup;
     this.annotationValue =
@@ -65,6 +76,36 @@ final class RestoreRequest {
     return new RequestGuard(context, this::withdraw, cancelCommand());
   }
 
+  /**
+   * Waits until the operator has cleaned up after an earlier request. The status does not show
+   * which request it rejects, so the earlier result would count as the result of this one.
+   */
+  void awaitEndOfEarlierTrial() throws InterruptedException {
+    if (RestorePreflightCheck.findReportedRejection(before, backup).isPresent()) {
+      new AnnotationWriter(apiConnection)
+          .removeFromCluster(
+              before.name(), Labels.RESTORE, before.annotation(Labels.RESTORE).orElseThrow());
+    }
+    var pod = new ResourceNames(before.namespace(), before.name(), "").restoreTrialPod();
+    var cause = "the operator has not removed the result of the previous request, or pod " + pod;
+    if (!poller.awaitNone(() -> Optional.of(cause).filter(_ -> hasEarlierResult(read(), pod)))) {
+      throw new CommandException(
+          "Nothing was requested, because %s. Check that the operator is running, and run the command again."
+              .formatted(cause));
+    }
+  }
+
+  /** While the spec is invalid, the trial pod stays, and the new request is rejected anyway. */
+  private boolean hasEarlierResult(ClusterFacts current, String trialPod) {
+    return current.annotation(Labels.RESTORE).isEmpty()
+        && (current.blocked().stream()
+                .anyMatch(blocked ->
+                    RestorePreflightCheck.rejects(blocked, backup)
+                        || RecoveryRules.RESTORE_FIELD.equals(blocked.subject()))
+            || (readyMessage(current, Reason.INVALID_SPEC).isEmpty()
+                && new RestoreTarget(apiConnection, current.resource()).hasPod(trialPod)));
+  }
+
   void send() {
     new AnnotationWriter(apiConnection)
         .annotateCluster(before.name(), Labels.RESTORE, annotationValue, Labels.RECOVER_FROM);
@@ -81,10 +122,10 @@ final class RestoreRequest {
   }
 
   /** Returns the exit code once the trial has passed or failed, or the timeout has expired. */
-  int awaitTrial(Duration timeout) {
+  int awaitTrial() {
     printer.print("Restore requested. A trial pod verifies the backup before any member stops.");
     try {
-      return new Poller(apiConnection, printer, timeout)
+      return poller
           .awaitWatching(before.name(), this::checkTrial)
           .orElseGet(() ->
               fail(

@@ -68,20 +68,29 @@ record RestoreTarget(ApiConnection apiConnection, ZookeeperCluster cluster) {
             value -> value != null && value.contains(NewHistoryRequest.restoreMarker(request)));
   }
 
-  /** Returns the specs of the members' pods, or none if the user may not list pods. */
+  boolean hasPod(String name) {
+    return pods().anyMatch(pod -> pod.getMetadata().getName().equals(name));
+  }
+
+  /** Returns the specs of the members' pods. */
   private Stream<PodSpec> podSpecs() {
+    return pods()
+        .filter(pod -> pod.getMetadata().getLabels().containsKey(Labels.ROLE))
+        .map(Pod::getSpec)
+        .filter(Objects::nonNull);
+  }
+
+  /** Returns the pods of the ensemble, or none if the user may not list pods. */
+  private Stream<Pod> pods() {
     try {
       return apiConnection
           .client()
           .pods()
           .inNamespace(apiConnection.namespace())
           .withLabels(Labels.clusterSelector(cluster.getMetadata().getName()))
-          .withLabel(Labels.ROLE)
           .list()
           .getItems()
-          .stream()
-          .map(Pod::getSpec)
-          .filter(Objects::nonNull);
+          .stream();
     } catch (KubernetesClientException _) {
       return Stream.empty();
     }

@@ -11,6 +11,8 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -28,6 +30,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests that {@code restore --backup} reports predictable rejections in advance, and then the
@@ -230,6 +234,65 @@ class RestoreCommandTest {
 
     assertThat(restore("retried", "--yes", "--no-wait").exitCode()).isZero();
     assertThat(restore("retried").out()).contains("expected to reject", "wrong key");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "unreadable, BackupUnreadable, unreadable, false",
+    "too-large, BackupTooLarge, too-large, false",
+    "invalid, InvalidSpec, metadata.annotations.zookeeper.quorate.dev/restore, false",
+    "remaining, BackupUnreadable, remaining, true"
+  })
+  void rejectionOfAnEarlierRequestDoesNotRejectTheNewOne(
+      String name, String reason, String subject, boolean isRequested) {
+    createClusterWithBackup(name, "", "1Mi");
+    if (isRequested) {
+      assertThat(restore(name, "--yes", "--no-wait").exitCode()).isZero();
+    }
+    writeStatus(name, reason, "the %s was rejected".formatted(subject));
+    var out = new StringWriter();
+    var writer = new PrintWriter(out, true);
+    try (var thread = Executors.newVirtualThreadPerTaskExecutor()) {
+      var command =
+          CompletableFuture.supplyAsync(
+              () ->
+                  cliRunner.execute(
+                      writer, writer, "restore", name, "--backup", name, "--yes", "--timeout=1m"),
+              thread);
+      Eventually.holds("the wait", () -> command.isDone() || out.toString().contains("Waiting"));
+      assertThat(command).as(out.toString()).isNotDone();
+      assertThat(annotations(name)).isEmpty();
+
+      writeStatus(name, "QuorumAvailable", "no request");
+      Eventually.holds("the request", () -> annotations(name).containsKey(Labels.RESTORE));
+      writeStatus(name, "Recovering", "members stop");
+
+      assertThat(command.join()).as(out.toString()).isZero();
+    }
+  }
+
+  /** The operator would report the exit of that pod as the result of the new trial. */
+  @Test
+  void nothingIsRequestedWhileTheTrialPodOfAWithdrawnRequestExists() {
+    createClusterWithBackup("leftover", "", "1Mi");
+    client
+        .resource(
+            """
+            apiVersion: v1
+            kind: Pod
+            metadata:
+              name: leftover-restore-trial
+              namespace: default
+              labels: {app.kubernetes.io/managed-by: quorate, zookeeper.quorate.dev/cluster: leftover}
+            spec: {containers: [{name: restore-trial, image: quorate}]}
+            """)
+        .create();
+
+    var result = restore("leftover", "--yes", "--timeout=0s");
+
+    assertThat(result.exitCode()).isEqualTo(ExitCode.ERROR);
+    assertThat(result.err()).contains("Nothing was requested", "leftover-restore-trial");
+    assertThat(annotations("leftover")).isEmpty();
   }
 
   @Test
