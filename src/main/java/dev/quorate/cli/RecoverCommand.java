@@ -8,7 +8,6 @@ import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;
-import dev.quorate.cli.cluster.PodSummaries;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.CommandHints;
@@ -187,14 +186,7 @@ final class RecoverCommand implements Callable<Integer> {
   }
 
   private static ReadResult read(ApiConnection apiConnection, PodSummary pod) {
-    var live =
-        apiConnection
-            .client()
-            .pods()
-            .inNamespace(apiConnection.namespace())
-            .withName(pod.name())
-            .get();
-    if (live != null && PodSummaries.isEmptyOnlyVoter(live)) {
+    if (pod.isEmptyOnlyVoter()) {
       return new ReadResult(Optional.empty(), true, "its volume is empty");
     }
     if (!pod.isRunning()) {
@@ -237,7 +229,9 @@ final class RecoverCommand implements Callable<Integer> {
         .max(Map.Entry.comparingByValue(Comparator.naturalOrder()))
         .map(Map.Entry::getKey)
         .or(() ->
-            unknown.stream().filter(pod -> facts.memberNames().equals(Set.of(pod))).findFirst())
+            unknown.stream()
+                .filter(pod -> results.size() == 1 && facts.memberNames().equals(Set.of(pod)))
+                .findFirst())
         .orElseThrow(() -> new CommandException(describeMissingData(facts, results, unknown)));
   }
 

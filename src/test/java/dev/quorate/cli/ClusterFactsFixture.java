@@ -161,6 +161,7 @@ final class ClusterFactsFixture {
             "node-a",
             Optional.empty(),
             false,
+            false,
             false));
     volumes.put(name, new VolumeSizes(OptionalDouble.of(10 * 1024 * MIB), OptionalDouble.empty()));
     return this;

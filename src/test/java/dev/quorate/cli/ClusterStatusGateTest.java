@@ -192,6 +192,7 @@ class ClusterStatusGateTest {
             "node-a",
             Optional.empty(),
             false,
+            false,
             false);
     assertThat(blockersOf(healthyCluster().withPod(pod)))
         .containsExactly("pod zk-1 is not ready: CrashLoopBackOff, 2 restarts");
@@ -208,6 +209,7 @@ class ClusterStatusGateTest {
             0,
             "node-a",
             Optional.empty(),
+            false,
             false,
             false);
     assertThat(blockersOf(healthyCluster().withPod(pod)))

@@ -122,6 +122,7 @@ final class SampleScreens {
                     "node-a",
                     Optional.empty(),
                     false,
+                    false,
                     false)));
     screens.put(
         "status-all",

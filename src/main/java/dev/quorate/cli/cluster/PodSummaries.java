@@ -45,7 +45,8 @@ public final class PodSummaries {
         Objects.toString(pod.getSpec().getNodeName(), ""),
         requestedAction(annotations),
         Labels.REFUSED.equals(annotations.get(Labels.PLAINTEXT)),
-        AuthStage.of(annotations).sasl() == AuthStage.Sasl.REQUIRED);
+        AuthStage.of(annotations).sasl() == AuthStage.Sasl.REQUIRED,
+        server.filter(PodSummaries::isEmptyOnlyVoter).isPresent());
   }
 
   /** Whether the pod cannot be scheduled, or one of its containers cannot start or has crashed. */
@@ -59,13 +60,9 @@ public final class PodSummaries {
                 .anyMatch(PodSummaries::hasFailed));
   }
 
-  /** Whether the server cannot start because it has no data, and no other voter to copy it from. */
-  public static boolean isEmptyOnlyVoter(Pod pod) {
-    return Stream.ofNullable(pod.getStatus())
-        .flatMap(status -> status.getContainerStatuses().stream())
-        .filter(c ->
-            ResourceKeys.SERVER_CONTAINER.equals(c.getName()) && !Boolean.TRUE.equals(c.getReady()))
-        .flatMap(c -> Stream.of(c.getState(), c.getLastState()).flatMap(Stream::ofNullable))
+  private static boolean isEmptyOnlyVoter(ContainerStatus server) {
+    return Stream.of(server.getState(), server.getLastState())
+        .filter(state -> state != null && !Boolean.TRUE.equals(server.getReady()))
         .flatMap(state -> Stream.ofNullable(state.getTerminated()))
         .limit(1)
         .map(exit ->

@@ -13,6 +13,8 @@ import java.util.Optional;
  *     yet
  * @param needsTls whether its server rejects plaintext sessions, and may have no port for them
  * @param requiresSasl whether its server closes sessions that do not log in
+ * @param isEmptyOnlyVoter whether its server cannot start because it has no data, and no other
+ *     voter to copy it from
  */
 public record PodSummary(
     String name,
@@ -23,7 +25,8 @@ public record PodSummary(
     String node,
     Optional<String> requestedAction,
     boolean needsTls,
-    boolean requiresSasl) {
+    boolean requiresSasl,
+    boolean isEmptyOnlyVoter) {
   public static final String RUNNING = "Running";
 
   public boolean isRunning() {

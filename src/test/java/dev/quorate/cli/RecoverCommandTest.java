@@ -1,0 +1,99 @@
+package dev.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.ensemble.state.health.MemberExitCode;
+import dev.quorate.testing.Yaml;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests which member {@code recover} chooses if no member's container is running. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RecoverCommandTest {
+  private final ApiServerFixture served = new ApiServerFixture();
+  private CliRunner cli;
+
+  @BeforeAll
+  void installCrds(@TempDir Path folder) throws IOException {
+    cli = CliRunner.using(served.withCrds().kubeconfig(folder));
+  }
+
+  @AfterAll
+  void closeServer() {
+    served.close();
+  }
+
+  /** Creates an ensemble in which only one voter has a pod, whose server keeps exiting. */
+  private void createEnsemble(String name, int replicas, int ordinal, String exitMessage) {
+    var client = served.client();
+    client
+        .resource(
+            """
+            apiVersion: zookeeper.quorate.dev/v1beta1
+            kind: ZookeeperCluster
+            metadata: {name: %s, namespace: default}
+            spec: {replicas: %d, storage: {data: {size: 1Gi}}}
+            """
+                .formatted(name, replicas))
+        .create();
+    var pod =
+        Yaml.parse(
+            Pod.class,
+            """
+            metadata:
+              name: %s-%s
+              namespace: default
+              labels: {app.kubernetes.io/managed-by: quorate, zookeeper.quorate.dev/cluster: %s, zookeeper.quorate.dev/role: voter}
+            spec: {containers: [{name: zookeeper, image: zookeeper}]}
+            status:
+              containerStatuses:
+                - name: zookeeper
+                  state: {waiting: {reason: CrashLoopBackOff}}
+                  lastState: {terminated: {exitCode: %s, message: %s}}
+            """,
+            name,
+            ordinal,
+            name,
+            MemberExitCode.NOBODY_TO_JOIN.code(),
+            exitMessage);
+    pod.setMetadata(client.resource(pod).create().getMetadata());
+    client.resource(pod).updateStatus();
+  }
+
+  @Test
+  void onlyMemberIsChosenWithoutReadingItsData() {
+    createEnsemble("single", 1, 0, "the volume is damaged");
+
+    assertThat(cli.run("recover", "single").out()).contains("from the data of single-0");
+  }
+
+  @Test
+  void onlyMemberWithAnEmptyVolumeIsNotChosen() {
+    createEnsemble("empty", 1, 0, "the volume is empty");
+
+    assertThat(cli.run("recover", "empty").err()).contains("No member has readable data");
+  }
+
+  /** The voters without a pod may have newer data on their volumes. */
+  @ParameterizedTest
+  @ValueSource(strings = {"the volume is empty", "the volume is damaged"})
+  void memberOfALargerEnsembleMustBeNamed(String exitMessage) {
+    var name = exitMessage.replace(' ', '-');
+    createEnsemble(name, 3, 1, exitMessage);
+
+    var result = cli.run("recover", name, "--yes");
+
+    assertThat(result.exitCode()).as(result.out()).isEqualTo(ExitCode.ERROR);
+    assertThat(result.err()).contains(name + "-0 (it has no pod)", "name it with --from");
+    assertThat(cli.run("recover", name, "--from", name + "-0").out())
+        .contains("from the data of %s-0".formatted(name));
+  }
+}
