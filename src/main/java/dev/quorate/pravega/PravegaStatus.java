@@ -9,6 +9,7 @@ import dev.quorate.api.MemberStatus;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.ClusterEvent;
+import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.runtime.resource.ConditionValue;
 import java.time.Duration;
@@ -131,7 +132,7 @@ final class PravegaStatus {
 
   void reportIgnored(List<String> notes) {
     String message =
-        "these settings have no effect, or a different one: %s. To set a field of Quorate's spec, use the annotation %s"
+        "these settings have no effect, or a different one: %s. To set a field of the Quorate ZookeeperCluster that this resource owns, use the annotation %s on this resource"
             .formatted(String.join(". ", notes), DesiredCluster.SPEC);
     if (notes.isEmpty()) {
       conditions.remove(FIELDS_IGNORED);
@@ -149,13 +150,23 @@ final class PravegaStatus {
                     READY,
                     "True".equals(ready.status()),
                     ready.reason(),
-                    Objects.toString(ready.message(), "")),
+                    Objects.toString(ready.message(), "") + restartHint(owned, ready.reason())),
             () ->
                 set(
                     READY,
                     false,
                     Reason.WAITING_FOR_CLUSTER.text(),
                     "the operator has not reconciled the current spec yet"));
+  }
+
+  /** The field has already been reset, so the request exists only on the owned resource. */
+  private static String restartHint(ZookeeperCluster owned, String reason) {
+    var metadata = owned.getMetadata();
+    return Reason.RESTART_WOULD_LOSE_DATA.text().equals(reason)
+            && metadata.getAnnotations().containsKey(Labels.RESTART_AT)
+        ? "; to cancel a restart that triggerRollingRestart requested, run kubectl annotate zkc %s -n %s %s-"
+            .formatted(metadata.getName(), metadata.getNamespace(), Labels.RESTART_AT)
+        : "";
   }
 
   static Optional<dev.quorate.api.Condition> findCurrentReady(ZookeeperCluster owned) {
