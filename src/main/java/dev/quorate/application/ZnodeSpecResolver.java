@@ -181,21 +181,37 @@ record ZnodeSpecResolver(
         && UserReferences.owner(znode).isPresent();
   }
 
+  /** Records chosen logins in advance, because a user may be deleted while it has a grant. */
   private Set<String> formerUsers(Set<String> revoked) {
-    var logins =
-        revoked.stream()
-            .flatMap(name -> index.identityOf(UserIdentity.toResourceId(name)).stream())
-            .flatMap(user -> user.logins().stream())
-            .filter(UserIdentity::isSasl);
+    var records =
+        UserReferences.all(znode).stream()
+            .flatMap(user -> index.identityOf(user).stream())
+            .flatMap(user ->
+                user.logins().stream()
+                    .filter(UserIdentity::isSasl)
+                    .filter(login -> !login.equals(UserIdentity.saslLogin(user.name())))
+                    .map(login -> AclPolicy.OtherUsers.loginRecord(user.name(), login)));
     return Stream.of(
             revoked.stream(),
             revoked.stream().map(UserIdentity::abbreviate),
-            logins,
+            revoked.stream().flatMap(this::saslLoginsOf),
+            records,
             savedState.formerUsers().stream())
         .flatMap(names -> names)
         .distinct()
         .limit(MAX_FORMER_USERS)
         .collect(Collectors.toSet());
+  }
+
+  private Stream<String> saslLoginsOf(String name) {
+    var prefix = AclPolicy.OtherUsers.loginRecord(name, "");
+    return Stream.concat(
+            index.identityOf(UserIdentity.toResourceId(name)).stream()
+                .flatMap(user -> user.logins().stream()),
+            savedState.formerUsers().stream()
+                .filter(element -> element.startsWith(prefix))
+                .map(element -> element.substring(prefix.length())))
+        .filter(UserIdentity::isSasl);
   }
 
   /** Without an owner, the subtree is open to everybody. Adopted data keeps its existing ACLs. */

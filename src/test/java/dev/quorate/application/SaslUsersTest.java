@@ -7,6 +7,7 @@ import dev.quorate.model.KerberosSettings;
 import dev.quorate.model.Labels;
 import dev.quorate.model.SaslLogin;
 import dev.quorate.model.SecretData;
+import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.zookeeper.AclEntry;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the logins and passwords of ZookeeperUsers of type Sasl. */
 @Tag("slow")
@@ -219,6 +222,36 @@ class SaslUsersTest {
 
     awaitReadyText("shop", "orders", "True UserReady");
     assertThat(acceptedPasswords("orders.shop")).hasSize(1).doesNotContain(first);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", protect: Everything"})
+  void chosenLoginOfADeletedUserLosesItsEntriesWithItsGrant(String protection) throws Exception {
+    var spec = "path: /shared, owner: owner" + protection;
+    fixture.user("zoo", "owner", "Password");
+    fixture.user("zoo", "broker", "Sasl, login: kafka");
+    awaitReadyText("zoo", "broker", "True UserReady");
+    fixture.znode("zoo", "shared", spec + ", access: [{user: broker}]");
+    fixture.awaitReady("zoo", "shared");
+    fixture.await(() -> assertThat(identitiesInAcl("/shared")).contains("sasl:kafka"));
+    fixture.stopOperator();
+
+    fixture.client().resource(fixture.user("zoo", "broker")).delete();
+    fixture.client().secrets().inNamespace("zoo").withName("zk-sasl-users").delete();
+    fixture.znode("zoo", "shared", spec);
+    fixture.startOperator();
+
+    var configMap = fixture.client().configMaps().inNamespace("zoo").withName("shared-zookeeper");
+    fixture.await(() ->
+        assertThat(OwnedObjectMetadata.annotation(configMap.get(), Labels.GROUP + "/granted"))
+            .isEqualTo("owner.zoo"));
+    assertThat(identitiesInAcl("/shared")).doesNotContain("sasl:kafka");
+  }
+
+  private List<String> identitiesInAcl(String path) throws Exception {
+    try (var session = fixture.server().superuserSession()) {
+      return session.readAcl(path).orElseThrow().acl().stream().map(AclEntry::identity).toList();
+    }
   }
 
   @Test

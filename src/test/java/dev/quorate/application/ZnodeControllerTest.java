@@ -340,19 +340,19 @@ class ZnodeControllerTest extends UserZnodeTestBase {
     try (var session = fixture.server().superuserSession()) {
       assertThatThrownBy(() ->
               session.create(
-                  "/sasl", List.of(new AclEntry("sasl", "kafka", Permission.ALL)), "data"))
+                  "/custom", List.of(new AclEntry("custom", "kafka", Permission.ALL)), "data"))
           .hasMessageContaining("do not support one of its authentication schemes");
-      createUnmanagedZnode("/sasl", everybody());
-      var node = session.readAcl("/sasl").orElseThrow();
+      createUnmanagedZnode("/custom", everybody());
+      var node = session.readAcl("/custom").orElseThrow();
       assertThat(
               session.setAcl(
-                  "/sasl",
+                  "/custom",
                   node,
                   List.of(
-                      new AclEntry("sasl", "kafka", Permission.ALL),
+                      new AclEntry("custom", "kafka", Permission.ALL),
                       new AclEntry("digest", "a.b:c", Set.of(Permission.READ)))))
           .isTrue();
-      assertThat(session.readAcl("/sasl").orElseThrow().acl())
+      assertThat(session.readAcl("/custom").orElseThrow().acl())
           .extracting(AclEntry::scheme)
           .containsExactly("digest");
     }

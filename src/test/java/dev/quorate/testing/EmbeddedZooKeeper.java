@@ -17,6 +17,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.auth.ProviderRegistry;
+import org.apache.zookeeper.server.auth.SASLAuthenticationProvider;
 
 /**
  * A ZooKeeper server in the test JVM, for fast tests of ACLs. It has a superuser, and identifies
@@ -40,7 +41,11 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
   /** Starts the server and returns when it is serving. */
   public static EmbeddedZooKeeper start() {
     ProviderRegistry.getProvider("digest");
-    for (var provider : List.of(FakeX509AuthProvider.class, TestSuperuserAuthProvider.class)) {
+    for (var provider :
+        List.of(
+            FakeX509AuthProvider.class,
+            TestSuperuserAuthProvider.class,
+            SASLAuthenticationProvider.class)) {
       var key = ProviderRegistry.AUTHPROVIDER_PROPERTY_PREFIX + provider.getSimpleName();
       System.setProperty(key, provider.getName());
       ProviderRegistry.addOrUpdateProvider(key);

@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -47,7 +48,7 @@ public record AclPolicy(
    * @param areRemoved whether their entries are removed, however they got into an ACL
    * @param exempt the users that keep their entries while the spec is rejected
    * @param former the names and chosen SASL logins of users that once had a grant, by which their
-   *     entries are recognized after they have been deleted
+   *     entries are recognized after they have been deleted; see also {@link #loginRecord}
    */
   public record OtherUsers(boolean areRemoved, Set<String> exempt, Set<String> former) {
     static final OtherUsers KEPT = new OtherUsers(false, Set.of(), Set.of());
@@ -55,6 +56,11 @@ public record AclPolicy(
     public OtherUsers {
       exempt = Set.copyOf(exempt);
       former = Set.copyOf(former);
+    }
+
+    /** Returns the element of {@code former} that links a chosen SASL login to its user. */
+    public static String loginRecord(String name, String login) {
+      return name + "=" + login;
     }
   }
 
@@ -136,8 +142,7 @@ public record AclPolicy(
   boolean isUnexpected(AclEntry entry, UserIdentities userIdentities) {
     return SubtreeOwnership.isUser(owner)
         && !entry.isForAnyone()
-        && userIdentities
-            .findUserName(entry)
+        && findUserName(entry, userIdentities)
             .filter(name -> admits(name) || revoked.contains(name) || expiredOwners.contains(name))
             .isEmpty();
   }
@@ -234,6 +239,20 @@ public record AclPolicy(
         .forEach(name -> builder.grant(name, permissions));
   }
 
+  /** Also recognizes the chosen login of a user that was deleted before it lost its grant. */
+  private Optional<String> findUserName(AclEntry entry, UserIdentities userIdentities) {
+    var name = userIdentities.findUserName(entry);
+    if (name.filter(userIdentities.existing()::contains).isPresent()) {
+      return name;
+    }
+    return Stream.of(revoked, previousOwners, expiredOwners)
+        .flatMap(Set::stream)
+        .filter(
+            user -> otherUsers.former().contains(OtherUsers.loginRecord(user, entry.identity())))
+        .findFirst()
+        .or(() -> name);
+  }
+
   private boolean hasKnownOwner(UserIdentities userIdentities) {
     return userIdentities.find(owner).isPresent();
   }
@@ -241,16 +260,14 @@ public record AclPolicy(
   /** Returns whether the entry belongs to the current owner or to a previous owner. */
   private boolean isOwnerEntry(AclEntry entry, UserIdentities userIdentities) {
     return SubtreeOwnership.isUser(owner)
-        && userIdentities
-            .findUserName(entry)
+        && findUserName(entry, userIdentities)
             .filter(name ->
                 name.equals(owner) || previousOwners.contains(name) || expiredOwners.contains(name))
             .isPresent();
   }
 
   private boolean isManagedEntry(AclEntry entry, UserIdentities userIdentities) {
-    return userIdentities
-        .findUserName(entry)
+    return findUserName(entry, userIdentities)
         .filter(
             name -> name.equals(owner) || previousOwners.contains(name) || access.containsKey(name))
         .isPresent();
@@ -264,7 +281,7 @@ public record AclPolicy(
           ? NONE
           : entry.permissions();
     }
-    var name = userIdentities.findUserName(entry).orElse("");
+    var name = findUserName(entry, userIdentities).orElse("");
     if (mustBeRemoved(entry, name, userIdentities)) {
       return NONE;
     }
