@@ -63,18 +63,23 @@ public final class UserAndZnodeControllers implements AutoCloseable {
         new SaslLogins(
             client, dependencies.saslRevision(), dependencies.passwordGenerator(), clock);
     loginRemover = new DeletedLoginRemover(ensembles, logins, this::isDeleted);
+    var secrets =
+        new UserSecretWriter(client, index, logins, dependencies.passwordGenerator(), clock);
     users =
         loops.add(
             ZookeeperUser.class,
             new UserReconciler(
                 lookup,
-                new UserSecretWriter(
-                    client, index, logins, dependencies.passwordGenerator(), clock),
+                secrets,
                 new CredentialRevoker(client, logins),
                 index,
                 statusReporter,
                 clock),
-            (namespace, name) -> index.removeUser(new ResourceID(name, namespace)));
+            (namespace, name) -> {
+              var id = new ResourceID(name, namespace);
+              secrets.forget(id);
+              index.removeUser(id);
+            });
     var synchronizer =
         new SubtreeSynchronizer(
             dependencies.sessionFactory(), new ZnodeConfigMaps(client), index, scheduler, clock);

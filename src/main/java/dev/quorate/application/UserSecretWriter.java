@@ -77,7 +77,7 @@ final class UserSecretWriter {
   /** The credentials of Secrets that are deferred. */
   private final Map<ResourceID, PendingCredentials> pending = new ConcurrentHashMap<>();
 
-  private record PendingCredentials(IssuedCredentials credentials, Instant since) {}
+  private record PendingCredentials(String uid, IssuedCredentials credentials, Instant since) {}
 
   /** The result of providing a Secret. */
   sealed interface Result {
@@ -130,6 +130,9 @@ final class UserSecretWriter {
     }
     try {
       var id = ResourceID.fromResource(user);
+      var uid = user.getMetadata().getUid();
+      // A user can be recreated before its deletion has been recorded.
+      pending.computeIfPresent(id, (_, earlier) -> earlier.uid().equals(uid) ? earlier : null);
       var sasl =
           user.getSpec().type() == UserType.SASL
               ? Optional.of(
@@ -143,7 +146,7 @@ final class UserSecretWriter {
       if (existing.isEmpty()) {
         var earlier = pending.get(id);
         var since = earlier == null ? clock.instant() : earlier.since();
-        pending.put(id, new PendingCredentials(credentials, since));
+        pending.put(id, new PendingCredentials(uid, credentials, since));
         if (shouldDefer(user, credentials, since)) {
           return new Result.Deferred(credentials.userIdentity(), deferralCondition(since));
         }
@@ -166,6 +169,11 @@ final class UserSecretWriter {
               "cannot issue the client certificate because the CA Secret %s cannot be read: %s"
                   .formatted(ensemble.ensemble().names().caSecret(), e.getMessage())));
     }
+  }
+
+  /** Discards the unpublished credentials of a deleted user. */
+  void forget(ResourceID user) {
+    pending.remove(user);
   }
 
   private Result publish(

@@ -2,11 +2,19 @@ package dev.quorate.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.ZookeeperUser;
+import dev.quorate.application.sasl.SaslLogins;
 import dev.quorate.model.Labels;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
+import dev.quorate.testing.Yaml;
 import dev.quorate.zookeeper.AclEntry;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +76,31 @@ class RevocationTest extends UserZnodeTestBase {
         assertThat(leaked.mayRead(child)).isFalse();
       });
     }
+  }
+
+  @Test
+  void recreatedUserDoesNotInheritPendingCredentials() {
+    var clock = InstantSource.fixed(Instant.EPOCH);
+    Supplier<String> passwords = () -> UUID.randomUUID().toString();
+    var logins = new SaslLogins(fixture.client(), _ -> OptionalLong.empty(), passwords, clock);
+    var writer =
+        new UserSecretWriter(fixture.client(), new UserZnodeIndex(), logins, passwords, clock);
+
+    var first = writer.provide(newUser("first"), fixture.ensemble());
+
+    assertThat(first).isInstanceOf(UserSecretWriter.Result.Deferred.class);
+    assertThat(writer.provide(newUser("first"), fixture.ensemble())).isEqualTo(first);
+    assertThat(writer.provide(newUser("second"), fixture.ensemble())).isNotEqualTo(first);
+  }
+
+  private static ZookeeperUser newUser(String uid) {
+    return Yaml.parse(
+        ZookeeperUser.class,
+        """
+        metadata: {name: pending, namespace: shop, uid: %s, creationTimestamp: "1970-01-01T00:00:00Z"}
+        spec: {clusterRef: {name: zk, namespace: zoo}, type: Password}
+        """,
+        uid);
   }
 
   @Test

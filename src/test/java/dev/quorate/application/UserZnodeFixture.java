@@ -159,6 +159,10 @@ final class UserZnodeFixture implements AutoCloseable {
         .serverSideApply();
   }
 
+  CachedEnsemble ensemble() {
+    return ensembles.find(new ResourceID("zk", "zoo")).orElseThrow();
+  }
+
   EnsembleCas cas() {
     return cas;
   }
