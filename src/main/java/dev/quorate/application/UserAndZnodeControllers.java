@@ -1,7 +1,9 @@
 package dev.quorate.application;
 
 import dev.quorate.api.ZookeeperUser;
+import dev.quorate.api.ZookeeperUserSpec;
 import dev.quorate.api.ZookeeperZnode;
+import dev.quorate.api.ZookeeperZnodeSpec;
 import dev.quorate.application.sasl.DeletedLoginRemover;
 import dev.quorate.application.sasl.SaslLogins;
 import dev.quorate.application.tree.TreeWalkScheduler;
@@ -10,16 +12,18 @@ import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.runtime.loop.ControlLoop;
 import dev.quorate.runtime.loop.LoopHealth;
+import dev.quorate.runtime.notify.Notification;
 import dev.quorate.runtime.resource.ControllerGroup;
 import dev.quorate.runtime.resource.StatusReporter;
-import dev.quorate.runtime.write.EventPublisher;
 import dev.quorate.zookeeper.TreeSession;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Creates and runs the controllers for ZookeeperUser and ZookeeperZnode resources. They run
@@ -42,6 +46,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
    * @param sessionFactory opens a superuser session with an ensemble
    * @param saslRevision returns the revision of the SASL logins that the member at an address has
    * @param passwordGenerator generates a random password
+   * @param eventSink receives events in addition to Kubernetes
    */
   public record Dependencies(
       ControllerGroup.SharedContext loopContext,
@@ -49,6 +54,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
       Function<CachedEnsemble, TreeSession> sessionFactory,
       Function<String, OptionalLong> saslRevision,
       Supplier<String> passwordGenerator,
+      Consumer<Notification> eventSink,
       InstantSource clock) {}
 
   public UserAndZnodeControllers(Dependencies dependencies, EnsembleCache ensembles) {
@@ -57,7 +63,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
     var client = dependencies.loopContext().client();
     var clock = dependencies.clock();
     var lookup = new EnsembleLookup(ensembles, client, dependencies.installation());
-    var statusReporter = new StatusReporter(new EventPublisher(client, clock, _ -> {}));
+    var sink = dependencies.eventSink();
     scheduler = new TreeWalkScheduler(clock, this::requeueZnode);
     var logins =
         new SaslLogins(
@@ -73,7 +79,8 @@ public final class UserAndZnodeControllers implements AutoCloseable {
                 secrets,
                 new CredentialRevoker(client, logins),
                 index,
-                statusReporter,
+                StatusReporter.of(
+                    client, clock, sink, this::cachedUsers, ZookeeperUserSpec::clusterRef),
                 clock),
             (namespace, name) -> {
               var id = new ResourceID(name, namespace);
@@ -90,7 +97,8 @@ public final class UserAndZnodeControllers implements AutoCloseable {
                 lookup,
                 synchronizer,
                 new ZnodeFinalizer(dependencies.sessionFactory(), index),
-                statusReporter,
+                StatusReporter.of(
+                    client, clock, sink, this::cachedZnodes, ZookeeperZnodeSpec::clusterRef),
                 clock),
             (namespace, name) -> {
               var id = new ResourceID(name, namespace);
@@ -105,6 +113,14 @@ public final class UserAndZnodeControllers implements AutoCloseable {
             this::userExists,
             users::requestReconcile,
             znodes::requestReconcile));
+  }
+
+  private Stream<ZookeeperUser> cachedUsers() {
+    return users.resources();
+  }
+
+  private Stream<ZookeeperZnode> cachedZnodes() {
+    return znodes.resources();
   }
 
   private void requeueZnode(ResourceID znode) {

@@ -269,6 +269,7 @@ public final class OperatorWiring {
         },
         new SaslRevisionProbe(dependencies.config().probeTimeout())::read,
         passwordGenerator(),
+        dependencies.eventSink(),
         Clock.systemUTC());
   }
 

@@ -224,6 +224,7 @@ final class UserZnodeFixture implements AutoCloseable {
                 _ -> server.superuserSession(),
                 _ -> OptionalLong.of(memberRevision.get()),
                 () -> UUID.randomUUID().toString(),
+                _ -> {},
                 this::now),
             ensembles);
     controllers.start();

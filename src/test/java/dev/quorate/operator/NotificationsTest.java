@@ -74,13 +74,21 @@ class NotificationsTest {
   }
 
   @Test
-  void warningsOfBackupsSchedulesAndRestoresReachTheWebhook() throws Exception {
+  void warningsOfAllOtherKindsReachTheWebhook() throws Exception {
     var client = operatorReplicasFixture.client;
+    var storage = "storage: {claimName: backups}";
     var specs =
         Map.of(
-            "ZookeeperBackup", "",
-            "ZookeeperBackupSchedule", ", schedule: '@daily'",
-            "ZookeeperRestore", ", path: /, until: '2026-01-01T00:00:00Z'");
+            "ZookeeperUser",
+            "type: Password",
+            "ZookeeperZnode",
+            "path: /app",
+            "ZookeeperBackup",
+            storage,
+            "ZookeeperBackupSchedule",
+            storage + ", schedule: '@daily'",
+            "ZookeeperRestore",
+            storage + ", path: /, until: '2026-01-01T00:00:00Z'");
     for (var kind : specs.keySet()) {
       client
           .resource(Files.readString(Path.of("crds", plural(kind) + ".zookeeper.quorate.dev.yaml")))
@@ -91,7 +99,7 @@ class NotificationsTest {
               apiVersion: zookeeper.quorate.dev/v1alpha1
               kind: %s
               metadata: {name: wrong, namespace: default}
-              spec: {clusterRef: {name: absent}, storage: {claimName: backups}%s}
+              spec: {clusterRef: {name: absent}, %s}
               """
                   .formatted(kind, specs.get(kind)))
           .create();

@@ -1,6 +1,5 @@
 package dev.quorate.backup.controller;
 
-import dev.quorate.api.ClusterReferenceSpec;
 import dev.quorate.api.KeepSpec;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
@@ -11,7 +10,6 @@ import dev.quorate.api.ZookeeperRestoreSpec;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
-import dev.quorate.model.EventOccurrence;
 import dev.quorate.model.job.ArchiveCoverage;
 import dev.quorate.model.job.BackupTask;
 import dev.quorate.runtime.loop.ControlLoop;
@@ -21,10 +19,8 @@ import dev.quorate.runtime.notify.Notification;
 import dev.quorate.runtime.resource.BackupImageProvider;
 import dev.quorate.runtime.resource.ControllerGroup;
 import dev.quorate.runtime.resource.StatusReporter;
-import dev.quorate.runtime.write.EventPublisher;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.InstantSource;
 import java.util.List;
@@ -32,7 +28,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -95,8 +90,12 @@ public final class BackupControllers implements AutoCloseable {
                 source,
                 new BackupPodLauncher(writer, dependencies.image(), this::findRetention),
                 new BackupResourcePruner(writer, () -> backups().resources()),
-                statusReporter(
-                    dependencies, () -> backups().resources(), ZookeeperBackupSpec::clusterRef),
+                StatusReporter.of(
+                    client,
+                    clock,
+                    dependencies.eventSink(),
+                    () -> backups().resources(),
+                    ZookeeperBackupSpec::clusterRef),
                 clock),
             (_, _) -> {});
     schedules =
@@ -108,8 +107,10 @@ public final class BackupControllers implements AutoCloseable {
                 dependencies.coverageReader(),
                 () -> backups().resources(),
                 dependencies.meters(),
-                statusReporter(
-                    dependencies,
+                StatusReporter.of(
+                    client,
+                    clock,
+                    dependencies.eventSink(),
                     () -> schedules().resources(),
                     ZookeeperBackupScheduleSpec::clusterRef),
                 clock),
@@ -125,8 +126,12 @@ public final class BackupControllers implements AutoCloseable {
                     dependencies.assignsUids(),
                     dependencies.meters()),
                 () -> backups().resources(),
-                statusReporter(
-                    dependencies, () -> restores().resources(), ZookeeperRestoreSpec::clusterRef),
+                StatusReporter.of(
+                    client,
+                    clock,
+                    dependencies.eventSink(),
+                    () -> restores().resources(),
+                    ZookeeperRestoreSpec::clusterRef),
                 clock),
             dependencies.meters()::removeCheck);
   }
@@ -144,34 +149,6 @@ public final class BackupControllers implements AutoCloseable {
 
   private ControlLoop<ZookeeperRestore> restores() {
     return restores;
-  }
-
-  /** Returns a reporter whose events also reach the event sink, with the name of their ensemble. */
-  private static <S> StatusReporter statusReporter(
-      Dependencies dependencies,
-      Supplier<Stream<? extends CustomResource<S, ?>>> resources,
-      Function<S, ClusterReferenceSpec> clusterRef) {
-    Consumer<EventOccurrence> listener =
-        event -> {
-          var id = new ResourceID(event.cluster(), event.namespace());
-          resources
-              .get()
-              .filter(resource -> ResourceID.fromResource(resource).equals(id))
-              .findFirst()
-              .ifPresent(resource -> {
-                var cluster =
-                    Optional.ofNullable(resource.getSpec())
-                        .map(clusterRef)
-                        .map(ClusterReferenceSpec::name)
-                        .map(String::strip)
-                        .orElse(null);
-                dependencies
-                    .eventSink()
-                    .accept(new Notification(event, resource.getKind(), cluster));
-              });
-        };
-    return new StatusReporter(
-        new EventPublisher(dependencies.loopContext().client(), dependencies.clock(), listener));
   }
 
   private Optional<BackupTask.RetentionLimits> findRetention(ZookeeperBackup backup) {

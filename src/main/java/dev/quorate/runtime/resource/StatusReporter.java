@@ -1,17 +1,26 @@
 package dev.quorate.runtime.resource;
 
+import dev.quorate.api.ClusterReferenceSpec;
 import dev.quorate.api.Condition;
 import dev.quorate.model.ClusterEvent;
+import dev.quorate.model.EventOccurrence;
+import dev.quorate.runtime.notify.Notification;
 import dev.quorate.runtime.write.EventPublisher;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ResourceOperations;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +30,37 @@ import org.slf4j.LoggerFactory;
  */
 public record StatusReporter(EventPublisher events) {
   private static final Logger LOG = LoggerFactory.getLogger(StatusReporter.class);
+
+  /**
+   * Returns a reporter whose events also reach the event sink, with the name of their ensemble.
+   *
+   * @param resources supplies the cached resources of one kind
+   */
+  public static <S> StatusReporter of(
+      KubernetesClient client,
+      InstantSource clock,
+      Consumer<Notification> eventSink,
+      Supplier<Stream<? extends CustomResource<S, ?>>> resources,
+      Function<S, ClusterReferenceSpec> clusterRef) {
+    Consumer<EventOccurrence> listener =
+        event -> {
+          var id = new ResourceID(event.cluster(), event.namespace());
+          resources
+              .get()
+              .filter(resource -> ResourceID.fromResource(resource).equals(id))
+              .findFirst()
+              .ifPresent(resource -> {
+                var cluster =
+                    Optional.ofNullable(resource.getSpec())
+                        .map(clusterRef)
+                        .map(ClusterReferenceSpec::name)
+                        .map(String::strip)
+                        .orElse(null);
+                eventSink.accept(new Notification(event, resource.getKind(), cluster));
+              });
+        };
+    return new StatusReporter(new EventPublisher(client, clock, listener));
+  }
 
   /**
    * Writes the status unless it is unchanged or the resource has been deleted.
