@@ -159,6 +159,10 @@ final class UserZnodeFixture implements AutoCloseable {
         .serverSideApply();
   }
 
+  CachedEnsemble ensemble() {
+    return ensembles.find(new ResourceID("zk", "zoo")).orElseThrow();
+  }
+
   EnsembleCas cas() {
     return cas;
   }
@@ -220,6 +224,7 @@ final class UserZnodeFixture implements AutoCloseable {
                 _ -> server.superuserSession(),
                 _ -> OptionalLong.of(memberRevision.get()),
                 () -> UUID.randomUUID().toString(),
+                _ -> {},
                 this::now),
             ensembles);
     controllers.start();
