@@ -173,7 +173,7 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
   }
 
   /** Creates the owned cluster, or returns why it cannot be created yet. */
-  private Optional<ConditionValue> create(
+  Optional<ConditionValue> create(
       PravegaCluster resource, Optional<ZookeeperCluster> existing, PravegaStatus status) {
     var objects = new PravegaObjects(client, resource);
     var statefulSet = objects.findStatefulSet();
@@ -192,10 +192,20 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
                   statefulSet.flatMap(
                       set -> takeoverCheck.findBlocker(resource, target, set, valid.ensemble())));
         };
-    if (blocker.isEmpty()) {
+    if (blocker.isEmpty() && stillExists(resource)) {
       apply(desired, status);
     }
     return blocker;
+  }
+
+  /**
+   * Bypasses the cache, which can show the effect of {@code --cascade=orphan} before the deletion.
+   */
+  private boolean stillExists(PravegaCluster resource) {
+    var current = client.resource(resource).get();
+    return current != null
+        && !current.isMarkedForDeletion()
+        && current.getMetadata().getUid().equals(resource.getMetadata().getUid());
   }
 
   private ValidationResult validate(DesiredCluster desired) {

@@ -1,0 +1,73 @@
+package dev.quorate.pravega;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.ensemble.validation.context.OperatorDefaults;
+import dev.quorate.tables.BundledTables;
+import dev.quorate.testing.ApiServerTestBase;
+import dev.quorate.testing.Manifests;
+import dev.quorate.testing.Yaml;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The Quorate resource has lost its owner reference. */
+class PravegaReconcilerTest extends ApiServerTestBase {
+  private PravegaCluster cached;
+  private ZookeeperCluster orphan;
+
+  @BeforeEach
+  void createResources() throws IOException {
+    for (var crd :
+        List.of(
+            "crds/zookeeperclusters.zookeeper.quorate.dev.yaml",
+            "src/test/resources/pravega/crd.yaml")) {
+      client.resource(Files.readString(Path.of(crd))).serverSideApply();
+    }
+    cached =
+        client
+            .resource(
+                Yaml.parse(PravegaCluster.class, "{metadata: {name: zk}, spec: {replicas: 3}}"))
+            .create();
+    var cluster = Yaml.parse(ZookeeperCluster.class, Manifests.ensemble("zk", 3));
+    cluster.getMetadata().setLabels(Map.of(DesiredCluster.LABEL, "true"));
+    orphan = client.resource(cluster).create();
+  }
+
+  @Test
+  void restoredClusterGetsItsOwnerAgain() {
+    reconcile();
+
+    assertThat(client.resource(orphan).get().hasOwnerReferenceFor(cached)).isTrue();
+  }
+
+  /** The garbage collector would delete the ensemble that {@code --cascade=orphan} is to keep. */
+  @Test
+  void orphanIsNotGivenBackToADeletedOwner() {
+    client.resource(cached).delete();
+
+    reconcile();
+
+    assertThat(client.resource(orphan).get().getMetadata().getOwnerReferences()).isEmpty();
+  }
+
+  private void reconcile() {
+    var marked = new PravegaStatus(null, Instant.EPOCH);
+    PravegaOperatorCheck.findBlocker(marked, false);
+    var later = Instant.EPOCH.plus(PravegaOperatorCheck.QUIET_PERIOD);
+    new PravegaReconciler(
+            new PravegaReconciler.Dependencies(
+                client, OperatorDefaults::builtIn, BundledTables.read(), null, () -> later))
+        .create(
+            cached,
+            Optional.of(orphan),
+            new PravegaStatus(marked.findUpdate().orElseThrow(), later));
+  }
+}
