@@ -46,12 +46,12 @@ record EffectiveSettings(LocalCluster cluster, String address, String pod) {
         .findFirst();
   }
 
-  /** Returns all settings of ZooKeeper, except paths, which differ between pods. */
+  /** Returns all settings of ZooKeeper, except paths and addresses, which differ between pods. */
   Map<String, String> all() {
     var settings = MemberModes.settings(address);
     systemProperties()
         .forEachEntry((key, value) -> {
-          if (key.matches("(zookeeper|jute)\\..*") && !value.asText().contains("/")) {
+          if (key.matches("(zookeeper|jute)\\..*") && !value.asText().matches(".*/.*|127\\..*")) {
             settings.put(key, key.matches(".*([dD]igest|[pP]assword)") ? "set" : value.asText());
           }
         });

@@ -31,7 +31,7 @@ final class EndState {
   /** The paths at which an ensemble records what has happened to it. */
   private static final Pattern PAST =
       Pattern.compile(
-          ".*/(history|restore|repair|restart-at|revision|bootstrap|start-awaited|hostAliases)");
+          ".*/(history|restore|repair|restart-at|revision|bootstrap|start-awaited|joined-pod|hostAliases)");
 
   private EndState() {}
 
