@@ -51,8 +51,9 @@ record EffectiveSettings(LocalCluster cluster, String address, String pod) {
     var settings = MemberModes.settings(address);
     systemProperties()
         .forEachEntry((key, value) -> {
-          if (key.matches("(zookeeper|jute)\\..*") && !value.asText().matches(".*/.*|127\\..*")) {
-            settings.put(key, key.matches(".*([dD]igest|[pP]assword)") ? "set" : value.asText());
+          var text = key.matches(".*([dD]igest|[pP]assword)") ? "set" : value.asText();
+          if (key.matches("(zookeeper|jute)\\..*") && !text.matches(".*/.*|127\\..*")) {
+            settings.put(key, text);
           }
         });
     return settings;
