@@ -1,8 +1,8 @@
 package dev.quorate.operator;
 
 import dev.quorate.application.UserAndZnodeControllers;
-import dev.quorate.backup.controller.ArchiveLogReader;
 import dev.quorate.backup.controller.BackupControllers;
+import dev.quorate.backup.controller.JobLogReader;
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.desired.config.ZooCfg;
@@ -284,8 +284,8 @@ public final class OperatorWiring {
         () -> openShiftDetector.get().orElse(false),
         ensemble -> requestLogUpload(dependencies.client(), ensemble),
         dependencies.config().diagnosis().readMemberLogs()
-            ? new ArchiveLogReader(dependencies.client())
-            : _ -> Optional.empty(),
+            ? new JobLogReader(dependencies.client())
+            : _ -> List.of(),
         dependencies.meters().backups(),
         dependencies.eventSink(),
         Clock.systemUTC());

@@ -86,6 +86,24 @@ class BackupCommandsTest {
     served.close();
   }
 
+  @Test
+  void runningBackupIsListedWithItsProgress() {
+    createWithStatus(
+        """
+        apiVersion: zookeeper.quorate.dev/v1alpha1
+        kind: ZookeeperBackup
+        metadata: {name: large, namespace: default}
+        spec: {clusterRef: {name: zk}, storage: {claimName: backups}}
+        status:
+          conditions:
+          - {type: Ready, status: "False", reason: BackupRunning, message: pod large-backup is at step 2 of 5,
+             lastTransitionTime: "2026-01-02T01:00:00Z"}
+        """);
+
+    assertThat(cliRunner.run("backups", "zk").out())
+        .contains("\nlarge: pod large-backup is at step 2 of 5\n");
+  }
+
   private void createBackup(String name, String cluster, String pvcName, String taken) {
     createWithStatus(
         """

@@ -10,7 +10,6 @@ import dev.quorate.api.ZookeeperRestoreSpec;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
-import dev.quorate.model.job.ArchiveCoverage;
 import dev.quorate.model.job.BackupTask;
 import dev.quorate.runtime.loop.ControlLoop;
 import dev.quorate.runtime.loop.LoopHealth;
@@ -59,7 +58,7 @@ public final class BackupControllers implements AutoCloseable {
    * @param assignsUids whether the Kubernetes cluster assigns the user IDs of pods, as OpenShift
    *     does
    * @param logUploadSender asks the log archive pods of an ensemble to upload at once
-   * @param coverageReader returns the latest report of a log archive pod
+   * @param logReader returns the recent lines in the log of a job pod
    * @param eventSink receives events in addition to Kubernetes
    */
   public record Dependencies(
@@ -68,7 +67,7 @@ public final class BackupControllers implements AutoCloseable {
       BackupImageProvider image,
       BooleanSupplier assignsUids,
       Consumer<CachedEnsemble> logUploadSender,
-      Function<Pod, Optional<ArchiveCoverage>> coverageReader,
+      Function<Pod, List<String>> logReader,
       BackupMeters meters,
       Consumer<Notification> eventSink,
       InstantSource clock) {}
@@ -89,6 +88,7 @@ public final class BackupControllers implements AutoCloseable {
             new BackupReconciler(
                 source,
                 new BackupPodLauncher(writer, dependencies.image(), this::findRetention),
+                dependencies.logReader(),
                 new BackupResourcePruner(writer, () -> backups().resources()),
                 StatusReporter.of(
                     client,
@@ -104,7 +104,7 @@ public final class BackupControllers implements AutoCloseable {
             new BackupScheduleReconciler(
                 new LogArchivePods(writer, dependencies.image(), source),
                 uploads,
-                dependencies.coverageReader(),
+                dependencies.logReader(),
                 () -> backups().resources(),
                 dependencies.meters(),
                 StatusReporter.of(

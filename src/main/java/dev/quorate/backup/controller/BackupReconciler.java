@@ -9,6 +9,7 @@ import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.job.BackupStep;
 import dev.quorate.runtime.resource.ConditionValue;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
 import dev.quorate.runtime.resource.StatusConditions;
@@ -27,6 +28,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Reconciles ZookeeperBackup resources. Starts a pod that takes the backup once, and reports its
@@ -39,6 +41,7 @@ final class BackupReconciler implements Reconciler<ZookeeperBackup> {
 
   private final BackupEnsembleLookup ensembles;
   private final BackupPodLauncher pods;
+  private final Function<Pod, List<String>> logReader;
   private final BackupResourcePruner expired;
   private final StatusReporter statusReporter;
   private final InstantSource clock;
@@ -46,11 +49,13 @@ final class BackupReconciler implements Reconciler<ZookeeperBackup> {
   BackupReconciler(
       BackupEnsembleLookup ensembles,
       BackupPodLauncher pods,
+      Function<Pod, List<String>> logReader,
       BackupResourcePruner expired,
       StatusReporter statusReporter,
       InstantSource clock) {
     this.ensembles = ensembles;
     this.pods = pods;
+    this.logReader = logReader;
     this.expired = expired;
     this.statusReporter = statusReporter;
     this.clock = clock;
@@ -101,10 +106,20 @@ final class BackupReconciler implements Reconciler<ZookeeperBackup> {
   private Optional<ConditionValue> checkRunningPods(OwnedPods ownedPods) {
     ownedPods.unfinished().stream().filter(ownedPods::isOnUnreachableNode).forEach(pods::delete);
     return ownedPods.unfinished().stream()
-        .map(pod ->
-            ConditionValue.ofFalse(
-                Reason.BACKUP_RUNNING, pods.describeProgress(pod, clock.instant())))
+        .map(pod -> ConditionValue.ofFalse(Reason.BACKUP_RUNNING, describeProgress(pod)))
         .findFirst();
+  }
+
+  private String describeProgress(Pod pod) {
+    List<String> log =
+        JobPodStatus.isRunning(pod) && !OwnedPods.isTerminating(pod)
+            ? logReader.apply(pod)
+            : List.of();
+    return log.reversed().stream()
+        .flatMap(line -> BackupStep.findMessage(line).stream())
+        .findFirst()
+        .map(step -> "pod %s is at %s".formatted(OwnedPods.name(pod), step))
+        .orElseGet(() -> pods.describeProgress(pod, clock.instant()));
   }
 
   private UpdateControl<ZookeeperBackup> finish(

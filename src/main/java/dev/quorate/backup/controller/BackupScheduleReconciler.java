@@ -48,7 +48,7 @@ final class BackupScheduleReconciler implements Reconciler<ZookeeperBackupSchedu
   private final ObjectWriter writer;
   private final LogArchivePods logArchivePods;
   private final LogUploadRequester uploads;
-  private final Function<Pod, Optional<ArchiveCoverage>> coverageReader;
+  private final Function<Pod, List<String>> logReader;
   private final Supplier<Stream<ZookeeperBackup>> backups;
   private final BackupMeters meters;
   private final StatusReporter statusReporter;
@@ -62,14 +62,14 @@ final class BackupScheduleReconciler implements Reconciler<ZookeeperBackupSchedu
   BackupScheduleReconciler(
       LogArchivePods logArchivePods,
       LogUploadRequester uploads,
-      Function<Pod, Optional<ArchiveCoverage>> coverageReader,
+      Function<Pod, List<String>> logReader,
       Supplier<Stream<ZookeeperBackup>> backups,
       BackupMeters meters,
       StatusReporter statusReporter,
       InstantSource clock) {
     this.writer = logArchivePods.writer();
     this.uploads = uploads;
-    this.coverageReader = coverageReader;
+    this.logReader = logReader;
     this.logArchivePods = logArchivePods;
     this.backups = backups;
     this.meters = meters;
@@ -328,7 +328,8 @@ final class BackupScheduleReconciler implements Reconciler<ZookeeperBackupSchedu
     var report =
         OwnedPods.of(schedule, context.getSecondaryResources(Pod.class), now).active().stream()
             .filter(LogArchiveStatus::isReady)
-            .flatMap(pod -> coverageReader.apply(pod).stream())
+            .flatMap(pod -> logReader.apply(pod).stream())
+            .flatMap(line -> ArchiveCoverage.parse(line).stream())
             .max(Comparator.comparing(ArchiveCoverage::checked));
     return RestorableTimes.of(schedule, report, Optional.empty());
   }

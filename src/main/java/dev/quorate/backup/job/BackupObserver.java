@@ -131,6 +131,11 @@ final class BackupObserver implements AutoCloseable {
     return thread.join(timeout);
   }
 
+  /** Returns the number of znodes that the observer has now. */
+  int znodeCount() {
+    return peer().map(GapDetectingPeer::znodeCount).orElse(0);
+  }
+
   /** Returns empty while the server starts. */
   Optional<GapDetectingPeer> peer() {
     return Optional.ofNullable(observerMain.peer);

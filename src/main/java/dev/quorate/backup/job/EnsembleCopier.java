@@ -6,11 +6,14 @@ import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.BackupManifest;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.StoredBackup;
+import dev.quorate.model.ByteSize;
+import dev.quorate.model.job.BackupStep;
 import dev.quorate.model.job.BackupTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -45,40 +48,77 @@ record EnsembleCopier(
   StoredBackup copyAndStore(
       BackupRepository backupRepository, String name, Path dataDir, Boolean isLogBase)
       throws IOException, InterruptedException {
-    try (var observer = BackupObserver.start(task, address, dataDir, clock, Optional.empty())) {
-      observer.awaitData(syncTimeout);
-    }
+    int znodes = copyFromLeader(dataDir);
     var taken = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-    var data = work.resolve("plain");
-    Files.deleteIfExists(data);
+    var plain = work.resolve("plain");
+    Files.deleteIfExists(plain);
     // Keep no reference to the database, so that the data is in memory only once while it is read
     // back.
-    var summary = load(dataDir, isLogBase == null).writeBackup(data);
-    OfflineDatabase.verifyBackup(data, summary);
+    var summary = write(load(dataDir, znodes, isLogBase == null), plain);
+    try (var _ = new BackupProgress(BackupStep.VERIFY, () -> summary.znodeCount() + " znodes")) {
+      OfflineDatabase.verifyBackup(plain, summary);
+    }
     LOG.info(
         "verified the backup: {} znodes, last zxid 0x{}",
         summary.znodeCount(),
         Long.toHexString(summary.zxid()));
-    if (key.isPresent()) {
-      var encrypted = work.resolve("encrypted");
-      key.get().encrypt(data, encrypted);
-      Files.delete(data);
-      data = encrypted;
+    var size = ByteSize.format(Files.size(plain));
+    try (var _ = new BackupProgress(BackupStep.UPLOAD, () -> size)) {
+      return store(backupRepository, name, encrypt(plain), new Contents(summary, taken, isLogBase));
     }
+  }
+
+  /** What the manifest records about the data. */
+  private record Contents(OfflineDatabase.Summary summary, Instant taken, Boolean isLogBase) {}
+
+  /** Returns the number of znodes. */
+  private int copyFromLeader(Path dataDir) throws IOException, InterruptedException {
+    try (var observer = BackupObserver.start(task, address, dataDir, clock, Optional.empty());
+        var _ =
+            new BackupProgress(BackupStep.COPY, () -> observer.znodeCount() + " znodes so far")) {
+      observer.awaitData(syncTimeout);
+      return observer.znodeCount();
+    }
+  }
+
+  private static OfflineDatabase.Summary write(OfflineDatabase database, Path file)
+      throws IOException {
+    try (var _ =
+        new BackupProgress(
+            BackupStep.WRITE, () -> ByteSize.format(file.toFile().length()) + " so far")) {
+      return database.writeBackup(file);
+    }
+  }
+
+  /** Returns the file to store. */
+  private Path encrypt(Path plain) throws IOException {
+    if (key.isEmpty()) {
+      return plain;
+    }
+    var encrypted = work.resolve("encrypted");
+    key.get().encrypt(plain, encrypted);
+    Files.delete(plain);
+    return encrypted;
+  }
+
+  private StoredBackup store(
+      BackupRepository backupRepository, String name, Path data, Contents contents)
+      throws IOException {
+    var summary = contents.summary();
     var backupManifest =
         new BackupManifest(
             task.cluster(),
             task.uid(),
             task.history(),
             task.schedule(),
-            taken.toString(),
+            contents.taken().toString(),
             Long.toHexString(summary.zxid()),
             summary.znodeCount(),
             Version.getVersion(),
             Files.size(data),
             BackupRepository.sha256(data),
             key.map(BackupKey::fingerprint).orElse(null),
-            isLogBase);
+            contents.isLogBase());
     var backup = backupRepository.save(name, data, backupManifest);
     Files.delete(data);
     LOG.info("uploaded backup {}: {} bytes", name, backupManifest.size());
@@ -88,11 +128,14 @@ record EnsembleCopier(
   /**
    * Deletes the observer's files if they are no longer needed, to limit the disk usage on the node.
    */
-  private static OfflineDatabase load(Path dataDir, boolean deleteAfterLoading) throws IOException {
-    var offlineDatabase = OfflineDatabase.loadFromMember(dataDir);
-    if (deleteAfterLoading) {
-      Directories.deleteRecursively(dataDir);
+  private static OfflineDatabase load(Path dataDir, int znodes, boolean deleteAfterLoading)
+      throws IOException {
+    try (var _ = new BackupProgress(BackupStep.LOAD, () -> znodes + " znodes")) {
+      var offlineDatabase = OfflineDatabase.loadFromMember(dataDir);
+      if (deleteAfterLoading) {
+        Directories.deleteRecursively(dataDir);
+      }
+      return offlineDatabase;
     }
-    return offlineDatabase;
   }
 }

@@ -99,6 +99,10 @@ final class GapDetectingPeer extends QuorumPeer {
     super.setZabState(state);
   }
 
+  int znodeCount() {
+    return getZkDb() == null ? 0 : getZkDb().getNodeCount();
+  }
+
   /** Returns whether the peer has missed transactions. */
   boolean hasGap() {
     return hasGap;

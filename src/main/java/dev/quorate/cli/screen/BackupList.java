@@ -9,6 +9,7 @@ import dev.quorate.cli.text.ColorMode;
 import dev.quorate.cli.text.ConditionTone;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.Table;
+import dev.quorate.model.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,6 +50,7 @@ public record BackupList(List<ZookeeperBackup> backups, List<ZookeeperBackupSche
           .sorted(Comparator.comparing(BackupList::sortTime).reversed())
           .forEach(b -> table.addRow(row(b, now)));
       lines.addAll(table.lines(colorMode));
+      backups.forEach(backup -> progress(backup).ifPresent(lines::add));
     }
     if (!schedules.isEmpty()) {
       if (!lines.isEmpty()) {
@@ -61,6 +63,16 @@ public record BackupList(List<ZookeeperBackup> backups, List<ZookeeperBackupSche
       lines.addAll(table.lines(colorMode));
     }
     return lines;
+  }
+
+  private static Optional<String> progress(ZookeeperBackup backup) {
+    return Optional.ofNullable(backup.getStatus())
+        .map(ZookeeperBackupStatus::conditions)
+        .orElse(List.of())
+        .stream()
+        .filter(condition -> Reason.BACKUP_RUNNING.text().equals(condition.reason()))
+        .findFirst()
+        .map(condition -> backup.getMetadata().getName() + ": " + condition.message());
   }
 
   /** An unfinished backup is sorted by its creation time. */

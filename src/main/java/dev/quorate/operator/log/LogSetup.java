@@ -27,6 +27,15 @@ public final class LogSetup {
           "io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils",
           "io.fabric8.kubernetes.client.http.HttpLoggingInterceptor");
 
+  /** These loggers warn about every normal start and shutdown of the observer in a backup pod. */
+  private static final List<String> OBSERVER_LOGGERS =
+      List.of(
+          "org.apache.zookeeper.server.ServerCnxnFactory",
+          "org.apache.zookeeper.server.persistence.FileTxnSnapLog",
+          "org.apache.zookeeper.server.quorum.QuorumCnxManager",
+          "org.apache.zookeeper.server.quorum.QuorumPeer",
+          "org.apache.zookeeper.server.quorum.QuorumPeerConfig");
+
   /** This logger reports an error when a member stops before a session with it has been closed. */
   private static final String ZOOKEEPER_CLIENT_LOGGER = "org.apache.zookeeper.ClientCnxn";
 
@@ -47,6 +56,7 @@ public final class LogSetup {
     root.setLevel(Level.WARN);
     root.addAppender(appender);
     ERROR_ONLY_LOGGERS.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
+    OBSERVER_LOGGERS.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
     context.getLogger(ZOOKEEPER_CLIENT_LOGGER).setLevel(Level.OFF);
     context.getLogger(OPERATOR_LOGGER).setLevel(Level.valueOf(settings.level().name()));
   }

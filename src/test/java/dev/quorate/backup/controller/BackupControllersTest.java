@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.api.Condition;
 import dev.quorate.api.TimeRangeStatus;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
@@ -17,6 +18,7 @@ import dev.quorate.model.JobImage;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RestoreSource;
 import dev.quorate.model.job.ArchiveCoverage;
+import dev.quorate.model.job.BackupStep;
 import dev.quorate.model.job.RestoreCheckResult;
 import dev.quorate.model.job.SubtreeTask;
 import dev.quorate.model.job.TaskJson;
@@ -77,7 +79,7 @@ class BackupControllersTest {
   private volatile Optional<String> imageFailure = Optional.empty();
   private final Queue<String> uploadRequests = new ConcurrentLinkedQueue<>();
   private final Queue<Notification> notifications = new ConcurrentLinkedQueue<>();
-  private volatile Optional<ArchiveCoverage> coverage = Optional.empty();
+  private volatile List<String> podLog = List.of();
   private volatile Duration clockOffset = Duration.ZERO;
   private final BackupControllers controllers =
       new BackupControllers(
@@ -92,7 +94,7 @@ class BackupControllersTest {
               new FakeImageProvider(),
               () -> true,
               cached -> uploadRequests.add(cached.ensemble().names().cluster()),
-              _ -> coverage,
+              _ -> podLog,
               meters.backups(),
               notifications::add,
               this::now),
@@ -221,6 +223,26 @@ class BackupControllersTest {
     return Optional.empty();
   }
 
+  @Test
+  void statusShowsTheLatestStepOfTheBackupPod() {
+    EnsembleCacheFixture.reconcile(ensembles, Ensembles.of(3).build(), ObservedStates.healthy(3));
+    create("ZookeeperBackup", "now", "");
+    awaitPod("now-backup");
+    podLog =
+        List.of(
+            "INFO BackupProgress: " + BackupStep.COPY.toLogMessage("5 znodes so far"),
+            "INFO BackupProgress: " + BackupStep.WRITE.toLogMessage("120Mi so far"),
+            "WARN Learner: something else");
+
+    setPodStatus(
+        "now-backup", "phase: Running, containerStatuses: [{name: backup, state: {running: {}}}]");
+
+    Eventually.passes(() ->
+        assertThat(resource(ZookeeperBackup.class, "now").getStatus().conditions())
+            .extracting(Condition::message)
+            .contains("pod now-backup is at step 3 of 5, writing the backup file: 120Mi so far"));
+  }
+
   /** One member is down and the ensemble is paused, which can last for weeks. */
   @Test
   void backupIsRetriedAfterAnInterruptionButNotAfterItsOwnFailure() throws Exception {
@@ -307,7 +329,7 @@ class BackupControllersTest {
           new ArchiveCoverage.Range(
               from, hour == hours[hours.length - 1] ? null : from.plusSeconds(1800)));
     }
-    coverage = Optional.of(new ArchiveCoverage(now(), ranges, hours.length > 1));
+    podLog = List.of(new ArchiveCoverage(now(), ranges, hours.length > 1).toLogMessage());
     setPodStatus("nightly-log", podStatus(true));
     Eventually.passes(() ->
         assertThat(Serialization.asJson(scheduleStatus().conditions()))
@@ -351,7 +373,7 @@ class BackupControllersTest {
         .containsExactly(
             new TimeRangeStatus("2026-01-01T01:00:00Z", "2026-01-01T01:30:00Z"),
             new TimeRangeStatus("2026-01-01T02:00:00Z", null));
-    coverage = Optional.empty();
+    podLog = List.of();
     setPodStatus("nightly-log", podStatus(false));
     awaitLog("False LogNotStored");
     assertThat(continuity()).contains("False LogGap");

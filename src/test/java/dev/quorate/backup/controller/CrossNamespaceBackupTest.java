@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,7 +53,7 @@ class CrossNamespaceBackupTest {
               () -> JobImage.of("quorate:1"),
               () -> false,
               _ -> {},
-              _ -> Optional.empty(),
+              _ -> List.of(),
               new BackupMeters(),
               _ -> {},
               () -> Instant.now().plus(Duration.ofDays(2))),

@@ -32,7 +32,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,7 +75,7 @@ class RestoreLifecycleTest {
                 () -> JobImage.of("quorate:1"),
                 () -> false,
                 _ -> {},
-                _ -> Optional.empty(),
+                _ -> List.of(),
                 new ClusterMeters().backups(),
                 _ -> {},
                 () -> Instant.now().plus(clockOffset)),

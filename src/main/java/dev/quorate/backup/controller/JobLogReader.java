@@ -10,23 +10,21 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
-import java.util.Optional;
+import java.util.List;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the latest {@link ArchiveCoverage} from the log of a log archive pod. The result is empty
- * if the log cannot be read or has no report, as with the image of an earlier release.
+ * Reads the recent lines in the log of a backup pod or a log archive pod, which contain its
+ * reports. The result is empty if the log cannot be read.
  */
-public record ArchiveLogReader(KubernetesClient client)
-    implements Function<Pod, Optional<ArchiveCoverage>> {
-  private static final Logger LOG = LoggerFactory.getLogger(ArchiveLogReader.class);
+public record JobLogReader(KubernetesClient client) implements Function<Pod, List<String>> {
+  private static final Logger LOG = LoggerFactory.getLogger(JobLogReader.class);
   private static final int MAX_LINES = 5000;
 
   @Override
-  public Optional<ArchiveCoverage> apply(Pod pod) {
+  public List<String> apply(Pod pod) {
     try {
       var log =
           client
@@ -38,17 +36,14 @@ public record ArchiveLogReader(KubernetesClient client)
               .tailingLines(MAX_LINES)
               .getLogInputStream();
       if (log == null) {
-        return Optional.empty();
+        return List.of();
       }
       try (var lines = new BufferedReader(new InputStreamReader(log, StandardCharsets.UTF_8))) {
-        return lines
-            .lines()
-            .flatMap(line -> ArchiveCoverage.parse(line).stream())
-            .max(Comparator.comparing(ArchiveCoverage::checked));
+        return lines.lines().toList();
       }
     } catch (KubernetesClientException | IOException | UncheckedIOException e) {
       LOG.debug("cannot read the log of pod {}: {}", OwnedPods.name(pod), e.getMessage());
-      return Optional.empty();
+      return List.of();
     }
   }
 }
