@@ -100,6 +100,11 @@ final class PasswordRotationRule implements PlanningRule {
       public RuleResult evaluateWhileHeld(PlanInput input) {
         return rule.evaluateWhileHeld(input);
       }
+
+      @Override
+      public String toString() {
+        return rule.getClass().getSimpleName();
+      }
     };
   }
 

@@ -50,9 +50,16 @@ public final class Planner {
       BiFunction<Ensemble, Topology, DesiredResources> render,
       ReconcileIntervals intervals,
       DisruptionPolicy disruptionPolicy) {
+    this(render, intervals, new RuleEvaluator(DecisionOrder.RULES, disruptionPolicy));
+  }
+
+  Planner(
+      BiFunction<Ensemble, Topology, DesiredResources> render,
+      ReconcileIntervals intervals,
+      RuleEvaluator evaluation) {
     this.render = render;
     this.intervals = intervals;
-    this.evaluation = new RuleEvaluator(DecisionOrder.RULES, disruptionPolicy);
+    this.evaluation = evaluation;
   }
 
   /** Plans for an ensemble that does not compete with others for a change slot. */

@@ -1,0 +1,61 @@
+package dev.quorate.ensemble.planner;
+
+import dev.quorate.ensemble.desired.DesiredResources;
+import dev.quorate.ensemble.plan.PlanInput;
+import dev.quorate.ensemble.plan.PlanningRule;
+import dev.quorate.ensemble.plan.RuleResult;
+import dev.quorate.model.Ensemble;
+import dev.quorate.model.Topology;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+
+/** Counts how often each rule of {@link DecisionOrder} acts, waits or reports. */
+public final class RuleCounter {
+  /** The rules that are method references have no class name. These are their names, in order. */
+  private static final List<String> METHOD_REFERENCES =
+      List.of("reportIfUnneeded", "RestorePreflight", "warnIfRestoreSkipped");
+
+  private final Map<String, Long> counts = new LinkedHashMap<>();
+  private final List<PlanningRule> rules = new ArrayList<>();
+
+  public RuleCounter() {
+    var methodNames = METHOD_REFERENCES.iterator();
+    for (var rule : DecisionOrder.RULES) {
+      String name = rule.toString().contains("Lambda") ? methodNames.next() : rule.toString();
+      counts.put(name, 0L);
+      rules.add(new CountedRule(name, rule, counts));
+    }
+  }
+
+  /** Returns a real planner whose rules are counted. */
+  public Planner planner(
+      BiFunction<Ensemble, Topology, DesiredResources> render, ReconcileIntervals intervals) {
+    return new Planner(
+        render, intervals, new RuleEvaluator(rules, DecisionOrder.DISRUPTION_POLICY));
+  }
+
+  /** Returns the count of each rule by its name, in the order of evaluation. */
+  public Map<String, Long> counts() {
+    return new LinkedHashMap<>(counts);
+  }
+
+  private record CountedRule(String name, PlanningRule rule, Map<String, Long> counts)
+      implements PlanningRule {
+    @Override
+    public RuleResult evaluate(PlanInput input) {
+      var result = rule.evaluate(input);
+      if (!(result instanceof RuleResult.NotApplicable)) {
+        counts.merge(name, 1L, Long::sum);
+      }
+      return result;
+    }
+
+    @Override
+    public RuleResult evaluateWhileHeld(PlanInput input) {
+      return rule.evaluateWhileHeld(input);
+    }
+  }
+}
