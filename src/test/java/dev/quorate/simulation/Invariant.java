@@ -235,8 +235,10 @@ enum Invariant {
 
   /** These invariants also hold while the user has the members stopped. */
   private boolean protectsData() {
-    return Set.of(NOTHING_LOST, ONE_LEADER, ONE_HISTORY, LAST_COPY_STAYS, COMPATIBLE_STAGES)
-        .contains(this);
+    return switch (this) {
+      case NOTHING_LOST, ONE_LEADER, ONE_HISTORY, LAST_COPY_STAYS, COMPATIBLE_STAGES -> true;
+      default -> false;
+    };
   }
 
   static Optional<Invariant> findViolated(SimState before, SimState after, Actor actor) {

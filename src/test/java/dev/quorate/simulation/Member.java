@@ -148,7 +148,7 @@ record Member(int uid, Optional<Pvc> pvc, Disk disk, Optional<Pod> pod) {
   static final Member ABSENT = new Member(1, Optional.empty(), Disk.EMPTY, Optional.empty());
 
   Mode mode() {
-    return pod.map(Pod::mode).orElse(Mode.DOWN);
+    return pod.isPresent() ? pod.get().mode() : Mode.DOWN;
   }
 
   boolean has(Mark mark) {

@@ -5,6 +5,7 @@ import dev.quorate.model.Role;
 import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** A set of members with one bit per ordinal, which is small, comparable and cheap to count. */
@@ -37,7 +38,20 @@ record MemberBitSet(int bits) {
   }
 
   IntStream ordinals() {
-    return IntStream.range(0, Integer.SIZE).filter(this::contains);
+    int[] ordinals = new int[count()];
+    for (int i = 0, rest = bits; rest != 0; i++, rest &= rest - 1) {
+      ordinals[i] = Integer.numberOfTrailingZeros(rest);
+    }
+    return IntStream.of(ordinals);
+  }
+
+  MemberBitSet where(IntPredicate selection) {
+    int selected = 0;
+    for (int rest = bits; rest != 0; rest &= rest - 1) {
+      int ordinal = Integer.numberOfTrailingZeros(rest);
+      selected |= selection.test(ordinal) ? 1 << ordinal : 0;
+    }
+    return new MemberBitSet(selected);
   }
 
   boolean contains(int ordinal) {

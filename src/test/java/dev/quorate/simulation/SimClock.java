@@ -32,11 +32,13 @@ record SimClock(boolean isRunning, int now, int skew, Map<Integer, PodTimes> pod
       return this;
     }
     Map<Integer, PodTimes> times = new HashMap<>();
-    state
-        .membersWhere(m -> m.pod().isPresent())
-        .ordinals()
-        .forEach(i -> times.put(i, update(i, state.member(i).pod().orElseThrow())));
-    return new SimClock(true, now, skew, times);
+    for (int i = 0; i < state.members().size(); i++) {
+      var pod = state.member(i).pod();
+      if (pod.isPresent()) {
+        times.put(i, update(i, pod.get()));
+      }
+    }
+    return times.equals(pods) ? this : new SimClock(true, now, skew, times);
   }
 
   private PodTimes update(int ordinal, Member.Pod pod) {

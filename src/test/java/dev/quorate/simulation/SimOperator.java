@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.planner.Planner;
 import dev.quorate.ensemble.planner.ReconcileIntervals;
+import dev.quorate.ensemble.planner.RuleCounter;
 import dev.quorate.ensemble.request.Request;
 import dev.quorate.ensemble.request.RequestHistory;
 import dev.quorate.ensemble.state.ObservedMember;
@@ -27,9 +28,11 @@ import dev.quorate.simulation.SimState.Option;
 import dev.quorate.testing.Ensembles;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +52,10 @@ final class SimOperator {
   static final ResourceNames NAMES = Ensembles.three().names();
 
   /** The revisions of each template, with persistent and with ephemeral storage. */
-  private static final Map<SpecKey, Revisions> REVISIONS = new ConcurrentHashMap<>();
+  private static final Map<Integer, Revisions> REVISIONS = new ConcurrentHashMap<>();
+
+  /** Stale reconciliations and the check of the final state return to recent states. */
+  private static final int RECENT_PLANS = 4;
 
   private record SpecKey(
       int voters, int template, Set<Option> options, Optional<NewHistoryRequest> request) {}
@@ -78,14 +84,15 @@ final class SimOperator {
       new Topology(1, 0, List.of(NAMES.serverLine(new MemberId(1), Role.VOTER)), true, 1);
 
   private final PlanExecutor planExecutor = new PlanExecutor();
+  private final RuleCounter ruleCounter = new RuleCounter();
   private final Planner planner =
-      new Planner(
+      ruleCounter.planner(
           this::render, new ReconcileIntervals(Duration.ofSeconds(10), Duration.ofSeconds(1)));
-  private final Map<SpecKey, Ensemble> ensembles = new HashMap<>();
+  private final Map<SpecKey, SpecFacts> specs = new HashMap<>();
   private final Set<Safeguard> disabled;
   private final SimUser simUser;
   private final Set<Reason> reasons = EnumSet.noneOf(Reason.class);
-  private CachedPlan last;
+  private final Deque<CachedPlan> recentPlans = new ArrayDeque<>();
 
   /**
    * Creates an operator without manual approval.
@@ -130,23 +137,30 @@ final class SimOperator {
   }
 
   /** An ensemble with an approval is not cached, because the approval changes. */
-  private Ensemble desiredEnsemble(SimState.Spec spec, Optional<NewHistoryRequest> request) {
+  private SpecFacts specFacts(SimState.Spec spec, Optional<NewHistoryRequest> request) {
     var key = new SpecKey(spec.replicas(), spec.template(), spec.options(), request);
     return simUser.requiresApproval()
-        ? simUser.ensemble(ensemble(key))
-        : ensembles.computeIfAbsent(key, _ -> ensemble(key).build());
+        ? specFacts(simUser.ensemble(ensemble(key)))
+        : specs.computeIfAbsent(key, _ -> specFacts(ensemble(key).build()));
+  }
+
+  private SpecFacts specFacts(Ensemble ensemble) {
+    return SpecFacts.of(ensemble, render(ensemble, ANY_TOPOLOGY));
   }
 
   /** Returns the revisions of each template. */
   private static IntFunction<Revisions> revisions(SimState state) {
-    var options =
-        state.has(Option.EPHEMERAL)
-            ? Set.of(Option.OBSERVER, Option.EPHEMERAL)
-            : Set.of(Option.OBSERVER);
+    boolean isEphemeral = state.has(Option.EPHEMERAL);
     return template ->
         REVISIONS.computeIfAbsent(
-            new SpecKey(1, template, options, Optional.empty()),
-            key -> SimRenderer.render(ensemble(key).build(), topologyOf(template)).revisions());
+            isEphemeral ? SimTemplate.COUNT + template : template,
+            _ -> renderRevisions(template, isEphemeral));
+  }
+
+  private static Revisions renderRevisions(int template, boolean isEphemeral) {
+    var options = isEphemeral ? Set.of(Option.OBSERVER, Option.EPHEMERAL) : Set.of(Option.OBSERVER);
+    var ensemble = ensemble(new SpecKey(1, template, options, Optional.empty())).build();
+    return SimRenderer.render(ensemble, topologyOf(template)).revisions();
   }
 
   private static Topology topologyOf(int template) {
@@ -232,24 +246,30 @@ final class SimOperator {
   }
 
   /**
-   * Reuses the last plan, because all faults of a reconciliation are tried with the same one. With
+   * Reuses a recent plan, because all faults of a reconciliation are tried with the same one. With
    * manual approval it plans again, because the user may have approved in between.
    */
   private CachedPlan plan(SimState seen, SimState probed, MemberBitSet silent) {
     if (simUser.requiresApproval()) {
       return computePlan(seen, probed, silent);
     }
-    if (last == null || !last.isOf(seen, probed, silent)) {
-      last = computePlan(seen, probed, silent);
+    for (var recent : recentPlans) {
+      if (recent.isOf(seen, probed, silent)) {
+        return recent;
+      }
     }
-    return last;
+    if (recentPlans.size() == RECENT_PLANS) {
+      recentPlans.removeLast();
+    }
+    recentPlans.addFirst(computePlan(seen, probed, silent));
+    return recentPlans.getFirst();
   }
 
   private CachedPlan computePlan(SimState seen, SimState probed, MemberBitSet silent) {
-    var requested = desiredEnsemble(seen.spec(), seen.spec().request());
+    var requested = specFacts(seen.spec(), seen.spec().request());
     var state =
         new SimStateCollector(seen, probed, silent, this::quorumView)
-            .collect(requested, render(requested, ANY_TOPOLOGY), revisions(seen));
+            .collect(requested, revisions(seen));
     var annotated = seen.spec().request().map(request -> annotation(request, state.now()));
     var requests = seen.lineage().requests().update(annotated.stream().toList(), state);
     boolean isInEffect =
@@ -257,7 +277,7 @@ final class SimOperator {
             .flatMap(requests::find)
             .filter(request -> RequestHistory.isInEffect(request, state))
             .isPresent();
-    var ensemble = desiredEnsemble(seen.spec(), seen.spec().request().filter(_ -> isInEffect));
+    var ensemble = specFacts(seen.spec(), seen.spec().request().filter(_ -> isInEffect)).ensemble();
     Plan plan = planner.plan(ensemble, simUser.state(state));
     simUser.observe(plan);
     List<Action> actions = new ArrayList<>(plan.actions());
@@ -340,6 +360,11 @@ final class SimOperator {
   /** Returns the reasons of all stages and blockers that the planner has reached. */
   Set<Reason> reasons() {
     return reasons;
+  }
+
+  /** Returns how often each planning rule has decided a plan. */
+  Map<String, Long> ruleCounts() {
+    return ruleCounter.counts();
   }
 
   Set<Safeguard> disabled() {

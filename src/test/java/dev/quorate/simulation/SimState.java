@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -184,11 +183,7 @@ record SimState(
   }
 
   MemberBitSet membersWhere(Predicate<Member> selection) {
-    return new MemberBitSet(
-        IntStream.range(0, members.size())
-            .filter(i -> selection.test(members.get(i)))
-            .map(i -> 1 << i)
-            .sum());
+    return MemberBitSet.first(members.size()).where(i -> selection.test(members.get(i)));
   }
 
   MemberBitSet inMode(Mode mode) {
@@ -197,7 +192,10 @@ record SimState(
 
   /** Returns the leader, or the first of two leaders, which would violate an invariant. */
   OptionalInt leader() {
-    return inMode(Mode.LEADING).ordinals().findFirst();
+    int leaders = inMode(Mode.LEADING).bits();
+    return leaders == 0
+        ? OptionalInt.empty()
+        : OptionalInt.of(Integer.numberOfTrailingZeros(leaders));
   }
 
   /** Returns the leader and all members that acknowledge its proposals. */
@@ -223,6 +221,9 @@ record SimState(
   }
 
   SimState change(MemberBitSet selection, UnaryOperator<Member> change) {
+    if (selection.isEmpty()) {
+      return this;
+    }
     var changed = new ArrayList<>(members);
     selection.ordinals().forEach(i -> changed.set(i, change.apply(changed.get(i))));
     return withMembers(changed);

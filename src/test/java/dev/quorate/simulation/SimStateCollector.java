@@ -1,6 +1,5 @@
 package dev.quorate.simulation;
 
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedMember;
@@ -18,7 +17,6 @@ import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.SuperuserFacts;
 import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.ensemble.state.health.MemberExitCode;
-import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceNames;
@@ -27,9 +25,7 @@ import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import dev.quorate.simulation.Member.Mode;
 import dev.quorate.simulation.SimState.MembershipRecord;
-import dev.quorate.testing.RestoreTrials;
 import dev.quorate.testing.StatefulSetsBuilder;
-import dev.quorate.testing.TlsFactsBuilder;
 import dev.quorate.testing.TlsSecrets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,7 +41,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Builds the state that the operator observes in the simulation: Kubernetes objects from possibly
@@ -76,25 +71,20 @@ record SimStateCollector(
   /**
    * Builds the observed state.
    *
-   * @param desired the desired resources for any topology
    * @param revisions the revision of each template
    */
-  ObservedState collect(
-      Ensemble ensemble, DesiredResources desired, IntFunction<Revisions> revisions) {
-    var resourceNames = ensemble.names();
+  ObservedState collect(SpecFacts spec, IntFunction<Revisions> revisions) {
+    var resourceNames = spec.ensemble().names();
     var members = members(resourceNames, revisions);
     Map<Role, StatefulSetFacts> statefulSets = new EnumMap<>(Role.class);
-    objects.statefulSet().ifPresent(set -> statefulSets.put(Role.VOTER, facts(set, desired)));
+    objects.statefulSet().ifPresent(set -> statefulSets.put(Role.VOTER, facts(set, spec)));
     objects
         .observer()
         .statefulSet()
-        .ifPresent(set -> statefulSets.put(Role.OBSERVER, facts(set, desired)));
-    List<LiveObject> liveObjects = new ArrayList<>(hasCertificates() ? TlsSecrets.ALL : List.of());
-    ensemble
-        .newHistory()
-        .filter(request ->
-            request.backup().isPresent() && !request.marker().equals(objects.lineage().marker()))
-        .ifPresent(_ -> liveObjects.add(RestoreTrials.passed(ensemble)));
+        .ifPresent(set -> statefulSets.put(Role.OBSERVER, facts(set, spec)));
+    boolean hasCertificates = hasCertificates();
+    List<LiveObject> liveObjects = new ArrayList<>(hasCertificates ? TlsSecrets.ALL : List.of());
+    spec.passedTrial().filter(_ -> hasTrialPassed()).ifPresent(liveObjects::add);
     return new ObservedState(
         servers.clock().instant(),
         liveObjects,
@@ -111,7 +101,7 @@ record SimStateCollector(
                         true))),
         statefulSets,
         superuser(),
-        hasCertificates() ? TlsFactsBuilder.of(ensemble).build() : TlsFacts.NONE,
+        hasCertificates ? spec.certificates() : TlsFacts.NONE,
         members,
         view.apply(members.values(), servers));
   }
@@ -144,29 +134,32 @@ record SimStateCollector(
     return observed;
   }
 
-  private static StatefulSetFacts facts(SimState.SimStatefulSet set, DesiredResources desired) {
+  private static StatefulSetFacts facts(SimState.SimStatefulSet set, SpecFacts spec) {
     return new StatefulSetFacts(
         SET,
         set.replicas(),
-        desired.voters().getSpec().getVolumeClaimTemplates(),
+        spec.claimTemplates(),
         List.of(),
         Optional.of(TEMPLATES.get(set.template())),
         List.of());
   }
 
+  private boolean hasTrialPassed() {
+    return !objects.spec().request().orElseThrow().marker().equals(objects.lineage().marker());
+  }
+
   private boolean hasCertificates() {
-    return Stream.of(
-            Stream.of(objects.spec().template()),
-            Stream.of(objects.statefulSet(), objects.observer().statefulSet())
-                .flatMap(Optional::stream)
-                .map(SimState.SimStatefulSet::template),
-            Stream.concat(
-                    objects.members().stream().map(Member::pod),
-                    Stream.of(objects.observer().pod()))
-                .flatMap(Optional::stream)
-                .map(Member.Pod::template))
-        .flatMap(templates -> templates)
-        .anyMatch(template -> SimTemplate.tls(template).servesTls());
+    return servesTls(objects.spec().template())
+        || objects.statefulSet().filter(set -> servesTls(set.template())).isPresent()
+        || objects.observer().statefulSet().filter(set -> servesTls(set.template())).isPresent()
+        || objects.observer().pod().filter(pod -> servesTls(pod.template())).isPresent()
+        || !objects
+            .membersWhere(m -> m.pod().filter(pod -> servesTls(pod.template())).isPresent())
+            .isEmpty();
+  }
+
+  private static boolean servesTls(int template) {
+    return SimTemplate.tls(template).servesTls();
   }
 
   private ObservedMember observer(ResourceNames resourceNames, IntFunction<Revisions> revisions) {

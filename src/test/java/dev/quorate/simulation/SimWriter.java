@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
  */
 final class SimWriter implements UnmodelledWrites {
   private static final Map<String, MembershipRecord> PARSED_MEMBERSHIPS = new ConcurrentHashMap<>();
+  private static final Map<String, Integer> TEMPLATES_BY_REVISION = new ConcurrentHashMap<>();
   private final SimState seen;
   private final SimState.Term term;
   private final IntFunction<Revisions> revisions;
@@ -184,6 +185,10 @@ final class SimWriter implements UnmodelledWrites {
 
   private int templateOf(StatefulSet set) {
     var revision = set.getSpec().getTemplate().getMetadata().getAnnotations().get(Labels.REVISION);
+    return TEMPLATES_BY_REVISION.computeIfAbsent(revision, _ -> findTemplate(set, revision));
+  }
+
+  private int findTemplate(StatefulSet set, String revision) {
     var role = isOfObservers(set) ? Role.OBSERVER : Role.VOTER;
     var observed = new ObservedPodTemplate(set.getSpec().getTemplate(), Map.of());
     return IntStream.rangeClosed(0, SimTemplate.FOLLOWERS_ONLY)

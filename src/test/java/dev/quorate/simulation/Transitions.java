@@ -435,12 +435,8 @@ final class Transitions {
 
   /** The empty database of a member that has never synced is not trusted after a restart. */
   private static MemberBitSet votersWithData(SimState simState) {
-    return new MemberBitSet(
-        simState
-            .membersWhere(m -> m.disk().hasDatabase() && m.disk().epoch() > 0)
-            .ordinals()
-            .filter(i -> simState.member(i).disk().config().voters().contains(i))
-            .map(i -> 1 << i)
-            .sum());
+    return simState
+        .membersWhere(m -> m.disk().hasServed())
+        .where(i -> simState.member(i).disk().config().voters().contains(i));
   }
 }

@@ -23,13 +23,9 @@ final class ZabModel {
    * any member that is ahead of a majority can win.
    */
   static MemberBitSet possibleWinners(SimState simState, MemberBitSet group) {
-    return new MemberBitSet(
-        electing(simState, group)
-            .and(newestConfigOnDisk(simState, group).voters())
-            .ordinals()
-            .filter(i -> canLead(simState, i) && canWin(simState, group, i))
-            .map(i -> 1 << i)
-            .sum());
+    return electing(simState, group)
+        .and(newestConfigOnDisk(simState, group).voters())
+        .where(i -> canLead(simState, i) && canWin(simState, group, i));
   }
 
   private static MemberBitSet electing(SimState simState, MemberBitSet group) {
@@ -60,13 +56,9 @@ final class ZabModel {
     MemberBitSet voters = newestConfigOnDisk(simState, group).voters();
     MemberBitSet proposed = newestKnownConfig(simState, winner).voters().minus(voters);
     MemberBitSet electing = electing(simState, group);
-    return new MemberBitSet(
-            electing
-                .and(voters)
-                .ordinals()
-                .filter(i -> isAhead(simState, winner, i))
-                .map(i -> 1 << i)
-                .sum())
+    return electing
+        .and(voters)
+        .where(i -> isAhead(simState, winner, i))
         .or(electing.and(proposed))
         .with(winner);
   }
@@ -144,15 +136,10 @@ final class ZabModel {
     while (true) {
       MemberBitSet known = group;
       MemberBitSet next =
-          new MemberBitSet(
-              running
-                  .ordinals()
-                  .filter(i ->
-                      known.contains(i)
-                          || !contacts(simState, i).and(known).isEmpty()
-                          || known.ordinals().anyMatch(k -> contacts(simState, k).contains(i)))
-                  .map(i -> 1 << i)
-                  .sum());
+          running.where(i ->
+              known.contains(i)
+                  || !contacts(simState, i).and(known).isEmpty()
+                  || !known.where(k -> contacts(simState, k).contains(i)).isEmpty());
       if (next.equals(group)) {
         return group;
       }
@@ -290,12 +277,7 @@ final class ZabModel {
         reconfigRequest.map(
             r -> r.applyTo(simState.committed(), simState.term().epoch(), simState.history() + 1));
     MemberBitSet current =
-        new MemberBitSet(
-            reached
-                .ordinals()
-                .filter(i -> simState.member(i).disk().transactions() == simState.history())
-                .map(i -> 1 << i)
-                .sum());
+        reached.where(i -> simState.member(i).disk().transactions() == simState.history());
     return stepDownWithoutQuorum(
         simState
             .change(current, m -> m.with(m.disk().withProposal(new Proposal(voterConfig))))

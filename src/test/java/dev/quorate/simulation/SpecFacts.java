@@ -1,0 +1,35 @@
+package dev.quorate.simulation;
+
+import dev.quorate.ensemble.desired.DesiredResources;
+import dev.quorate.ensemble.state.LiveObject;
+import dev.quorate.ensemble.state.TlsFacts;
+import dev.quorate.model.Ensemble;
+import dev.quorate.model.NewHistoryRequest;
+import dev.quorate.testing.RestoreTrials;
+import dev.quorate.testing.TlsFactsBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The parts of the observed state that depend only on the spec, and that are expensive to build.
+ *
+ * @param passedTrial the trial pod of the requested restore; empty if no restore is requested
+ */
+record SpecFacts(
+    Ensemble ensemble,
+    List<PersistentVolumeClaim> claimTemplates,
+    TlsFacts certificates,
+    Optional<LiveObject> passedTrial) {
+
+  static SpecFacts of(Ensemble ensemble, DesiredResources desired) {
+    return new SpecFacts(
+        ensemble,
+        desired.voters().getSpec().getVolumeClaimTemplates(),
+        TlsFactsBuilder.of(ensemble).build(),
+        ensemble
+            .newHistory()
+            .flatMap(NewHistoryRequest::backup)
+            .map(_ -> RestoreTrials.passed(ensemble)));
+  }
+}
