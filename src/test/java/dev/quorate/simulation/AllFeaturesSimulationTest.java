@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /**
  * Simulates restores, recoveries, stops, replacements, observers, ephemeral storage, TLS and SASL
@@ -16,7 +17,26 @@ import org.junit.jupiter.api.Test;
 class AllFeaturesSimulationTest {
   private static final int DEFAULT_SCHEDULES = 250;
   private static final int SCHEDULES = Integer.getInteger("quorate.schedules", DEFAULT_SCHEDULES);
-  private static final long FIRST_SEED = Long.getLong("quorate.seed", 0);
+  private static final long FIRST_SEED = RandomSchedule.FIRST_SEED;
+
+  /** The rules for features that the simulation does not have. Every other rule must be reached. */
+  private static final Set<String> UNREACHED_RULES =
+      Set.of(
+          "AdoptionRule",
+          "TemplateStorageClassRule",
+          "PasswordRotationRule",
+          "DataRepairRule",
+          "MigrationRule",
+          "OrphanedPodRule",
+          "UnmanagedVoterRule",
+          "AddressDriftRule",
+          "VolumeExpansionRule",
+          "SuperuserSecretRule",
+          "CertificateRule",
+          "AuthRule",
+          "UnmanagedServerRule",
+          "StorageClassMismatchRule",
+          "warnIfRestoreSkipped");
 
   private final SimOperator simOperator = new SimOperator(Set.of());
 
@@ -28,7 +48,14 @@ class AllFeaturesSimulationTest {
             .flatMap(Optional::stream);
 
     assertThat(failures.findFirst()).isEmpty();
+    var counts = simOperator.ruleCounts();
+    LoggerFactory.getLogger(getClass())
+        .info("{} schedules from seed {}; plans by rule: {}", SCHEDULES, FIRST_SEED, counts);
     if (SCHEDULES >= DEFAULT_SCHEDULES) {
+      assertThat(counts.keySet())
+          .filteredOn(rule -> counts.get(rule) == 0)
+          .as("the rules that no schedule reaches")
+          .isSubsetOf(UNREACHED_RULES);
       assertThat(simOperator.reasons())
           .as("the stages that the schedules reach")
           .contains(
@@ -49,6 +76,13 @@ class AllFeaturesSimulationTest {
   void majorityServesAndTheStatusNamesAVoterThatStaysBroken() {
     for (long seed = FIRST_SEED; seed <= FIRST_SEED + SCHEDULES / 10; seed++) {
       assertThat(new RandomSchedule(seed, simOperator).runWithBrokenVoter()).isEmpty();
+    }
+  }
+
+  @Test
+  void majorityServesAndTheStatusNamesAFollowerThatAPartitionKeepsOut() {
+    for (long seed = FIRST_SEED; seed <= FIRST_SEED + SCHEDULES / 10; seed++) {
+      assertThat(new RandomSchedule(seed, simOperator).runWithPartition()).isEmpty();
     }
   }
 }

@@ -41,8 +41,8 @@ class BootstrapSimulationTest {
   @Test
   void bootstrapIsSafeAndConvergesInRandomSchedules() {
     var simOperator = new SimOperator(Set.of());
-    for (int seed = 0; seed < SCHEDULES; seed++) {
-      assertThat(new RandomSchedule(seed, simOperator).runNew()).isEmpty();
+    for (int i = 0; i < SCHEDULES; i++) {
+      assertThat(new RandomSchedule(RandomSchedule.FIRST_SEED + i, simOperator).runNew()).isEmpty();
     }
   }
 

@@ -32,6 +32,7 @@ final class FaultFreeRun {
   private final Set<Invariant> invariants;
   private Optional<Random> order = Optional.empty();
   private MemberBitSet broken = MemberBitSet.NONE;
+  private boolean isPartitionLasting;
 
   /**
    * Creates a run.
@@ -65,6 +66,14 @@ final class FaultFreeRun {
    */
   FaultFreeRun withBrokenVoter(int ordinal) {
     broken = MemberBitSet.only(ordinal);
+    return this;
+  }
+
+  /**
+   * Never ends the partition. The run then treats a member that cannot rejoin as a broken voter.
+   */
+  FaultFreeRun withLastingPartition() {
+    isPartitionLasting = true;
     return this;
   }
 
@@ -112,6 +121,10 @@ final class FaultFreeRun {
     List<Transition> possible = new ArrayList<>(transitions.spontaneous(simState).reversed());
     possible.add(transitions.reconcile(simState, true));
     order.ifPresent(random -> Collections.shuffle(possible, random));
+    if (!simState.partition().isEmpty() && !isPartitionLasting) {
+      // A partition ends only after everything has happened that is possible during it.
+      possible.addAll(Transitions.partitions(simState));
+    }
     return firstThatChanges(simState, possible)
         .or(() -> simState.clock().isRunning() ? waitOrFollowAdvice(simState) : Optional.empty());
   }
@@ -151,10 +164,11 @@ final class FaultFreeRun {
   private boolean servesAndExplains(SimState simState) {
     var result = simOperator.reconcile(simState);
     var explanation = result.plan().stage().message() + result.plan().blockers();
-    return !broken.isEmpty()
+    var missing = broken.or(simState.partition().minus(simState.synced()));
+    return !missing.isEmpty()
         && simState.leader().isPresent()
         && result.writes() == 0
-        && broken.ids().stream().map(SimOperator.NAMES::pod).allMatch(explanation::contains);
+        && missing.ids().stream().map(SimOperator.NAMES::pod).allMatch(explanation::contains);
   }
 
   private static boolean hasDesiredMembers(SimState simState) {

@@ -5,6 +5,7 @@ import dev.quorate.ensemble.request.RequestHistory;
 import dev.quorate.model.NewHistoryRequest;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -41,9 +42,14 @@ record Lineage(
     return requests.requests().stream().map(Lineage::markerOf).toList();
   }
 
-  boolean isVoid(String requestMarker) {
+  Optional<Request> findRequest(String requestMarker) {
     return requests.requests().stream()
-        .anyMatch(request -> request.state().isVoid() && markerOf(request).equals(requestMarker));
+        .filter(request -> markerOf(request).equals(requestMarker))
+        .findFirst();
+  }
+
+  boolean isVoid(String requestMarker) {
+    return findRequest(requestMarker).filter(request -> request.state().isVoid()).isPresent();
   }
 
   private static String markerOf(Request request) {

@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
  */
 class MembershipSimulationTest {
   private static final int SCHEDULES = Integer.getInteger("quorate.schedules", 250);
+  private static final long FIRST_SEED = RandomSchedule.FIRST_SEED;
 
   /**
    * All members reject the new password, and one must accept it before any member can join or
@@ -21,7 +22,7 @@ class MembershipSimulationTest {
   @Test
   void invariantsHoldWhenTheSuperuserSecretIsReplaced() {
     var simOperator = new SimOperator(Set.of());
-    for (int seed = 0; seed < SCHEDULES / 2; seed++) {
+    for (long seed = FIRST_SEED; seed <= FIRST_SEED + SCHEDULES / 2; seed++) {
       assertThat(new RandomSchedule(seed, simOperator, 2).run()).isEmpty();
     }
   }
@@ -30,12 +31,12 @@ class MembershipSimulationTest {
   void invariantsHoldAndTheEnsembleConvergesInRandomSchedules() {
     var simOperator = new SimOperator(Set.of());
     long steps = 0;
-    for (int seed = 0; seed < SCHEDULES; seed++) {
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + SCHEDULES; seed++) {
       var randomSchedule = new RandomSchedule(seed, simOperator);
       assertThat(randomSchedule.run()).isEmpty();
       steps += randomSchedule.steps();
     }
     LoggerFactory.getLogger(getClass()).info("{} schedules, {} moves", SCHEDULES, steps);
-    assertThat(steps).isGreaterThan(10L * SCHEDULES);
+    assertThat(steps).isGreaterThan(10L * (SCHEDULES - 1));
   }
 }

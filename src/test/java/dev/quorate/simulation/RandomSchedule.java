@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  * FaultFreeRun}.
  */
 final class RandomSchedule {
+  /** The seed of each test's first schedule. Together with one schedule, it replays a failure. */
+  static final long FIRST_SEED = Long.getLong("quorate.seed", 0);
+
   private static final int STEPS = 35;
 
   /** Seven voters take long to join, so only one in this many schedules uses them. */
@@ -43,6 +46,7 @@ final class RandomSchedule {
     ANY(3),
     USER(1),
     TIME(0),
+    PARTITION(0),
     DISASTER(0);
 
     private final int minWeight;
@@ -198,6 +202,19 @@ final class RandomSchedule {
         .map(this::withFullTrace);
   }
 
+  /** Separates two followers permanently, and then edits the spec. */
+  Optional<Counterexample> runWithPartition() {
+    random.setSeed(new SplittableRandom(seed).nextLong());
+    sizes = List.of(3, 5);
+    var serving = serving(random.nextBoolean(), 0);
+    var partitioned = apply(serving, pick(Transitions.partitions(serving)));
+    return new FaultFreeRun(simOperator, transitions)
+        .inRandomOrder(random)
+        .withLastingPartition()
+        .run(apply(partitioned, edit(partitioned)))
+        .map(this::withFullTrace);
+  }
+
   private Optional<Transition> next(SimState simState, Event event) {
     return switch (simState.desiredVoters() == 0 ? Event.ANY : event) {
       case PLATFORM -> pickIfAny(transitions.spontaneous(simState));
@@ -212,6 +229,8 @@ final class RandomSchedule {
                 Actor.PLATFORM,
                 () -> simState.withClock(simState.clock().advance(seconds))));
       }
+      case PARTITION ->
+          random.nextInt(4) == 0 ? pickIfAny(Transitions.partitions(simState)) : Optional.empty();
       case DISASTER ->
           random.nextInt(4) == 0 ? pickIfAny(Transitions.disasters(simState)) : Optional.empty();
     };
@@ -225,7 +244,11 @@ final class RandomSchedule {
         SimState now = simState;
         simState = next(now).map(m -> apply(now, m)).orElse(now);
       }
-      return new FaultFreeRun(simOperator, transitions).run(simState).map(this::withFullTrace);
+      var calm = new FaultFreeRun(simOperator, transitions);
+      // In half of the schedules, the operator is slower than everything else.
+      return (seed % 4 < 2 ? calm.inRandomOrder(random) : calm)
+          .run(simState)
+          .map(this::withFullTrace);
     } catch (InvariantViolatedException violation) {
       return Optional.of(violation.counterexample);
     }

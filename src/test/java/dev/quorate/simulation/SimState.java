@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  * @param password the password in the superuser Secret: a new number after each change, and -1
  *     without a Secret
  * @param lateRequest a membership change that is still in flight without the operator's knowledge
+ * @param partition two members that cannot reach each other, but reach all others; or none
  */
 record SimState(
     Spec spec,
@@ -45,7 +46,8 @@ record SimState(
     Optional<ReconfigRequest> lateRequest,
     SimObserver observer,
     Lineage lineage,
-    SimClock clock) {
+    SimClock clock,
+    MemberBitSet partition) {
 
   /**
    * The membership ConfigMap, with voters and non-voters.
@@ -143,7 +145,8 @@ record SimState(
         Optional.empty(),
         SimObserver.NONE,
         Lineage.ORIGINAL,
-        SimClock.STILL);
+        SimClock.STILL,
+        MemberBitSet.NONE);
   }
 
   /**
@@ -175,7 +178,8 @@ record SimState(
         Optional.empty(),
         SimObserver.NONE,
         Lineage.ORIGINAL,
-        SimClock.STILL);
+        SimClock.STILL,
+        MemberBitSet.NONE);
   }
 
   Member member(int ordinal) {
@@ -350,6 +354,15 @@ record SimState(
     return copy(next -> next.clock = newClock);
   }
 
+  SimState withPartition(MemberBitSet pair) {
+    return copy(next -> next.partition = pair);
+  }
+
+  /** Returns the member that a partition separates from this one, if there is one. */
+  MemberBitSet unreachableFrom(int ordinal) {
+    return partition.contains(ordinal) ? partition.without(ordinal) : MemberBitSet.NONE;
+  }
+
   /** Records the times of the pods, and the end of an outage that the user had asked for. */
   SimState afterTransition() {
     if (!clock.isRunning()) {
@@ -384,7 +397,8 @@ record SimState(
         next.lateRequest,
         next.observer,
         next.lineage,
-        next.clock);
+        next.clock,
+        next.partition);
   }
 
   /** A state while it is being changed. */
@@ -403,6 +417,7 @@ record SimState(
     private SimObserver observer;
     private Lineage lineage;
     private SimClock clock;
+    private MemberBitSet partition;
 
     Draft(SimState state) {
       spec = state.spec;
@@ -419,6 +434,7 @@ record SimState(
       observer = state.observer;
       lineage = state.lineage;
       clock = state.clock;
+      partition = state.partition;
     }
   }
 }

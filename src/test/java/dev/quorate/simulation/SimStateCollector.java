@@ -144,8 +144,17 @@ record SimStateCollector(
         List.of());
   }
 
+  /** The trial of every second request needs some seconds, in which the members keep running. */
   private boolean hasTrialPassed() {
-    return !objects.spec().request().orElseThrow().marker().equals(objects.lineage().marker());
+    var marker = objects.spec().request().orElseThrow().marker();
+    var cutoff = servers.clock().instant().minusSeconds(5);
+    return !marker.equals(objects.lineage().marker())
+        && (marker.charAt(marker.length() - 1) % 2 == 0
+            || objects
+                .lineage()
+                .findRequest(marker)
+                .filter(r -> !r.since().isAfter(cutoff))
+                .isPresent());
   }
 
   private boolean hasCertificates() {

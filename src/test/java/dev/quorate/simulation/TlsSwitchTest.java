@@ -36,7 +36,7 @@ class TlsSwitchTest {
     private SimState simState = SimState.serving(VOTERS, VOTERS);
     private SimState before = simState;
 
-    Run(int seed) {
+    Run(long seed) {
       random = new Random(seed);
       edits = random.nextInt(3);
       trace.add("seed " + seed);
@@ -127,8 +127,8 @@ class TlsSwitchTest {
 
   @Test
   void noTemplateReturnsAndNoMemberRestartsTwiceForOne() {
-    for (int seed = 0; seed < SCHEDULES; seed++) {
-      var run = new Run(seed);
+    for (int i = 0; i < SCHEDULES; i++) {
+      var run = new Run(RandomSchedule.FIRST_SEED + i);
       run.edit();
       for (int move = 0; move < MAX_TRANSITIONS && !isDone(run); move++) {
         step(run);

@@ -121,13 +121,19 @@ final class Transitions {
     if (simState.leader().isEmpty()) {
       return MemberBitSet.NONE;
     }
-    var leader = simState.member(simState.leader().getAsInt()).disk();
+    int leading = simState.leader().getAsInt();
+    var leader = simState.member(leading).disk();
     MemberBitSet behind =
         simState.membersWhere(m ->
             m.mode() == Mode.JOINING
                 || m.mode() == Mode.LOOKING
                 || (m.mode() == Mode.FOLLOWING && !m.disk().equals(m.disk().syncedWith(leader))));
-    return behind.and(ZabModel.reachableGroup(simState, simState.leader().getAsInt()));
+    return behind
+        .and(ZabModel.reachableGroup(simState, leading))
+        .where(i ->
+            simState.synced().contains(i)
+                || ZabModel.seesLeaderAndQuorum(
+                    simState, i, leading, simState.synced(), leader.config().voters()));
   }
 
   private static void addLateRequest(
@@ -290,6 +296,24 @@ final class Transitions {
       }
     }
     return faults;
+  }
+
+  /** Returns the partitions between two followers or, while there is one, its end. */
+  static List<Transition> partitions(SimState simState) {
+    if (!simState.partition().isEmpty()) {
+      return List.of(
+          transition(
+              "partition ends", Actor.PLATFORM, () -> simState.withPartition(MemberBitSet.NONE)));
+    }
+    var followers = simState.inMode(Mode.FOLLOWING);
+    return followers
+        .ordinals()
+        .boxed()
+        .flatMap(i ->
+            followers.and(MemberBitSet.first(i)).ordinals().mapToObj(MemberBitSet.only(i)::with))
+        .map(pair ->
+            transition("partition " + pair, Actor.ADVERSARY, () -> simState.withPartition(pair)))
+        .toList();
   }
 
   /** Returns the losses of the data of most voters, and of all members. */

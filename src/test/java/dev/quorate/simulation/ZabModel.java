@@ -51,16 +51,29 @@ final class ZabModel {
 
   /**
    * A voter supports only a candidate that is ahead of it. A proposed voter supports any candidate.
+   * Votes are not forwarded, so across a partition a voter neither reaches the candidate nor counts
+   * the other's vote.
    */
   private static MemberBitSet supporters(SimState simState, MemberBitSet group, int winner) {
     MemberBitSet voters = newestConfigOnDisk(simState, group).voters();
     MemberBitSet proposed = newestKnownConfig(simState, winner).voters().minus(voters);
     MemberBitSet electing = electing(simState, group);
-    return electing
-        .and(voters)
-        .where(i -> isAhead(simState, winner, i))
-        .or(electing.and(proposed))
-        .with(winner);
+    MemberBitSet willing =
+        electing
+            .and(voters)
+            .where(i -> isAhead(simState, winner, i))
+            .or(electing.and(proposed))
+            .with(winner);
+    return willing.where(
+        i -> i == winner || seesLeaderAndQuorum(simState, i, winner, willing, voters));
+  }
+
+  /** A server follows a leader only after a majority has told it about that leader. */
+  static boolean seesLeaderAndQuorum(
+      SimState simState, int ordinal, int leader, MemberBitSet agreeing, MemberBitSet voters) {
+    var unreachable = simState.unreachableFrom(ordinal);
+    return unreachable.isEmpty()
+        || (!unreachable.contains(leader) && agreeing.minus(unreachable).isMajorityOf(voters));
   }
 
   private static boolean isAhead(SimState simState, int one, int other) {
