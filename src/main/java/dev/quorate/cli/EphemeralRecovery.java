@@ -10,6 +10,7 @@ import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.cluster.Poller;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.ProgressPrinter;
+import dev.quorate.ensemble.validation.rule.RecoveryRules;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import java.time.Duration;
@@ -62,7 +63,7 @@ record EphemeralRecovery(
   }
 
   private String member() {
-    return request.strip().split(" ", 2)[0];
+    return RecoveryRules.firstWord(request);
   }
 
   /** Returns what the command waits for; empty if the recovery has finished. */

@@ -92,12 +92,17 @@ public final class RecoveryRules {
 
   /** Returns the backup name, which is the first word of the annotation value. */
   public static String parseBackupName(String marker) {
+    return firstWord(marker);
+  }
+
+  /** Returns the name of the pod or the backup, without the text that makes the value unique. */
+  public static String firstWord(String marker) {
     return marker.strip().split(" ", 2)[0];
   }
 
   /** Returns the voter whose pod name is the first word of the annotation value. */
   public static Optional<MemberId> parseVoter(String marker, ResourceNames resourceNames) {
-    var pod = marker.strip().split(" ", 2)[0];
+    var pod = firstWord(marker);
     return resourceNames
         .serverIdMapping()
         .idsOfOrdinalRange(Role.VOTER, 0, Ensemble.MAX_VOTERS)
