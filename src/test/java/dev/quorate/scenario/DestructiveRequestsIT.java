@@ -253,4 +253,28 @@ class DestructiveRequestsIT extends EnsembleTestBase {
     assertThat(kubernetes.configMaps().withName("zk-membership").get().getData())
         .doesNotContainKey("history");
   }
+
+  /** A stopped ensemble has no trial, so the wrong key keeps the first member loading. */
+  @Test
+  @Order(9)
+  void restoreThatIsWithdrawnAfterItsStartIsCompleted() throws Exception {
+    assertLosesNothing(() -> setKey(WRONG_KEY));
+    var pod = kubernetes.pods().inNamespace("default").withName("zk-0");
+    user.apply(manifest("", "stopped: true"));
+    cluster.await("the member to stop", () -> pod.get() == null);
+    user.annotate(ZK, Labels.RESTORE, "good withdrawn");
+    user.apply(manifest("", ""));
+    cluster.await("the pod that restores", () -> pod.get() != null);
+
+    user.resource(ZK).accept(zk -> zk.getMetadata().getAnnotations().remove(Labels.RESTORE));
+    cluster.await(() ->
+        assertThat(user.status(ZK).orElseThrow().blocked())
+            .extracting(BlockedStatus::message)
+            .anyMatch(message -> message.contains("the operator completes it")));
+    setKey(KEY);
+    pod.delete();
+
+    user.awaitReady(ZK);
+    assertThat(znodes()).doesNotContain("later");
+  }
 }

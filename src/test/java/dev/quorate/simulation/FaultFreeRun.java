@@ -107,11 +107,16 @@ final class FaultFreeRun {
 
   /** Returns the state in which nothing changes any more. */
   SimState finalState(SimState first) {
-    SimState simState = first;
-    for (var step = next(simState); step.isPresent(); step = next(simState)) {
-      simState = step.get().simState();
+    return path(first).getLast();
+  }
+
+  /** Returns all states up to the final one. */
+  List<SimState> path(SimState first) {
+    List<SimState> states = new ArrayList<>(List.of(first));
+    for (var step = next(first); step.isPresent(); step = next(states.getLast())) {
+      states.add(step.get().simState());
     }
-    return simState;
+    return states;
   }
 
   private record Step(Transition transition, SimState simState) {}

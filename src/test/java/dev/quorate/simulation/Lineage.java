@@ -52,7 +52,7 @@ record Lineage(
     return findRequest(requestMarker).filter(request -> request.state().isVoid()).isPresent();
   }
 
-  private static String markerOf(Request request) {
+  static String markerOf(Request request) {
     return request.kind() == Request.Kind.RESTORE
         ? NewHistoryRequest.restoreMarker(request.value())
         : request.value();

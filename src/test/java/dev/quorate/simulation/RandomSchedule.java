@@ -172,17 +172,10 @@ final class RandomSchedule {
   }
 
   private SimState serving(boolean isEphemeral, int skew) {
-    var serving =
-        SimState.serving(pick(sizes), sizes.getLast())
-            .withClock(SimClock.running(skew))
-            .afterTransition();
+    var serving = SimState.servingWithClock(pick(sizes), sizes.getLast(), isEphemeral, skew);
     trace.add(
         "%d voters, ephemeral %s, skew %d".formatted(serving.desiredVoters(), isEphemeral, skew));
-    return serving
-        .with(Option.EPHEMERAL, isEphemeral)
-        .change(
-            isEphemeral ? serving.ready() : MemberBitSet.NONE,
-            m -> m.with(Optional.<Member.Pvc>empty()));
+    return serving;
   }
 
   /** Breaks one voter for good, and then edits the spec. */

@@ -29,9 +29,7 @@ final class SimAdministrator {
 
   /** Returns the edits and requests that are valid in this state. */
   static List<Transition> choices(SimState state) {
-    if (isReplacingData(state)) {
-      return List.of();
-    }
+
     int template = state.spec().template();
     var choices =
         new ArrayList<>(
@@ -74,12 +72,6 @@ final class SimAdministrator {
     return choices;
   }
 
-  /** From the operator's last write until the first member serves, a request must stay in place. */
-  private static boolean isReplacingData(SimState state) {
-    var history = state.membership().map(SimState.MembershipRecord::history).orElse("");
-    return !history.isEmpty() && !history.equals(state.lineage().marker());
-  }
-
   private static SimState withOutage(SimState state) {
     return state.withLineage(state.lineage().withOutageWanted(true));
   }
@@ -88,11 +80,11 @@ final class SimAdministrator {
     return state.change(members, m -> m.withPod(m.pod().map(pod -> pod.withMarks(marks))));
   }
 
-  private static SimState requestRecovery(SimState state, int ordinal) {
+  static SimState requestRecovery(SimState state, int ordinal) {
     return state.member(ordinal).disk().hasServed() ? request(state, "zk-" + ordinal) : state;
   }
 
-  private static SimState requestRestore(SimState state) {
+  static SimState requestRestore(SimState state) {
     return request(state, NewHistoryRequest.restoreMarker("nightly"));
   }
 
@@ -101,7 +93,7 @@ final class SimAdministrator {
     return withOutage(state).withRequest(Optional.of(parse(subject + " " + number)));
   }
 
-  private static NewHistoryRequest parse(String marker) {
+  static NewHistoryRequest parse(String marker) {
     return marker.startsWith("zk-")
         ? new NewHistoryRequest(
             MemberId.of(Role.VOTER, marker.charAt(3) - '0'), marker, Optional.empty())
@@ -136,6 +128,12 @@ final class SimAdministrator {
       return Optional.of(
           Transitions.dataLoss(
               state, state.membersWhere(m -> m.disk().hasDatabase()).without(chosen.get())));
+    }
+    if (message.contains("the earlier recovery has already started")) {
+      return Optional.of(
+          act(
+              "advice: request the earlier recovery",
+              () -> state.withRequest(Optional.of(parse(state.recordedHistory())))));
     }
     if (message.contains("--yes")) {
       return Optional.of(

@@ -223,6 +223,11 @@ final class SimOperator {
     SimState seen = withMissingReadLive(cached, probed).withLineage(simState.lineage());
     var cachedPlan = plan(seen, probed, reconcileFault.silent());
     Plan plan = cachedPlan.plan();
+    if (cachedPlan.requests().endsRequestOf(seen.lineage().requests())
+        && !seen.recordedHistory().equals(simState.recordedHistory())) {
+      // Like the real operator, which reads the membership again before it ends a request.
+      return new ReconcileResult(simState, plan, 0);
+    }
     var writer =
         new SimWriter(
             new SimWriter.Observation(seen, probed.term(), revisions(seen), cachedPlan.quorum()),
@@ -277,7 +282,16 @@ final class SimOperator {
             .flatMap(requests::find)
             .filter(request -> RequestHistory.isInEffect(request, state))
             .isPresent();
-    var ensemble = specFacts(seen.spec(), seen.spec().request().filter(_ -> isInEffect)).ensemble();
+    var effective =
+        seen.spec()
+            .request()
+            .filter(_ -> isInEffect)
+            .or(() ->
+                requests
+                    .findWithdrawnTooLate(annotated.stream().toList(), state)
+                    .map(Lineage::markerOf)
+                    .map(SimAdministrator::parse));
+    var ensemble = specFacts(seen.spec(), effective).ensemble();
     Plan plan = planner.plan(ensemble, simUser.state(state));
     simUser.observe(plan);
     List<Action> actions = new ArrayList<>(plan.actions());

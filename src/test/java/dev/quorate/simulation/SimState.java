@@ -182,6 +182,15 @@ record SimState(
         MemberBitSet.NONE);
   }
 
+  static SimState servingWithClock(int voters, int maxMembers, boolean isEphemeral, int skew) {
+    var serving = serving(voters, maxMembers).withClock(SimClock.running(skew)).afterTransition();
+    return serving
+        .with(Option.EPHEMERAL, isEphemeral)
+        .change(
+            isEphemeral ? serving.ready() : MemberBitSet.NONE,
+            m -> m.with(Optional.<Member.Pvc>empty()));
+  }
+
   Member member(int ordinal) {
     return members.get(ordinal);
   }
@@ -235,6 +244,11 @@ record SimState(
 
   private SimState withMembers(List<Member> changed) {
     return copy(next -> next.members = List.copyOf(changed));
+  }
+
+  /** Returns the marker in the membership ConfigMap; empty text if there is none. */
+  String recordedHistory() {
+    return membership.map(MembershipRecord::history).orElse("");
   }
 
   Optional<Integer> replicas() {

@@ -19,6 +19,7 @@ import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.ensemble.state.health.MemberExitCode;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
+import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Revisions;
 import dev.quorate.model.Role;
@@ -63,6 +64,9 @@ record SimStateCollector(
   /** Each pod template, reduced to what the planner reads. */
   private static final List<ObservedPodTemplate> TEMPLATES =
       IntStream.range(0, SimTemplate.COUNT).mapToObj(SimStateCollector::observedTemplate).toList();
+
+  private static final List<ObservedPodTemplate> RESTORING_TEMPLATES =
+      TEMPLATES.stream().map(SimStateCollector::withRestoreContainer).toList();
 
   /** Cached, because the server lines are the same in every state. */
   private static final Map<Role, Map<MemberBitSet, List<ServerLine>>> LINES =
@@ -134,13 +138,25 @@ record SimStateCollector(
     return observed;
   }
 
+  private static ObservedPodTemplate withRestoreContainer(ObservedPodTemplate template) {
+    var pod =
+        template.pod().toBuilder()
+            .withNewSpec()
+            .addNewInitContainer()
+            .withName(ResourceKeys.RESTORE_CONTAINER)
+            .endInitContainer()
+            .endSpec()
+            .build();
+    return new ObservedPodTemplate(pod, template.configFiles());
+  }
+
   private static StatefulSetFacts facts(SimState.SimStatefulSet set, SpecFacts spec) {
     return new StatefulSetFacts(
         SET,
         set.replicas(),
         spec.claimTemplates(),
         List.of(),
-        Optional.of(TEMPLATES.get(set.template())),
+        Optional.of((set.restores() ? RESTORING_TEMPLATES : TEMPLATES).get(set.template())),
         List.of());
   }
 

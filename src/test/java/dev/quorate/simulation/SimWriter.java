@@ -164,7 +164,8 @@ final class SimWriter implements UnmodelledWrites {
   private WriteResult scale(StatefulSet set) {
     int pods = set.getSpec().getReplicas();
     int template = templateOf(set);
-    boolean restores = WrittenObjectParser.isForRestore(set);
+    boolean restores =
+        new ObservedPodTemplate(set.getSpec().getTemplate(), Map.of()).restoresBackup();
     boolean bootstrap = WrittenObjectParser.isForBootstrap(set);
     var same =
         seen.statefulSet()

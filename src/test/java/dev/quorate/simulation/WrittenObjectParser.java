@@ -1,7 +1,6 @@
 package dev.quorate.simulation;
 
 import dev.quorate.model.MemberId;
-import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import dev.quorate.simulation.SimState.MembershipRecord;
@@ -31,11 +30,6 @@ final class WrittenObjectParser {
   static boolean isForBootstrap(StatefulSet set) {
     return set.getSpec().getTemplate().getSpec().getContainers().getFirst().getEnv().stream()
         .anyMatch(variable -> variable.getName().equals("QUORATE_BOOTSTRAP"));
-  }
-
-  static boolean isForRestore(StatefulSet set) {
-    return set.getSpec().getTemplate().getSpec().getInitContainers().stream()
-        .anyMatch(container -> container.getName().equals(ResourceKeys.RESTORE_CONTAINER));
   }
 
   static long parseVersion(String hex) {

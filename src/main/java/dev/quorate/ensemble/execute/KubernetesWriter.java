@@ -370,9 +370,13 @@ final class KubernetesWriter implements ClusterWriter {
         || !Objects.equals(resource.getMetadata().getGeneration(), owner.generation())) {
       return Optional.of("the spec has changed");
     }
-    // A changed annotation does not change the generation.
+    // A changed annotation does not change the generation. It cancels no history that has begun.
     var annotations = resource.getMetadata().getAnnotations();
-    if (ensemble.newHistory().filter(request -> !request.isMadeBy(annotations)).isPresent()) {
+    if (ensemble
+        .newHistory()
+        .filter(request -> !state.history().equals(Optional.of(request.marker())))
+        .filter(request -> !request.isMadeBy(annotations))
+        .isPresent()) {
       return Optional.of("the restore or recovery was canceled");
     }
     return currentPodVersions().equals(observedPodVersions())

@@ -5,6 +5,7 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.planner.membership.ContactPoints;
 import dev.quorate.ensemble.planner.membership.NameConflictCheck;
+import dev.quorate.ensemble.planner.membership.RecoveryRule;
 import dev.quorate.ensemble.planner.membership.RestorePreflight;
 import dev.quorate.ensemble.planner.quorum.BootstrapDecision;
 import dev.quorate.ensemble.planner.tls.CaRotation;
@@ -50,7 +51,7 @@ final class RoutineActions {
     actions.addAll(authSecretActions(input));
 
     input.desired().inApplyOrder().stream()
-        .filter(object -> !(object instanceof StatefulSet) || !isFirstReconcile(input))
+        .filter(object -> !(object instanceof StatefulSet) || mayApplyStatefulSets(input))
         .filter(object -> !hasNameConflict(input, object))
         .filter(object -> !(object instanceof NetworkPolicy) || !hasUnmanagedServers(input))
         .map(object -> keepClaimTemplates(input, object))
@@ -145,6 +146,10 @@ final class RoutineActions {
   private static boolean hasNameConflict(PlanInput input, HasMetadata object) {
     return !NameConflictCheck.findConflicts(input.ensemble(), input.state(), List.of(object))
         .isEmpty();
+  }
+
+  private static boolean mayApplyStatefulSets(PlanInput input) {
+    return !isFirstReconcile(input) && !RecoveryRule.mustKeepPodTemplate(input);
   }
 
   /**

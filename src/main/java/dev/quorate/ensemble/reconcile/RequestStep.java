@@ -94,8 +94,8 @@ final class RequestStep {
   /**
    * Brings the stored history up to date, and cancels the replacements that have become void.
    *
-   * @return false if the observed state still shows such a replacement, so that no plan may be
-   *     based on it
+   * @return false if the observed state still shows such a replacement, or an outdated membership,
+   *     so that no plan may be based on it
    */
   boolean update() {
     if (history.equals(stored) && current().allMatch(this::needsNoAction)) {
@@ -109,6 +109,9 @@ final class RequestStep {
               && state.objects().stream()
                   .noneMatch(o -> o.controllerUid().equals(Optional.of(uid())));
       history = updated(annotated.stream().map(r -> firstState(r, isNewResource)).toList());
+      if (history.endsRequestOf(stored) && store.isObservedHistoryOutdated()) {
+        return false;
+      }
       stored.requests().stream()
           .filter(old -> old.kind() == Kind.REPLACEMENT && history.find(old).isEmpty())
           .forEach(canceled -> store.forgetReplacement(canceled.value()));
@@ -163,17 +166,23 @@ final class RequestStep {
     }
   }
 
-  /** Returns the resource without the annotations of the requests that have ended. */
+  /**
+   * Returns the resource without the annotations of the requests that have ended, and with that of
+   * a request that was withdrawn too late.
+   */
   ZookeeperCluster effectiveResource() {
     var ended =
         current()
             .filter(r -> r.kind() != Kind.REPLACEMENT && !RequestHistory.isInEffect(r, state))
             .toList();
-    if (ended.isEmpty()) {
+    var resumed = history.findWithdrawnTooLate(annotated, state);
+    if (ended.isEmpty() && resumed.isEmpty()) {
       return store.cluster();
     }
     var metadata = new ObjectMetaBuilder(store.cluster().getMetadata());
     ended.forEach(request -> metadata.removeFromAnnotations(request.kind().annotation()));
+    resumed.ifPresent(
+        request -> metadata.addToAnnotations(request.kind().annotation(), request.value()));
     var copy = new ZookeeperCluster();
     copy.setMetadata(metadata.build());
     copy.setSpec(store.cluster().getSpec());
@@ -218,8 +227,11 @@ final class RequestStep {
         current()
             .filter(r -> r.state().isPending() && messages.findStep(r, stage).isEmpty())
             .map(messages::pending);
+    var resumed = history.findWithdrawnTooLate(annotated, state).map(messages::withdrawnTooLate);
     return new RequestReport(
-        Stream.concat(pending, ignored().map(messages::ignored)).toList(),
+        Stream.of(pending, ignored().map(messages::ignored), resumed.stream())
+            .flatMap(notices -> notices)
+            .toList(),
         history.requests().reversed().stream()
             .flatMap(request -> messages.findStep(request, stage).stream())
             .findFirst(),

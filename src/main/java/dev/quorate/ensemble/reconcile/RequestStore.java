@@ -6,6 +6,7 @@ import dev.quorate.ensemble.request.Request;
 import dev.quorate.ensemble.request.RequestHistory;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
+import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.job.TaskJson;
 import dev.quorate.runtime.write.ObjectWriter;
@@ -48,6 +49,22 @@ record RequestStore(
       throw new KubernetesClientException("a ConfigMap of this name belongs to something else");
     }
     return Optional.ofNullable(configMap).flatMap(this::parse);
+  }
+
+  /** Whether a restore or recovery has begun a history that the cached membership does not show. */
+  boolean isObservedHistoryOutdated() {
+    var live =
+        client
+            .configMaps()
+            .inNamespace(names.namespace())
+            .withName(names.membershipConfigMap())
+            .get();
+    return live != null
+        && observation.state().membership().ifKnown().flatMap(recorded -> recorded).isPresent()
+        && !observation
+            .state()
+            .history()
+            .equals(Optional.ofNullable(live.getData().get(ResourceKeys.HISTORY)));
   }
 
   /** A damaged history counts as missing. Old annotations then expire by their write time. */

@@ -82,11 +82,15 @@ public record RequestHistory(String clusterUid, List<Request> requests) {
     return new RequestHistory(clusterUid, all).map(request -> advance(request, state));
   }
 
+  /**
+   * A request that has begun its history can no longer be canceled, but a later one replaces it.
+   */
   private static Request withoutAnnotation(Request request, ObservedState state) {
+    if (hasBegunHistory(request, state)) {
+      return request;
+    }
     return switch (request.state()) {
-      case WAITING, HELD ->
-          request.withState(
-              hasBegunHistory(request, state) ? State.FINISHED : State.CANCELED, state.now());
+      case WAITING, HELD -> request.withState(State.CANCELED, state.now());
       case STARTED -> request.withState(State.FINISHED, state.now());
       default -> request;
     };
@@ -183,9 +187,38 @@ public record RequestHistory(String clusterUid, List<Request> requests) {
    * only while it has to refuse it again.
    */
   public static boolean isInEffect(Request request, ObservedState state) {
-    return request.state().isPending()
-        || request.state() == State.STARTED
-        || (request.state() == State.REFUSED && state.quorum().isAvailable());
+    return isOpen(request) || (request.state() == State.REFUSED && state.quorum().isAvailable());
+  }
+
+  /**
+   * Returns the restore or recovery that the operator completes although its annotation is gone.
+   * The membership already names one member as the only voter. Without the backup, that member
+   * would start with its own data, which may lack acknowledged writes.
+   *
+   * @param annotated the requests that annotations make now; one that is in effect takes precedence
+   */
+  public Optional<Request> findWithdrawnTooLate(List<Request> annotated, ObservedState state) {
+    var open =
+        requests.stream()
+            .filter(r -> r.kind() != Kind.REPLACEMENT && isInEffect(r, state))
+            .toList();
+    return open.stream().anyMatch(request -> annotated.stream().anyMatch(request::isSameAs))
+        ? Optional.empty()
+        : open.stream().filter(request -> request.state() == State.STARTED).findFirst();
+  }
+
+  /**
+   * Whether a restore or recovery was open in the earlier history and has ended in this one. That
+   * is correct only if the observed membership is current, because the request may just have begun.
+   */
+  public boolean endsRequestOf(RequestHistory earlier) {
+    return earlier.requests.stream()
+        .filter(old -> old.kind() != Kind.REPLACEMENT && isOpen(old))
+        .anyMatch(old -> find(old).filter(RequestHistory::isOpen).isEmpty());
+  }
+
+  private static boolean isOpen(Request request) {
+    return request.state().isPending() || request.state() == State.STARTED;
   }
 
   private RequestHistory map(UnaryOperator<Request> change) {

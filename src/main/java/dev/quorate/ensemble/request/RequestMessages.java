@@ -49,6 +49,16 @@ public record RequestMessages(ResourceNames names) {
         .about(request.value());
   }
 
+  /** Returns the notice that removing the annotation did not cancel a restore or recovery. */
+  public Blocker withdrawnTooLate(Request request) {
+    return Blocker.of(
+        Reason.RECOVERING,
+        "%s had already started when it was withdrawn, so the operator completes it%s"
+            .formatted(
+                describe(request),
+                request.kind() == Kind.RESTORE ? "; keep spec.restoreFrom until then" : ""));
+  }
+
   /**
    * Returns the step of a running restore or recovery.
    *

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.state;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
+import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.TlsStage;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -44,6 +45,13 @@ public record ObservedPodTemplate(PodTemplateSpec pod, Map<String, String> confi
         .map(ObjectMeta::getAnnotations)
         .map(AuthStage::of)
         .orElse(AuthStage.NONE);
+  }
+
+  /** Whether pods from this template have the init container that restores a backup. */
+  public boolean restoresBackup() {
+    return pod.getSpec() != null
+        && pod.getSpec().getInitContainers().stream()
+            .anyMatch(container -> ResourceKeys.RESTORE_CONTAINER.equals(container.getName()));
   }
 
   private Optional<String> annotation(String key) {

@@ -6,9 +6,12 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
+import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.health.EphemeralData;
 import dev.quorate.ensemble.state.health.LeaderAbsence;
+import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.QuorumConfig;
@@ -63,6 +66,24 @@ public final class RecoveryRule implements PlanningRule {
         .toList();
   }
 
+  /**
+   * Whether the voters' pod template must stay as it is, because the first member may still have to
+   * load the backup of the previous request. A pod without that init container would start with its
+   * own data, which may lack acknowledged writes. The new request stops the pods first.
+   */
+  public static boolean mustKeepPodTemplate(PlanInput input) {
+    var state = input.state();
+    return NewHistoryProgress.findRequested(input.ensemble(), state).isPresent()
+        && input.formationState().isFormed()
+        && !state.quorum().isAvailable()
+        && state.replicas(Role.VOTER) > 0
+        && state
+            .statefulSet(Role.VOTER)
+            .flatMap(StatefulSetFacts::template)
+            .filter(ObservedPodTemplate::restoresBackup)
+            .isPresent();
+  }
+
   private static RuleResult nextStep(PlanInput input, NewHistoryRequest request) {
     String member = input.podName(request.member());
     for (Role role : List.of(Role.OBSERVER, Role.VOTER)) {
@@ -104,6 +125,17 @@ public final class RecoveryRule implements PlanningRule {
     var voters = voters(input);
     var withData =
         voters.stream().filter(id -> EphemeralData.mayHaveData(input.state().member(id))).toList();
+    var unfinished =
+        input
+            .state()
+            .history()
+            .filter(_ ->
+                voters.size() == 1
+                    && withData.size() == 1
+                    && input.state().replicas(Role.VOTER) > 1);
+    if (unfinished.isPresent()) {
+      return finishEarlierRecoveryFirst(input, unfinished.get());
+    }
     if (!EphemeralData.mayHaveData(input.state().member(request.member()))
         || withData.size() > voters.size() / 2
         || !isNoVoterServing(input)) {
@@ -121,6 +153,22 @@ public final class RecoveryRule implements PlanningRule {
                           names.namespace()))));
     }
     return beginHistory(input, request, input.state().replicas(Role.VOTER));
+  }
+
+  /**
+   * The member of the earlier recovery may start to serve at any time, with the list that it has.
+   */
+  private static RuleResult finishEarlierRecoveryFirst(PlanInput input, String marker) {
+    var names = input.ensemble().names();
+    String message =
+        ("the earlier recovery has already started. To finish it, run: kubectl annotate zkc %1$s -n %2$s"
+                + " --overwrite %3$s='%4$s', and then: kubectl zk recover %1$s -n %2$s --yes")
+            .formatted(
+                names.cluster(),
+                names.namespace(),
+                Labels.RECOVER_FROM,
+                marker.replace("'", "'\\''"));
+    return RuleResult.waitIfBlocked(List.of(Blocker.of(Reason.RECOVERY_REFUSED, message)));
   }
 
   private static RuleResult beginHistory(PlanInput input, NewHistoryRequest request, int replicas) {
