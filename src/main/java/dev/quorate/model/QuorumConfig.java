@@ -69,7 +69,11 @@ public record QuorumConfig(long version, List<ServerLine> servers) {
    */
   public SortedSet<MemberId> members(Role role) {
     SortedSet<MemberId> ids = new TreeSet<>();
-    servers.stream().filter(s -> s.role() == role).map(ServerLine::id).forEach(ids::add);
+    for (var server : servers) {
+      if (server.role() == role) {
+        ids.add(server.id());
+      }
+    }
     return java.util.Collections.unmodifiableSortedSet(ids);
   }
 

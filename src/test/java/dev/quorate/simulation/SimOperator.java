@@ -140,12 +140,8 @@ final class SimOperator {
   private SpecFacts specFacts(SimState.Spec spec, Optional<NewHistoryRequest> request) {
     var key = new SpecKey(spec.replicas(), spec.template(), spec.options(), request);
     return simUser.requiresApproval()
-        ? specFacts(simUser.ensemble(ensemble(key)))
-        : specs.computeIfAbsent(key, _ -> specFacts(ensemble(key).build()));
-  }
-
-  private SpecFacts specFacts(Ensemble ensemble) {
-    return SpecFacts.of(ensemble, render(ensemble, ANY_TOPOLOGY));
+        ? SpecFacts.of(simUser.ensemble(ensemble(key)))
+        : specs.computeIfAbsent(key, _ -> SpecFacts.of(ensemble(key).build()));
   }
 
   /** Returns the revisions of each template. */

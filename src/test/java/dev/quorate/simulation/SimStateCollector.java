@@ -81,11 +81,13 @@ record SimStateCollector(
     var resourceNames = spec.ensemble().names();
     var members = members(resourceNames, revisions);
     Map<Role, StatefulSetFacts> statefulSets = new EnumMap<>(Role.class);
-    objects.statefulSet().ifPresent(set -> statefulSets.put(Role.VOTER, facts(set, spec)));
+    objects
+        .statefulSet()
+        .ifPresent(set -> statefulSets.put(Role.VOTER, facts(Role.VOTER, set, spec)));
     objects
         .observer()
         .statefulSet()
-        .ifPresent(set -> statefulSets.put(Role.OBSERVER, facts(set, spec)));
+        .ifPresent(set -> statefulSets.put(Role.OBSERVER, facts(Role.OBSERVER, set, spec)));
     boolean hasCertificates = hasCertificates();
     List<LiveObject> liveObjects = new ArrayList<>(hasCertificates ? TlsSecrets.ALL : List.of());
     spec.passedTrial().filter(_ -> hasTrialPassed()).ifPresent(liveObjects::add);
@@ -150,11 +152,11 @@ record SimStateCollector(
     return new ObservedPodTemplate(pod, template.configFiles());
   }
 
-  private static StatefulSetFacts facts(SimState.SimStatefulSet set, SpecFacts spec) {
+  private static StatefulSetFacts facts(Role role, SimState.SimStatefulSet set, SpecFacts spec) {
     return new StatefulSetFacts(
         SET,
         set.replicas(),
-        spec.claimTemplates(),
+        spec.claimTemplates().get(role),
         List.of(),
         Optional.of((set.restores() ? RESTORING_TEMPLATES : TEMPLATES).get(set.template())),
         List.of());

@@ -1,14 +1,16 @@
 package dev.quorate.simulation;
 
-import dev.quorate.ensemble.desired.DesiredResources;
+import dev.quorate.ensemble.desired.pod.MemberVolumes;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.NewHistoryRequest;
+import dev.quorate.model.Role;
 import dev.quorate.testing.RestoreTrials;
 import dev.quorate.testing.TlsFactsBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -18,14 +20,18 @@ import java.util.Optional;
  */
 record SpecFacts(
     Ensemble ensemble,
-    List<PersistentVolumeClaim> claimTemplates,
+    Map<Role, List<PersistentVolumeClaim>> claimTemplates,
     TlsFacts certificates,
     Optional<LiveObject> passedTrial) {
 
-  static SpecFacts of(Ensemble ensemble, DesiredResources desired) {
+  static SpecFacts of(Ensemble ensemble) {
     return new SpecFacts(
         ensemble,
-        desired.voters().getSpec().getVolumeClaimTemplates(),
+        Map.of(
+            Role.VOTER,
+            MemberVolumes.pvcTemplates(ensemble, Role.VOTER),
+            Role.OBSERVER,
+            MemberVolumes.pvcTemplates(ensemble, Role.OBSERVER)),
         TlsFactsBuilder.of(ensemble).build(),
         ensemble
             .newHistory()

@@ -22,8 +22,8 @@ public final class CertificateHostNames {
     var namespace = ensemble.names().namespace();
     SortedSet<String> hosts = new TreeSet<>(List.of("localhost"));
     for (String service : services(ensemble.names())) {
-      hosts.add("%s.%s.svc".formatted(service, namespace));
-      hosts.add("%s.%s".formatted(service, namespace));
+      hosts.add(service + "." + namespace + ".svc");
+      hosts.add(service + "." + namespace);
       hosts.add(service);
     }
     hosts.addAll(fullyQualified(ensemble));
@@ -39,8 +39,7 @@ public final class CertificateHostNames {
     SortedSet<String> hosts = new TreeSet<>();
     for (String service : services(resourceNames)) {
       hosts.add(
-          "%s.%s.svc.%s"
-              .formatted(service, resourceNames.namespace(), resourceNames.clusterDomain()));
+          service + "." + resourceNames.namespace() + ".svc." + resourceNames.clusterDomain());
     }
     ensemble.tls().ifPresent(tlsSettings -> hosts.addAll(tlsSettings.externalNames()));
     ensemble.clientService().externalHosts().forEach(hosts::add);

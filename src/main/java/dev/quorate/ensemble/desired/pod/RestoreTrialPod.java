@@ -7,6 +7,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.RestoreSource;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -22,36 +23,43 @@ import java.util.List;
 public final class RestoreTrialPod {
   private RestoreTrialPod() {}
 
-  /** Builds the pod. Its revision covers the container and the backup volumes. */
+  /** Builds the pod. */
   public static Pod of(Ensemble ensemble, RestoreSource restoreSource) {
-    var mounts = new ArrayList<VolumeMount>(BackupStorageAccess.mounts(restoreSource.storage()));
-    mounts.add(MemberMount.TMP.toVolumeMount());
     var volumes = new ArrayList<Volume>(BackupStorageAccess.volumes(restoreSource.storage()));
     volumes.add(MemberVolumes.emptyDir(MemberMount.TMP));
-    var container =
-        new ContainerBuilder(BackupContainer.of(restoreSource.image(), "try"))
-            .withName(ResourceKeys.RESTORE_TRIAL_CONTAINER)
-            .withEnv(
-                BackupStorageAccess.environment(
-                    RestoreTemplate.restoreParameters(ensemble, restoreSource),
-                    restoreSource.storage()))
-            .withResources(ensemble.pod().resources())
-            .withVolumeMounts(mounts)
-            .build();
-    var resourceNames = ensemble.names();
     var metadata =
-        ObjectMetadata.builder(ensemble, resourceNames.restoreTrialPod())
+        ObjectMetadata.builder(ensemble, ensemble.names().restoreTrialPod())
             .addToLabels(Labels.COMPONENT, "backup")
-            .addToAnnotations(
-                Labels.REVISION,
-                Fingerprint.of(
-                    List.of(container, BackupStorageAccess.volumes(restoreSource.storage()))))
+            .addToAnnotations(Labels.REVISION, revision(ensemble, restoreSource))
             .build();
     var memberSpec = MemberTemplate.jobPodSpec(ensemble, restoreSource.image());
-    return BackupContainer.standalonePod(container, metadata, memberSpec, volumes)
+    return BackupContainer.standalonePod(
+            container(ensemble, restoreSource), metadata, memberSpec, volumes)
         .editSpec()
         .withRestartPolicy("OnFailure")
         .endSpec()
+        .build();
+  }
+
+  /** Returns the pod's revision, which covers the container and the backup volumes. */
+  public static String revision(Ensemble ensemble, RestoreSource restoreSource) {
+    return Fingerprint.of(
+        List.of(
+            container(ensemble, restoreSource),
+            BackupStorageAccess.volumes(restoreSource.storage())));
+  }
+
+  private static Container container(Ensemble ensemble, RestoreSource restoreSource) {
+    var mounts = new ArrayList<VolumeMount>(BackupStorageAccess.mounts(restoreSource.storage()));
+    mounts.add(MemberMount.TMP.toVolumeMount());
+    return new ContainerBuilder(BackupContainer.of(restoreSource.image(), "try"))
+        .withName(ResourceKeys.RESTORE_TRIAL_CONTAINER)
+        .withEnv(
+            BackupStorageAccess.environment(
+                RestoreTemplate.restoreParameters(ensemble, restoreSource),
+                restoreSource.storage()))
+        .withResources(ensemble.pod().resources())
+        .withVolumeMounts(mounts)
         .build();
   }
 }

@@ -9,11 +9,9 @@ import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.RestoreTrial;
 import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RestoreSource;
-import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -64,15 +62,11 @@ public final class RestorePreflight {
       Ensemble ensemble, RestoreSource backup, ObservedState state) {
     return findTrialPod(ensemble, state)
         .flatMap(LiveObject::restoreTrial)
-        .filter(trial -> trial.revision().equals(revision(RestoreTrialPod.of(ensemble, backup))));
+        .filter(trial -> trial.revision().equals(RestoreTrialPod.revision(ensemble, backup)));
   }
 
   private static Optional<LiveObject> findTrialPod(Ensemble ensemble, ObservedState state) {
     return state.findObject("Pod", ensemble.names().restoreTrialPod());
-  }
-
-  private static String revision(Pod pod) {
-    return pod.getMetadata().getAnnotations().get(Labels.REVISION);
   }
 
   /** Creates the trial pod, or deletes one that is outdated or no longer needed. */
@@ -86,7 +80,7 @@ public final class RestorePreflight {
     var desiredRevision =
         NewHistoryProgress.findRequested(input.ensemble(), input.state())
             .flatMap(NewHistoryRequest::backup)
-            .map(backup -> revision(RestoreTrialPod.of(input.ensemble(), backup)));
+            .map(backup -> RestoreTrialPod.revision(input.ensemble(), backup));
     return trialPod
         .filter(pod -> !pod.terminating() && pod.managed())
         .filter(pod -> !desiredRevision.equals(pod.restoreTrial().map(RestoreTrial::revision)))

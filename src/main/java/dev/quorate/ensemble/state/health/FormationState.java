@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Whether the ensemble has formed, which means that it has had a quorum at least once. That ends
@@ -30,6 +31,8 @@ import java.util.TreeSet;
  */
 public record FormationState(
     boolean recorded, Optional<String> version, SortedSet<MemberId> recordedVoters) {
+
+  private static final Pattern HEX_VERSION = Pattern.compile("[0-9a-f]{1,16}");
 
   /** Returns the state to plan with, which ignores the records of data that no longer exists. */
   public static FormationState of(Ensemble ensemble, ObservedState state) {
@@ -78,7 +81,7 @@ public record FormationState(
 
   /** Returns 0 for a value that the operator did not write. */
   private static long version(Optional<String> hex) {
-    return hex.filter(text -> text.matches("[0-9a-f]{1,16}"))
+    return hex.filter(text -> HEX_VERSION.matcher(text).matches())
         .map(text -> Long.parseUnsignedLong(text, 16))
         .orElse(0L);
   }
