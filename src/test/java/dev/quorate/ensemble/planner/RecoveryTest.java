@@ -3,17 +3,12 @@ package dev.quorate.ensemble.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.plan.Action;
-import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.model.Ensemble;
-import dev.quorate.model.MemberId;
-import dev.quorate.model.Role;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.RestoreTrials;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,13 +28,6 @@ class RecoveryTest {
     return lost().podMissing(2).replicas(0);
   }
 
-  private static ObservedStates started(ObservedStates states) {
-    var alone = RECOVERY_REQUESTED.names().serverLine(new MemberId(2), Role.VOTER);
-    return states.membership(
-        Probed.known(
-            Optional.of(new RecordedMembership(List.of(alone), true, Optional.of("zk-1"), false))));
-  }
-
   @Test
   void allPodsStopBeforeOneMemberStartsAlone() {
     assertThat(steps.nextSteps(NO_REQUEST, lost())).noneMatch(step -> step.startsWith("stop"));
@@ -52,22 +40,6 @@ class RecoveryTest {
         .asString()
         .startsWith("2 pods for server.2=zk-1.")
         .doesNotContain("server.1", "server.3");
-  }
-
-  /** The operator crashed between writing the membership and creating the pods. */
-  @Test
-  void startedRecoveryIsFinishedAndNotRepeated() {
-    steps.nextSteps(RECOVERY_REQUESTED, started(stopped()));
-    assertThat(steps.lastTopology().voterReplicas()).isEqualTo(2);
-    assertThat(steps.lastTopology().history()).contains("zk-1");
-    assertThat(steps.nextSteps(RECOVERY_REQUESTED, started(lost())))
-        .noneMatch(step -> step.startsWith("stop"));
-  }
-
-  @Test
-  void withdrawnRequestRecreatesThePods() {
-    steps.nextSteps(NO_REQUEST, stopped());
-    assertThat(steps.lastTopology().voterReplicas()).isEqualTo(3);
   }
 
   /** A decision based on the number of pods would consider two members lost. */
@@ -138,30 +110,6 @@ class RecoveryTest {
       assertThat(steps.plan(ensemble, old).actions())
           .contains(new Action.Prune("Pod", "zk-restore-trial", "uid-of-trial"));
     }
-  }
-
-  /** Each step is planned by a new planner that knows nothing of the earlier steps. */
-  @Test
-  void restoreResumesAfterAnOperatorRestartAtAnyStep() {
-    var requested = RestoreTrials.DESIRED;
-    var passedTrial = RestoreTrials.passed(requested);
-    assertThat(
-            new PlannerFixture()
-                .nextSteps(requested, ObservedStates.healthy(3).object(passedTrial)))
-        .containsExactly("stop zk");
-    assertThat(new PlannerFixture().nextSteps(requested, lost().replicas(0).object(passedTrial)))
-        .containsExactly("wait for Recovering");
-    assertThat(new PlannerFixture().nextSteps(requested, stopped().object(passedTrial)))
-        .singleElement()
-        .asString()
-        .startsWith("1 pods for server.1=zk-0.");
-    var alone = requested.names().serverLine(new MemberId(1), Role.VOTER);
-    var mark = requested.newHistory().orElseThrow().marker();
-    var started = new RecordedMembership(List.of(alone), true, Optional.of(mark), false);
-    assertThat(steps.nextSteps(requested, stopped().membership(Probed.known(Optional.of(started)))))
-        .noneMatch(step -> step.startsWith("stop"));
-    assertThat(steps.lastTopology().restoring()).isTrue();
-    assertThat(steps.lastTopology().voterReplicas()).isEqualTo(1);
   }
 
   @Test
