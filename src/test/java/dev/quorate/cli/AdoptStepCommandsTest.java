@@ -28,12 +28,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests when the {@code adopt} commands refuse a step, with a source {@code old} and no operator.
  */
+@Tag("slow")
 class AdoptStepCommandsTest {
   private static final String OBJECTS =
       """

@@ -3,6 +3,7 @@ package dev.quorate.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +29,7 @@ class MembershipSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void invariantsHoldAndTheEnsembleConvergesInRandomSchedules() {
     var simOperator = new SimOperator(Set.of());
     long steps = 0;

@@ -3,10 +3,12 @@ package dev.quorate.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The executor continues after a rejected write, which must never make a later write unsafe. */
+@Tag("slow")
 class RejectedWriteSimulationTest {
 
   @ParameterizedTest

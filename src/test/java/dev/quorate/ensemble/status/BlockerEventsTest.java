@@ -3,14 +3,17 @@ package dev.quorate.ensemble.status;
 import static dev.quorate.testing.ObservedStates.healthy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BlockerEventsTest {
 
+  private static final List<StatusCase> CASES = StatusCases.all().toList();
+
   private static ReconcileSummary summaryOf(String caseName) {
-    return StatusCases.all()
+    return CASES.stream()
         .filter(c -> c.name().equals(caseName))
         .findFirst()
         .orElseThrow()

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the status reference has every condition, reason and member state. */
@@ -62,6 +63,7 @@ class TroubleshootingPageTest {
    * kubectl zk explain}.
    */
   @Test
+  @Tag("slow")
   void explainCommandKnowsEveryStatusValue() {
     var cliRunner = CliRunner.using(Path.of("none"));
     var values =

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -146,8 +147,14 @@ class VoteTransferTest {
     assertThat(transferState.mayLoseAWrite()).isTrue();
   }
 
+  @Test
+  @Tag("slow")
+  void migrationOfSevenServersFinishesFromEveryStateWithoutLoss() {
+    migrationAndRollbackFinishFromEveryStateWithoutLoss(7, 7);
+  }
+
   @ParameterizedTest
-  @CsvSource({"3, 3", "3, 5", "4, 5", "5, 3", "5, 5", "7, 7"})
+  @CsvSource({"3, 3", "3, 5", "4, 5", "5, 3", "5, 5"})
   void migrationAndRollbackFinishFromEveryStateWithoutLoss(int sourceSize, int members) {
     var first = TransferState.of(sourceSize, members);
 
