@@ -14,6 +14,7 @@ import java.util.Set;
  * @param marker the marker of the request that began the history; empty text for a bootstrap
  * @param begun the markers of all requests that have begun a history
  * @param requests what the operator has stored about the requests
+ * @param passedTrial the marker of the last restore whose trial has passed
  * @param isOutageWanted whether the user has asked for something that stops the members
  * @param violation why the newest history should not have begun; empty text if it was right
  */
@@ -21,10 +22,11 @@ record Lineage(
     String marker,
     Set<String> begun,
     RequestHistory requests,
+    String passedTrial,
     boolean isOutageWanted,
     String violation) {
   static final Lineage ORIGINAL =
-      new Lineage("", Set.of(), new RequestHistory("uid", List.of()), false, "");
+      new Lineage("", Set.of(), new RequestHistory("uid", List.of()), "", false, "");
 
   Lineage begin(String newMarker, String newViolation) {
     var all = new HashSet<>(begun);
@@ -33,6 +35,7 @@ record Lineage(
         newMarker,
         all,
         requests,
+        passedTrial,
         isOutageWanted,
         isRepeated ? "the request has run before" : newViolation);
   }
@@ -59,10 +62,14 @@ record Lineage(
   }
 
   Lineage withRequests(RequestHistory stored) {
-    return new Lineage(marker, begun, stored, isOutageWanted, violation);
+    return new Lineage(marker, begun, stored, passedTrial, isOutageWanted, violation);
   }
 
   Lineage withOutageWanted(boolean isWanted) {
-    return new Lineage(marker, begun, requests, isWanted, violation);
+    return new Lineage(marker, begun, requests, passedTrial, isWanted, violation);
+  }
+
+  Lineage withPassedTrial(String requestMarker) {
+    return new Lineage(marker, begun, requests, requestMarker, isOutageWanted, violation);
   }
 }

@@ -162,17 +162,10 @@ record SimStateCollector(
         List.of());
   }
 
-  /** The trial of every second request needs some seconds, in which the members keep running. */
   private boolean hasTrialPassed() {
     var marker = objects.spec().request().orElseThrow().marker();
-    var cutoff = servers.clock().instant().minusSeconds(5);
-    return !marker.equals(objects.lineage().marker())
-        && (marker.charAt(marker.length() - 1) % 2 == 0
-            || objects
-                .lineage()
-                .findRequest(marker)
-                .filter(r -> !r.since().isAfter(cutoff))
-                .isPresent());
+    return marker.equals(objects.lineage().passedTrial())
+        && !marker.equals(objects.lineage().marker());
   }
 
   private boolean hasCertificates() {

@@ -1,5 +1,6 @@
 package dev.quorate.simulation;
 
+import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.simulation.Invariant.Actor;
 import dev.quorate.simulation.Member.Mode;
 import dev.quorate.simulation.ReconcileFault.Kind;
@@ -73,6 +74,7 @@ final class Transitions {
                             simState, i, simState.membership(), simOperator.disabled()))));
     addElections(simState, transitions);
     transitions.addAll(SimObserver.spontaneous(simState));
+    addTrial(simState, transitions);
     simState
         .inMode(Mode.DEPOSED)
         .ordinals()
@@ -92,6 +94,24 @@ final class Transitions {
         .lateRequest()
         .ifPresent(reconfigRequest -> addLateRequest(simState, reconfigRequest, transitions));
     return transitions;
+  }
+
+  /** The trial of a restore starts when the operator has seen the request. */
+  private static void addTrial(SimState simState, List<Transition> transitions) {
+    var lineage = simState.lineage();
+    simState
+        .spec()
+        .request()
+        .filter(request -> request.backup().isPresent())
+        .map(NewHistoryRequest::marker)
+        .filter(marker ->
+            !marker.equals(lineage.passedTrial()) && lineage.findRequest(marker).isPresent())
+        .ifPresent(marker ->
+            transitions.add(
+                transition(
+                    "trial passes",
+                    Actor.PLATFORM,
+                    () -> simState.withLineage(lineage.withPassedTrial(marker)))));
   }
 
   static MemberBitSet startable(SimState simState) {
