@@ -162,6 +162,13 @@ final class FaultFreeRun {
       trace.add(stage.reason() + ": " + stage.message());
       return Optional.of(new Counterexample("is stuck", trace, simState));
     }
+    for (String marker : simState.lineage().knownMarkers()) {
+      var applied = SimAdministrator.applyAgain(simState, marker);
+      if (!simOperator.isIdle(applied)) {
+        trace.add("Git applies the old request " + marker);
+        return Optional.of(new Counterexample("acts on an old request", trace, applied));
+      }
+    }
     converging.addAll(visited);
     return Optional.empty();
   }

@@ -89,6 +89,16 @@ class NewHistorySimulationTest {
     assertThat(calm.run(after.afterTransition())).isEmpty();
   }
 
+  @Test
+  void requestStaysValidIfItReturnsBeforeTheOperatorSeesItsWithdrawal() {
+    var recorded = reconciled(Operation.RESTORE.requested());
+    var returned =
+        SimAdministrator.applyAgain(withdrawn(recorded).afterTransition(), "restore nightly 0");
+
+    assertThat(calm.run(returned)).isEmpty();
+    assertThat(calm.finalState(returned).lineage().begun()).containsExactly("restore nightly 0");
+  }
+
   /** The backup may be unreadable, so the user must be able to choose other data. */
   @Test
   void recoveryReplacesARestoreWhoseFirstMemberDoesNotStart() {

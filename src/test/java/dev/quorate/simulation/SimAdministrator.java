@@ -64,12 +64,15 @@ final class SimAdministrator {
     choices.add(act("the request is withdrawn", () -> state.withRequest(Optional.empty())));
     state.lineage().knownMarkers().stream()
         .forEach(marker ->
-            choices.add(
-                act(
-                    "Git applies the old request",
-                    () -> state.withRequest(Optional.of(parse(marker))))));
+            choices.add(act("Git applies the old request", () -> applyAgain(state, marker))));
 
     return choices;
+  }
+
+  /** A request that the operator has not seen withdrawn is still valid, and stops the members. */
+  static SimState applyAgain(SimState state, String marker) {
+    boolean isPending = state.lineage().findRequest(marker).orElseThrow().state().isPending();
+    return (isPending ? withOutage(state) : state).withRequest(Optional.of(parse(marker)));
   }
 
   private static SimState withOutage(SimState state) {
