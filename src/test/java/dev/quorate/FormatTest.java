@@ -42,13 +42,15 @@ class FormatTest {
             .filter(file ->
                 !passed.contains(fingerprint(file)) && !isFormatted(formatter, file, refresh))
             .toList();
-    Files.createDirectories(CACHE.getParent());
-    Files.write(
-        CACHE,
-        sources.stream()
-            .filter(file -> !unformatted.contains(file))
-            .map(FormatTest::fingerprint)
-            .toList());
+    if (!refresh) {
+      Files.createDirectories(CACHE.getParent());
+      Files.write(
+          CACHE,
+          sources.stream()
+              .filter(file -> !unformatted.contains(file))
+              .map(FormatTest::fingerprint)
+              .toList());
+    }
     assertThat(unformatted).as("files to format; run: %s", REFRESH).isEmpty();
   }
 
