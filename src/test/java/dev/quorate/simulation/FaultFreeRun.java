@@ -32,6 +32,7 @@ final class FaultFreeRun {
   private final Set<Invariant> invariants;
   private Optional<Random> order = Optional.empty();
   private MemberBitSet broken = MemberBitSet.NONE;
+  private boolean isPartitionLasting;
 
   /**
    * Creates a run.
@@ -68,6 +69,14 @@ final class FaultFreeRun {
     return this;
   }
 
+  /**
+   * Never ends the partition. The run then treats a member that cannot rejoin as a broken voter.
+   */
+  FaultFreeRun withLastingPartition() {
+    isPartitionLasting = true;
+    return this;
+  }
+
   /** Returns empty if the invariants hold and the ensemble converges to its spec. */
   Optional<Counterexample> run(SimState first) {
     List<String> trace = new ArrayList<>(List.of("calm"));
@@ -98,11 +107,16 @@ final class FaultFreeRun {
 
   /** Returns the state in which nothing changes any more. */
   SimState finalState(SimState first) {
-    SimState simState = first;
-    for (var step = next(simState); step.isPresent(); step = next(simState)) {
-      simState = step.get().simState();
+    return path(first).getLast();
+  }
+
+  /** Returns all states up to the final one. */
+  List<SimState> path(SimState first) {
+    List<SimState> states = new ArrayList<>(List.of(first));
+    for (var step = next(first); step.isPresent(); step = next(states.getLast())) {
+      states.add(step.get().simState());
     }
-    return simState;
+    return states;
   }
 
   private record Step(Transition transition, SimState simState) {}
@@ -112,6 +126,10 @@ final class FaultFreeRun {
     List<Transition> possible = new ArrayList<>(transitions.spontaneous(simState).reversed());
     possible.add(transitions.reconcile(simState, true));
     order.ifPresent(random -> Collections.shuffle(possible, random));
+    if (!simState.partition().isEmpty() && !isPartitionLasting) {
+      // A partition ends only after everything has happened that is possible during it.
+      possible.addAll(Transitions.partitions(simState));
+    }
     return firstThatChanges(simState, possible)
         .or(() -> simState.clock().isRunning() ? waitOrFollowAdvice(simState) : Optional.empty());
   }
@@ -144,6 +162,13 @@ final class FaultFreeRun {
       trace.add(stage.reason() + ": " + stage.message());
       return Optional.of(new Counterexample("is stuck", trace, simState));
     }
+    for (String marker : simState.lineage().knownMarkers()) {
+      var applied = SimAdministrator.applyAgain(simState, marker);
+      if (!simOperator.isIdle(applied)) {
+        trace.add("Git applies the old request " + marker);
+        return Optional.of(new Counterexample("acts on an old request", trace, applied));
+      }
+    }
     converging.addAll(visited);
     return Optional.empty();
   }
@@ -151,10 +176,11 @@ final class FaultFreeRun {
   private boolean servesAndExplains(SimState simState) {
     var result = simOperator.reconcile(simState);
     var explanation = result.plan().stage().message() + result.plan().blockers();
-    return !broken.isEmpty()
+    var missing = broken.or(simState.partition().minus(simState.synced()));
+    return !missing.isEmpty()
         && simState.leader().isPresent()
         && result.writes() == 0
-        && broken.ids().stream().map(SimOperator.NAMES::pod).allMatch(explanation::contains);
+        && missing.ids().stream().map(SimOperator.NAMES::pod).allMatch(explanation::contains);
   }
 
   private static boolean hasDesiredMembers(SimState simState) {

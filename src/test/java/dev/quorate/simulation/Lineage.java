@@ -5,6 +5,7 @@ import dev.quorate.ensemble.request.RequestHistory;
 import dev.quorate.model.NewHistoryRequest;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Set;
  * @param marker the marker of the request that began the history; empty text for a bootstrap
  * @param begun the markers of all requests that have begun a history
  * @param requests what the operator has stored about the requests
+ * @param passedTrial the marker of the last restore whose trial has passed
  * @param isOutageWanted whether the user has asked for something that stops the members
  * @param violation why the newest history should not have begun; empty text if it was right
  */
@@ -20,10 +22,11 @@ record Lineage(
     String marker,
     Set<String> begun,
     RequestHistory requests,
+    String passedTrial,
     boolean isOutageWanted,
     String violation) {
   static final Lineage ORIGINAL =
-      new Lineage("", Set.of(), new RequestHistory("uid", List.of()), false, "");
+      new Lineage("", Set.of(), new RequestHistory("uid", List.of()), "", false, "");
 
   Lineage begin(String newMarker, String newViolation) {
     var all = new HashSet<>(begun);
@@ -32,6 +35,7 @@ record Lineage(
         newMarker,
         all,
         requests,
+        passedTrial,
         isOutageWanted,
         isRepeated ? "the request has run before" : newViolation);
   }
@@ -41,22 +45,31 @@ record Lineage(
     return requests.requests().stream().map(Lineage::markerOf).toList();
   }
 
-  boolean isVoid(String requestMarker) {
+  Optional<Request> findRequest(String requestMarker) {
     return requests.requests().stream()
-        .anyMatch(request -> request.state().isVoid() && markerOf(request).equals(requestMarker));
+        .filter(request -> markerOf(request).equals(requestMarker))
+        .findFirst();
   }
 
-  private static String markerOf(Request request) {
+  boolean isVoid(String requestMarker) {
+    return findRequest(requestMarker).filter(request -> request.state().isVoid()).isPresent();
+  }
+
+  static String markerOf(Request request) {
     return request.kind() == Request.Kind.RESTORE
         ? NewHistoryRequest.restoreMarker(request.value())
         : request.value();
   }
 
   Lineage withRequests(RequestHistory stored) {
-    return new Lineage(marker, begun, stored, isOutageWanted, violation);
+    return new Lineage(marker, begun, stored, passedTrial, isOutageWanted, violation);
   }
 
   Lineage withOutageWanted(boolean isWanted) {
-    return new Lineage(marker, begun, requests, isWanted, violation);
+    return new Lineage(marker, begun, requests, passedTrial, isWanted, violation);
+  }
+
+  Lineage withPassedTrial(String requestMarker) {
+    return new Lineage(marker, begun, requests, requestMarker, isOutageWanted, violation);
   }
 }

@@ -29,9 +29,7 @@ final class SimAdministrator {
 
   /** Returns the edits and requests that are valid in this state. */
   static List<Transition> choices(SimState state) {
-    if (isReplacingData(state)) {
-      return List.of();
-    }
+
     int template = state.spec().template();
     var choices =
         new ArrayList<>(
@@ -66,18 +64,15 @@ final class SimAdministrator {
     choices.add(act("the request is withdrawn", () -> state.withRequest(Optional.empty())));
     state.lineage().knownMarkers().stream()
         .forEach(marker ->
-            choices.add(
-                act(
-                    "Git applies the old request",
-                    () -> state.withRequest(Optional.of(parse(marker))))));
+            choices.add(act("Git applies the old request", () -> applyAgain(state, marker))));
 
     return choices;
   }
 
-  /** From the operator's last write until the first member serves, a request must stay in place. */
-  private static boolean isReplacingData(SimState state) {
-    var history = state.membership().map(SimState.MembershipRecord::history).orElse("");
-    return !history.isEmpty() && !history.equals(state.lineage().marker());
+  /** A request that the operator has not seen withdrawn is still valid, and stops the members. */
+  static SimState applyAgain(SimState state, String marker) {
+    boolean isPending = state.lineage().findRequest(marker).orElseThrow().state().isPending();
+    return (isPending ? withOutage(state) : state).withRequest(Optional.of(parse(marker)));
   }
 
   private static SimState withOutage(SimState state) {
@@ -88,11 +83,11 @@ final class SimAdministrator {
     return state.change(members, m -> m.withPod(m.pod().map(pod -> pod.withMarks(marks))));
   }
 
-  private static SimState requestRecovery(SimState state, int ordinal) {
+  static SimState requestRecovery(SimState state, int ordinal) {
     return state.member(ordinal).disk().hasServed() ? request(state, "zk-" + ordinal) : state;
   }
 
-  private static SimState requestRestore(SimState state) {
+  static SimState requestRestore(SimState state) {
     return request(state, NewHistoryRequest.restoreMarker("nightly"));
   }
 
@@ -101,7 +96,7 @@ final class SimAdministrator {
     return withOutage(state).withRequest(Optional.of(parse(subject + " " + number)));
   }
 
-  private static NewHistoryRequest parse(String marker) {
+  static NewHistoryRequest parse(String marker) {
     return marker.startsWith("zk-")
         ? new NewHistoryRequest(
             MemberId.of(Role.VOTER, marker.charAt(3) - '0'), marker, Optional.empty())
@@ -136,6 +131,12 @@ final class SimAdministrator {
       return Optional.of(
           Transitions.dataLoss(
               state, state.membersWhere(m -> m.disk().hasDatabase()).without(chosen.get())));
+    }
+    if (message.contains("the earlier recovery has already started")) {
+      return Optional.of(
+          act(
+              "advice: request the earlier recovery",
+              () -> state.withRequest(Optional.of(parse(state.recordedHistory())))));
     }
     if (message.contains("--yes")) {
       return Optional.of(

@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +30,7 @@ import java.util.stream.Stream;
  * @param password the password in the superuser Secret: a new number after each change, and -1
  *     without a Secret
  * @param lateRequest a membership change that is still in flight without the operator's knowledge
+ * @param partition two members that cannot reach each other, but reach all others; or none
  */
 record SimState(
     Spec spec,
@@ -46,7 +46,8 @@ record SimState(
     Optional<ReconfigRequest> lateRequest,
     SimObserver observer,
     Lineage lineage,
-    SimClock clock) {
+    SimClock clock,
+    MemberBitSet partition) {
 
   /**
    * The membership ConfigMap, with voters and non-voters.
@@ -144,7 +145,8 @@ record SimState(
         Optional.empty(),
         SimObserver.NONE,
         Lineage.ORIGINAL,
-        SimClock.STILL);
+        SimClock.STILL,
+        MemberBitSet.NONE);
   }
 
   /**
@@ -176,7 +178,17 @@ record SimState(
         Optional.empty(),
         SimObserver.NONE,
         Lineage.ORIGINAL,
-        SimClock.STILL);
+        SimClock.STILL,
+        MemberBitSet.NONE);
+  }
+
+  static SimState servingWithClock(int voters, int maxMembers, boolean isEphemeral, int skew) {
+    var serving = serving(voters, maxMembers).withClock(SimClock.running(skew)).afterTransition();
+    return serving
+        .with(Option.EPHEMERAL, isEphemeral)
+        .change(
+            isEphemeral ? serving.ready() : MemberBitSet.NONE,
+            m -> m.with(Optional.<Member.Pvc>empty()));
   }
 
   Member member(int ordinal) {
@@ -184,11 +196,7 @@ record SimState(
   }
 
   MemberBitSet membersWhere(Predicate<Member> selection) {
-    return new MemberBitSet(
-        IntStream.range(0, members.size())
-            .filter(i -> selection.test(members.get(i)))
-            .map(i -> 1 << i)
-            .sum());
+    return MemberBitSet.first(members.size()).where(i -> selection.test(members.get(i)));
   }
 
   MemberBitSet inMode(Mode mode) {
@@ -197,7 +205,10 @@ record SimState(
 
   /** Returns the leader, or the first of two leaders, which would violate an invariant. */
   OptionalInt leader() {
-    return inMode(Mode.LEADING).ordinals().findFirst();
+    int leaders = inMode(Mode.LEADING).bits();
+    return leaders == 0
+        ? OptionalInt.empty()
+        : OptionalInt.of(Integer.numberOfTrailingZeros(leaders));
   }
 
   /** Returns the leader and all members that acknowledge its proposals. */
@@ -223,6 +234,9 @@ record SimState(
   }
 
   SimState change(MemberBitSet selection, UnaryOperator<Member> change) {
+    if (selection.isEmpty()) {
+      return this;
+    }
     var changed = new ArrayList<>(members);
     selection.ordinals().forEach(i -> changed.set(i, change.apply(changed.get(i))));
     return withMembers(changed);
@@ -230,6 +244,11 @@ record SimState(
 
   private SimState withMembers(List<Member> changed) {
     return copy(next -> next.members = List.copyOf(changed));
+  }
+
+  /** Returns the marker in the membership ConfigMap; empty text if there is none. */
+  String recordedHistory() {
+    return membership.map(MembershipRecord::history).orElse("");
   }
 
   Optional<Integer> replicas() {
@@ -349,6 +368,15 @@ record SimState(
     return copy(next -> next.clock = newClock);
   }
 
+  SimState withPartition(MemberBitSet pair) {
+    return copy(next -> next.partition = pair);
+  }
+
+  /** Returns the member that a partition separates from this one, if there is one. */
+  MemberBitSet unreachableFrom(int ordinal) {
+    return partition.contains(ordinal) ? partition.without(ordinal) : MemberBitSet.NONE;
+  }
+
   /** Records the times of the pods, and the end of an outage that the user had asked for. */
   SimState afterTransition() {
     if (!clock.isRunning()) {
@@ -383,7 +411,8 @@ record SimState(
         next.lateRequest,
         next.observer,
         next.lineage,
-        next.clock);
+        next.clock,
+        next.partition);
   }
 
   /** A state while it is being changed. */
@@ -402,6 +431,7 @@ record SimState(
     private SimObserver observer;
     private Lineage lineage;
     private SimClock clock;
+    private MemberBitSet partition;
 
     Draft(SimState state) {
       spec = state.spec;
@@ -418,6 +448,7 @@ record SimState(
       observer = state.observer;
       lineage = state.lineage;
       clock = state.clock;
+      partition = state.partition;
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.simulation;
 
+import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.simulation.Invariant.Actor;
 import dev.quorate.simulation.Member.Mode;
 import dev.quorate.simulation.ReconcileFault.Kind;
@@ -73,6 +74,7 @@ final class Transitions {
                             simState, i, simState.membership(), simOperator.disabled()))));
     addElections(simState, transitions);
     transitions.addAll(SimObserver.spontaneous(simState));
+    addTrial(simState, transitions);
     simState
         .inMode(Mode.DEPOSED)
         .ordinals()
@@ -92,6 +94,24 @@ final class Transitions {
         .lateRequest()
         .ifPresent(reconfigRequest -> addLateRequest(simState, reconfigRequest, transitions));
     return transitions;
+  }
+
+  /** The trial of a restore starts when the operator has seen the request. */
+  private static void addTrial(SimState simState, List<Transition> transitions) {
+    var lineage = simState.lineage();
+    simState
+        .spec()
+        .request()
+        .filter(request -> request.backup().isPresent())
+        .map(NewHistoryRequest::marker)
+        .filter(marker ->
+            !marker.equals(lineage.passedTrial()) && lineage.findRequest(marker).isPresent())
+        .ifPresent(marker ->
+            transitions.add(
+                transition(
+                    "trial passes",
+                    Actor.PLATFORM,
+                    () -> simState.withLineage(lineage.withPassedTrial(marker)))));
   }
 
   static MemberBitSet startable(SimState simState) {
@@ -121,13 +141,19 @@ final class Transitions {
     if (simState.leader().isEmpty()) {
       return MemberBitSet.NONE;
     }
-    var leader = simState.member(simState.leader().getAsInt()).disk();
+    int leading = simState.leader().getAsInt();
+    var leader = simState.member(leading).disk();
     MemberBitSet behind =
         simState.membersWhere(m ->
             m.mode() == Mode.JOINING
                 || m.mode() == Mode.LOOKING
                 || (m.mode() == Mode.FOLLOWING && !m.disk().equals(m.disk().syncedWith(leader))));
-    return behind.and(ZabModel.reachableGroup(simState, simState.leader().getAsInt()));
+    return behind
+        .and(ZabModel.reachableGroup(simState, leading))
+        .where(i ->
+            simState.synced().contains(i)
+                || ZabModel.seesLeaderAndQuorum(
+                    simState, i, leading, simState.synced(), leader.config().voters()));
   }
 
   private static void addLateRequest(
@@ -292,6 +318,24 @@ final class Transitions {
     return faults;
   }
 
+  /** Returns the partitions between two followers or, while there is one, its end. */
+  static List<Transition> partitions(SimState simState) {
+    if (!simState.partition().isEmpty()) {
+      return List.of(
+          transition(
+              "partition ends", Actor.PLATFORM, () -> simState.withPartition(MemberBitSet.NONE)));
+    }
+    var followers = simState.inMode(Mode.FOLLOWING);
+    return followers
+        .ordinals()
+        .boxed()
+        .flatMap(i ->
+            followers.and(MemberBitSet.first(i)).ordinals().mapToObj(MemberBitSet.only(i)::with))
+        .map(pair ->
+            transition("partition " + pair, Actor.ADVERSARY, () -> simState.withPartition(pair)))
+        .toList();
+  }
+
   /** Returns the losses of the data of most voters, and of all members. */
   static List<Transition> disasters(SimState simState) {
     var voters = simState.committed().voters();
@@ -435,12 +479,8 @@ final class Transitions {
 
   /** The empty database of a member that has never synced is not trusted after a restart. */
   private static MemberBitSet votersWithData(SimState simState) {
-    return new MemberBitSet(
-        simState
-            .membersWhere(m -> m.disk().hasDatabase() && m.disk().epoch() > 0)
-            .ordinals()
-            .filter(i -> simState.member(i).disk().config().voters().contains(i))
-            .map(i -> 1 << i)
-            .sum());
+    return simState
+        .membersWhere(m -> m.disk().hasServed())
+        .where(i -> simState.member(i).disk().config().voters().contains(i));
   }
 }
