@@ -563,7 +563,7 @@
           </dependency>
         </dependencies>
         <configuration>
-          <configLocation>${project.basedir}/dev/checkstyle.xml</configLocation>
+          <configLocation>${project.basedir}/dev/lib/checkstyle.xml</configLocation>
           <sourceDirectories>
             <directory>src/main/java</directory>
             <directory>src/member/java</directory>
@@ -806,7 +806,7 @@
             <phase>${layer.setup.phase}</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>${project.basedir}/dev/${layer.setup}</executable>
+              <executable>${project.basedir}/dev/install/${layer.setup}</executable>
             </configuration>
           </execution>
         </executions>

@@ -60,8 +60,8 @@ jobs:
           cache: maven
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version-file: dev/control-plane.d/etcd/go.mod
-          cache-dependency-path: dev/control-plane.d/etcd/go.sum
+          go-version-file: dev/install/control-plane.d/etcd/go.mod
+          cache-dependency-path: dev/install/control-plane.d/etcd/go.sum
       - run: PATH=$PATH:$CONDA/bin ./mvnw -Papiserver verify
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: failure()
@@ -85,8 +85,8 @@ jobs:
           cache: maven
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version-file: dev/prometheus.d/go.mod
-          cache-dependency-path: dev/prometheus.d/go.sum
+          go-version-file: dev/install/prometheus.d/go.mod
+          cache-dependency-path: dev/install/prometheus.d/go.sum
       - run: ./mvnw -Pprometheus verify
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: failure()
@@ -134,7 +134,7 @@ jobs:
           timeout 60 docker run --rm --read-only --tmpfs /tmp --network none quorate:ci 2>&1 | tee "$RUNNER_TEMP/operator.log" || true
           grep -qi kubeconfig "$RUNNER_TEMP/operator.log"
       - run: ./mvnw org.cyclonedx:cyclonedx-maven-plugin:2.9.1:makeBom -DoutputFormat=json -DoutputName=bom
-      - run: PATH=$PATH:$CONDA/bin dev/scan docker:quorate:ci sbom:target/bom.json
+      - run: PATH=$PATH:$CONDA/bin dev/release.d/scan docker:quorate:ci sbom:target/bom.json
   e2e:
     name: End to end on kind
     runs-on: ubuntu-24.04

@@ -93,7 +93,7 @@ jobs:
       - name: Scan both images and the SBOM
         run: |
           images=(target/release/quorate-image-*.tar)
-          PATH=$PATH:$CONDA/bin dev/scan "${images[@]/#/docker-archive:}" "sbom:target/release/quorate-${GITHUB_REF_NAME#v}.cdx.json"
+          PATH=$PATH:$CONDA/bin dev/release.d/scan "${images[@]/#/docker-archive:}" "sbom:target/release/quorate-${GITHUB_REF_NAME#v}.cdx.json"
       - name: Form an ensemble with the amd64 image
         run: |
           sudo env CI=true "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./mvnw -Pimage-test verify -Dtest=none -Dit.test='OperatorImageIT#operatorImageBringsUpAnEnsemble' \

@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2034
 set -euo pipefail
 
-KUBERNETES=1.34.3 # one of the versions that dev/control-plane takes from conda-forge
+KUBERNETES=1.34.3 # one of the versions that dev/install/control-plane takes from conda-forge
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 DEV=${HERE%/*}
 CACHE=${QUORATE_CLUSTER_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/quorate-cluster} # binaries and images; never deleted

@@ -35,7 +35,7 @@ final class CertManagerFixture {
   private final String vault;
 
   /**
-   * @param programs the folder that {@code dev/tls-test-programs} provides
+   * @param programs the folder that {@code dev/install/tls-test-programs} provides
    */
   CertManagerFixture(ControlPlaneCluster cluster, Path programs) throws Exception {
     this.cluster = cluster;

@@ -32,7 +32,7 @@ public final class ControlPlane implements AutoCloseable {
   private static final int CONTROLLERS_PORT = 10257;
   private static final Path FOLDERS = Path.of("target", "apiserver");
 
-  /** The Kubernetes minor version that {@code dev/control-plane} builds. */
+  /** The Kubernetes minor version that {@code dev/install/control-plane} builds. */
   static final String KUBERNETES_VERSION =
       Objects.requireNonNullElse(System.getenv("QUORATE_KUBERNETES"), "1.34");
 

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /**
- * The location of the control plane programs. {@code dev/control-plane} builds them and prints
+ * The location of the control plane programs. {@code dev/install/control-plane} builds them and prints
  * their folder.
  */
 public record ControlPlaneBinaries(Path folder) {
-  private static final Path SCRIPT = Path.of("dev", "control-plane");
+  private static final Path SCRIPT = Path.of("dev", "install", "control-plane");
 
   /** Builds any missing programs. The first run on a machine takes minutes. */
   public static ControlPlaneBinaries ensureBuilt() {
@@ -53,7 +53,7 @@ public record ControlPlaneBinaries(Path folder) {
 
   /**
    * Returns Helm 3, unless QUORATE_HELM names a different program, such as the one that {@code
-   * dev/helm-4} prints.
+   * dev/install/helm-4} prints.
    */
   public Path helm() {
     return folder.resolve(Objects.requireNonNullElse(System.getenv("QUORATE_HELM"), "helm"));

@@ -35,7 +35,7 @@ final class TlsClientRunner {
   private final String classes;
 
   /**
-   * @param programs the folder that {@code dev/tls-test-programs} provides
+   * @param programs the folder that {@code dev/install/tls-test-programs} provides
    * @param work an empty folder
    */
   TlsClientRunner(Path programs, Path work) throws IOException, InterruptedException {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the life cycle of a TLS ensemble on a node of {@code dev/ipv6-cluster}, where only
+ * Tests the life cycle of a TLS ensemble on a node of {@code dev/node/ipv6-cluster}, where only
  * restricted pods may run and sidecars are injected before and after each pod's containers. The
  * test installs all three charts and accesses data only through the CLI.
  */
@@ -62,7 +62,7 @@ class Ipv6MeshE2E {
   @BeforeAll
   void install() throws IOException {
     cluster = RealCluster.connect();
-    assertThat(cluster.nodeAddress()).as("a node of dev/ipv6-cluster").contains(":");
+    assertThat(cluster.nodeAddress()).as("a node of dev/node/ipv6-cluster").contains(":");
     namespaces =
         List.of(
             TestNamespace.recreate(cluster, OPERATOR_NAMESPACE),

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** Locates the prometheus and promtool binaries, which {@code dev/prometheus} builds. */
+/** Locates the prometheus and promtool binaries, which {@code dev/install/prometheus} builds. */
 record PrometheusBinaries(Path folder) {
 
   static PrometheusBinaries provide() {

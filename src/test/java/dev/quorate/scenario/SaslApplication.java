@@ -113,7 +113,7 @@ final class SaslApplication {
   }
 
   /**
-   * Returns the command for a JVM with the jars of a program of {@code dev/sasl-test-programs}.
+   * Returns the command for a JVM with the jars of a program of {@code dev/install/sasl-test-programs}.
    * Such software takes the SASL settings of {@code client.properties} as system properties.
    */
   ProcessBuilder javaWith(String jars, String... arguments) throws IOException {

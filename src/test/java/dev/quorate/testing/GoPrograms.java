@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Provides programs that a script in {@code dev} builds from Go modules or installs. The script
+ * Provides programs that a script in {@code dev/install} builds from Go modules or installs. The script
  * prints the folder that contains them.
  */
 public final class GoPrograms {
@@ -22,7 +22,7 @@ public final class GoPrograms {
    * @return the folder that contains the programs
    */
   public static Path ensureBuilt(String script, String... arguments) {
-    var command = new ArrayList<>(List.of(Path.of("dev", script).toAbsolutePath().toString()));
+    var command = new ArrayList<>(List.of(Path.of("dev", "install", script).toAbsolutePath().toString()));
     command.addAll(List.of(arguments));
     try {
       var stderrFile = Files.createTempFile(script, ".log");
@@ -34,7 +34,7 @@ public final class GoPrograms {
       var stderr = Files.readString(stderrFile);
       Files.delete(stderrFile);
       if (exitCode != 0) {
-        throw new IllegalStateException("dev/%s failed: %s".formatted(script, stderr));
+        throw new IllegalStateException("dev/install/%s failed: %s".formatted(script, stderr));
       }
       return Path.of(folder);
     } catch (IOException e) {
