@@ -148,7 +148,11 @@ public final class BackupMain {
     try {
       Directories.deleteRecursively(workDir);
       var loadedBackup =
-          new BackupReader(environment.restoreRequest(), environment.key(), InstantSource.system())
+          new BackupReader(
+                  environment.restoreRequest(),
+                  environment.key(),
+                  InstantSource.system(),
+                  Thread::sleep)
               .read(Files.createDirectory(workDir));
       LOG.info("the backup can be restored: {}", loadedBackup);
       writeTerminationMessage(
@@ -169,7 +173,11 @@ public final class BackupMain {
       var task = environment.subtreeTask();
       var job =
           new SubtreeJob(
-              task, environment.key(), Files.createTempDirectory(TEMP_DIR, "subtree"), System.out);
+              task,
+              environment.key(),
+              Files.createTempDirectory(TEMP_DIR, "subtree"),
+              System.out,
+              Thread::sleep);
       var expired = task.findExpiry(InstantSource.system().instant());
       var result = expired.isPresent() ? expired.get() : job.run();
       LOG.info("{}", result.message());
@@ -186,7 +194,10 @@ public final class BackupMain {
     try {
       result =
           new RestoreCheckJob(
-                  environment.restoreRequest(), environment.key(), InstantSource.system())
+                  environment.restoreRequest(),
+                  environment.key(),
+                  InstantSource.system(),
+                  Thread::sleep)
               .run(Files.createTempDirectory(TEMP_DIR, "check"));
     } catch (IOException e) {
       result = new RestoreCheckResult(null, e.getMessage());
@@ -207,7 +218,12 @@ public final class BackupMain {
 
   private static boolean restore(JobEnvironment environment) {
     try {
-      new RestoreJob(environment.restoreTask(), environment.key(), TEMP_DIR, InstantSource.system())
+      new RestoreJob(
+              environment.restoreTask(),
+              environment.key(),
+              TEMP_DIR,
+              InstantSource.system(),
+              Thread::sleep)
           .run()
           .ifPresent(BackupMain::writeTerminationMessage);
       return true;

@@ -5,8 +5,8 @@ import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.application.tree.SubtreeProvisioner;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
-import dev.quorate.runtime.resource.ConditionValue;
 import dev.quorate.runtime.write.ObjectWriter;
 import dev.quorate.zookeeper.RequestFailedException;
 import dev.quorate.zookeeper.TreeQuota;
@@ -53,9 +53,7 @@ record ZnodeFinalizer(Function<CachedEnsemble, TreeSession> sessionFactory, User
    */
   static ConditionValue withStuckDeletionHint(ZookeeperZnode znode, ConditionValue ready) {
     return needsCleanup(znode) && ready.reason() != Reason.DELETION_WAITS
-        ? new ConditionValue(
-            ready.isTrue(),
-            ready.reason(),
+        ? ready.withMessage(
             ("%s. Deleting this resource requires an operator with RBAC permissions in this"
                     + " namespace; if there is no such operator, %s")
                 .formatted(ready.message(), manualRemovalHint(znode)))

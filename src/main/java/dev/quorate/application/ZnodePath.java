@@ -1,7 +1,7 @@
 package dev.quorate.application;
 
 import dev.quorate.api.ZookeeperZnode;
-import dev.quorate.runtime.resource.ConditionValue;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.zookeeper.ZnodeBrowser;
 import java.util.Optional;
 

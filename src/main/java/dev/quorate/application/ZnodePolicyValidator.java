@@ -2,7 +2,7 @@ package dev.quorate.application;
 
 import dev.quorate.api.ZnodeProtection;
 import dev.quorate.api.ZookeeperZnode;
-import dev.quorate.runtime.resource.ConditionValue;
+import dev.quorate.model.ConditionValue;
 import java.util.Optional;
 
 /**

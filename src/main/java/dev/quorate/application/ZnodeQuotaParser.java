@@ -5,7 +5,7 @@ import dev.quorate.api.QuotaSpec;
 import dev.quorate.application.tree.DesiredQuota;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.validation.context.QuantityParser;
-import dev.quorate.runtime.resource.ConditionValue;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.zookeeper.TreeQuota;
 import java.math.BigDecimal;
 import java.util.Optional;

@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.TunnelRoutes;
+import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.text.TerminalSanitizer;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +38,13 @@ public final class Main {
     boolean terminal = isTerminal() && System.getenv("NO_COLOR") == null;
     var context =
         new CommandContext(
-            out, err, Clock.systemUTC(), System.getenv(), terminal, new TunnelRoutes());
+            out,
+            err,
+            Clock.systemUTC(),
+            System.getenv(),
+            terminal,
+            new TunnelRoutes(),
+            Thread::sleep);
     // ZooKeeper's shell prints directly to System.out. Escape control characters for a terminal,
     // but leave piped data unchanged.
     if (!"false".equals(System.getProperty(SCREEN_PROPERTY))) {

@@ -40,7 +40,7 @@ public record AuthSettings(
 
     /** Returns the settings that decide who a client is. All members must have the same. */
     public String mechanism() {
-      return kerberos.map(settings -> KERBEROS + "/" + settings.names().text()).orElse(DIGEST_MD5);
+      return kerberos.map(settings -> KERBEROS + "/" + settings.namesKeyword()).orElse(DIGEST_MD5);
     }
   }
 

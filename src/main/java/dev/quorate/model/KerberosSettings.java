@@ -1,5 +1,6 @@
 package dev.quorate.model;
 
+import dev.quorate.api.KerberosNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -11,22 +12,14 @@ import java.util.stream.Collectors;
  * @param rules the auth_to_local rules that precede the default rule
  */
 public record KerberosSettings(
-    KerberosPrincipal principal, String secret, Names names, List<AuthToLocalRule> rules) {
-  /** How much of a client's principal identifies the client in ACLs. */
-  public enum Names {
-    SHORT("Short"),
-    WITHOUT_REALM("WithoutRealm"),
-    FULL("Full");
-
-    private final String text;
-
-    Names(String text) {
-      this.text = text;
-    }
-
-    String text() {
-      return text;
-    }
+    KerberosPrincipal principal, String secret, KerberosNames names, List<AuthToLocalRule> rules) {
+  /** Returns {@link #names} as the spec writes it. Pods record this text in an annotation. */
+  String namesKeyword() {
+    return switch (names) {
+      case SHORT -> "Short";
+      case WITHOUT_REALM -> "WithoutRealm";
+      case FULL -> "Full";
+    };
   }
 
   public KerberosSettings {

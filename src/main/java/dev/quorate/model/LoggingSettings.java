@@ -1,5 +1,7 @@
 package dev.quorate.model;
 
+import dev.quorate.api.LogFormat;
+import dev.quorate.api.LogLevel;
 import java.util.SortedMap;
 
 /**
@@ -7,21 +9,5 @@ import java.util.SortedMap;
  *
  * @param loggers the levels of individual loggers, by logger name
  */
-public record LoggingSettings(Level level, Format format, SortedMap<String, Level> loggers) {
-
-  /** The lowest severity that is logged. */
-  public enum Level {
-    TRACE,
-    DEBUG,
-    INFO,
-    WARN,
-    ERROR,
-    OFF
-  }
-
-  /** The output format: human-readable text, or one JSON object per line. */
-  public enum Format {
-    TEXT,
-    JSON
-  }
-}
+public record LoggingSettings(
+    LogLevel level, LogFormat format, SortedMap<String, LogLevel> loggers) {}

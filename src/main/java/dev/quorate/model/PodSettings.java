@@ -1,34 +1,29 @@
 package dev.quorate.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fabric8.kubernetes.api.model.Affinity;
-import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import dev.quorate.api.PodSettingsSpec;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.fabric8.kubernetes.api.model.Toleration;
-import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The validated user settings for the members' pods.
+ * The validated settings for the members' pods. The components besides the spec replace its fields
+ * of the same name, because they also depend on other fields or on the Kubernetes cluster.
  *
- * @param terminationGracePeriodSeconds how long a server may take to stop
- * @param template a raw overlay for the pod template, applied like a {@code kubectl patch}
- *     strategic merge; validation ensures that it changes nothing that the operator manages
+ * @param spec the pod section with its defaults; an optional field without a default is null
  */
 public record PodSettings(
+    PodSettingsSpec spec,
     ResourceRequirements resources,
-    SortedMap<String, String> nodeSelector,
-    Optional<Affinity> affinity,
-    List<Toleration> tolerations,
-    List<TopologySpreadConstraint> topologySpreadConstraints,
-    Optional<String> priorityClassName,
-    Optional<String> serviceAccountName,
-    List<LocalObjectReference> imagePullSecrets,
     Optional<PodSecurityContext> securityContext,
-    int terminationGracePeriodSeconds,
-    SortedMap<String, String> labels,
-    SortedMap<String, String> annotations,
-    Optional<JsonNode> template) {}
+    SortedMap<String, String> annotations) {
+
+  /**
+   * Returns the raw overlay for the pod template, which is applied like a {@code kubectl patch}
+   * strategic merge. Validation ensures that it changes nothing that the operator manages.
+   */
+  public Optional<JsonNode> template() {
+    return Optional.ofNullable(spec.template()).filter(tree -> !tree.isNull() && !tree.isEmpty());
+  }
+}

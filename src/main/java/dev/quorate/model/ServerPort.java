@@ -1,11 +1,6 @@
 package dev.quorate.model;
 
-import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.ServicePort;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A named port of a ZooKeeper member, with constants for all ports. The numbers are fixed, because
@@ -42,22 +37,4 @@ public record ServerPort(String name, int number) {
    * scheme to use for each pod, also during a rolling restart.
    */
   public static final ServerPort TLS_METRICS = new ServerPort("metrics-tls", METRICS);
-
-  /**
-   * Returns the port of an existing Service that leads to the plaintext client port, whatever its
-   * own number is.
-   */
-  public static Optional<ServicePort> findClientPort(Service service) {
-    var clientPort = Pattern.compile("2181|(tcp-|zk-)?client").asMatchPredicate();
-    var ports = service.getSpec().getPorts();
-    return Stream.of(
-            ports.stream().filter(port -> port.getPort() == ServerLine.CLIENT_PORT),
-            ports.stream()
-                .filter(port ->
-                    port.getTargetPort() != null
-                        && clientPort.test(String.valueOf(port.getTargetPort().getValue()))),
-            ports.stream().filter(port -> clientPort.test(String.valueOf(port.getName()))))
-        .flatMap(candidates -> candidates)
-        .findFirst();
-  }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.model;
 
+import dev.quorate.api.RetentionPolicy;
 import java.util.Optional;
 
 /** The validated storage settings of the members: persistent volumes or ephemeral storage. */
@@ -46,21 +47,5 @@ public sealed interface StorageSettings {
   }
 
   /** Specifies what happens to PVCs when the cluster is deleted and when a member is removed. */
-  record Retention(ReclaimPolicy whenDeleted, ReclaimPolicy whenScaled) {}
-
-  /** Has the same meaning as in the PVC retention policy of a StatefulSet. */
-  enum ReclaimPolicy {
-    RETAIN("Retain"),
-    DELETE("Delete");
-
-    private final String keyword;
-
-    ReclaimPolicy(String keyword) {
-      this.keyword = keyword;
-    }
-
-    public String keyword() {
-      return keyword;
-    }
-  }
+  record Retention(RetentionPolicy whenDeleted, RetentionPolicy whenScaled) {}
 }

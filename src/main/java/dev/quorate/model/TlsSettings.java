@@ -1,5 +1,6 @@
 package dev.quorate.model;
 
+import dev.quorate.api.TlsMetrics;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Optional;
@@ -25,14 +26,7 @@ public record TlsSettings(
     Optional<CertificateSource> certificate,
     boolean forceRejectPlaintext,
     Optional<Instant> renewCasAt,
-    MetricsMode metrics) {
-
-  /** The protocols that the metrics port accepts. */
-  public enum MetricsMode {
-    PLAINTEXT,
-    BOTH,
-    ENCRYPTED
-  }
+    TlsMetrics metrics) {
 
   public TlsSettings {
     externalNames = Collections.unmodifiableSortedSet(new TreeSet<>(externalNames));
@@ -56,7 +50,7 @@ public record TlsSettings(
         certificate,
         forceRejectPlaintext,
         renewCasAt,
-        MetricsMode.PLAINTEXT);
+        TlsMetrics.PLAINTEXT);
   }
 
   /** Creates settings with operator-issued certificates and no forced steps. */

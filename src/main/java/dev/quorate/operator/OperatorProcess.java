@@ -23,7 +23,6 @@ import dev.quorate.runtime.metrics.JvmMeters;
 import dev.quorate.runtime.metrics.Metric;
 import dev.quorate.runtime.metrics.OperatorMeters;
 import dev.quorate.runtime.metrics.SelfCheck;
-import dev.quorate.runtime.notify.Notification;
 import dev.quorate.runtime.notify.WebhookNotifier;
 import dev.quorate.runtime.notify.WebhookSettings;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -69,24 +68,6 @@ public final class OperatorProcess implements AutoCloseable {
   public interface ControllersFactory {
     Controllers create(SharedDependencies dependencies);
   }
-
-  /**
-   * What the process provides to the controllers.
-   *
-   * @param eventSink receives events in addition to Kubernetes
-   * @param leadership whether this replica may change anything
-   * @param onStaleCache called when the informer caches appear to be stale
-   * @param onInformerStopped called when an informer has stopped permanently
-   */
-  public record SharedDependencies(
-      OperatorConfig config,
-      KubernetesClient client,
-      ClusterMeters meters,
-      OperatorMeters operatorMeters,
-      Consumer<Notification> eventSink,
-      Leadership leadership,
-      Runnable onStaleCache,
-      Consumer<String> onInformerStopped) {}
 
   /**
    * The cluster reconciler and the other controllers, with their lifecycle callbacks.

@@ -1,7 +1,7 @@
 package dev.quorate.pravega;
 
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
-import dev.quorate.runtime.resource.ConditionValue;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -9,11 +9,12 @@ import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.model.ClusterEvent;
+import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
 import dev.quorate.model.PravegaOperator;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
-import dev.quorate.runtime.resource.ConditionValue;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
 import dev.quorate.runtime.write.ApiRejection;
 import dev.quorate.runtime.write.EventPublisher;
@@ -228,10 +229,7 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
 
   private void update(PravegaCluster resource, ZookeeperCluster owned, PravegaStatus status) {
     var objects = new PravegaObjects(client, resource);
-    boolean isReady =
-        PravegaStatus.findCurrentReady(owned)
-            .filter(ready -> "True".equals(ready.status()))
-            .isPresent();
+    boolean isReady = PravegaStatus.findCurrentReady(owned).filter(Conditions::isTrue).isPresent();
     if (!isReady) {
       objects.release();
     }

@@ -2,6 +2,7 @@ package dev.quorate.pravega;
 
 import dev.quorate.carryover.PravegaCarryOver;
 import dev.quorate.carryover.TakeoverBlockers;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.DataSize;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.HostName;
@@ -9,7 +10,6 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.PravegaOperator;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ServerLine;
-import dev.quorate.runtime.resource.ConditionValue;
 import dev.quorate.zookeeper.RequestFailedException;
 import dev.quorate.zookeeper.TreeSession;
 import dev.quorate.zookeeper.TreeSurvey;

@@ -2,6 +2,7 @@ package dev.quorate.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.KerberosNames;
 import dev.quorate.model.KerberosPrincipal;
 import dev.quorate.model.KerberosSettings;
 import dev.quorate.model.Labels;
@@ -346,8 +347,7 @@ class SaslUsersTest {
   void revokedKerberosPrincipalIsUnusableUntilItIsRotated() {
     var service = KerberosPrincipal.parse("zookeeper/zk@EXAMPLE.COM").orElseThrow();
     fixture.kerberos =
-        Optional.of(
-            new KerberosSettings(service, "keytab", KerberosSettings.Names.SHORT, List.of()));
+        Optional.of(new KerberosSettings(service, "keytab", KerberosNames.SHORT, List.of()));
     fixture.cacheEnsemblesWithSasl();
     fixture.user("zoo", "hbase", "Sasl, login: hbase");
     awaitReadyText("zoo", "hbase", "True UserReady");

@@ -177,8 +177,8 @@ final class ArchitectureRules {
         .resideOutsideOfPackages(
             packages("ensemble.execute", "runtime.write", "runtime.lease", "cli.adopt.steps"))
         .and(not(name(BASE + ".cli.cluster.AnnotationWriter")))
-        .and(not(name(BASE + ".cli.FileRestore")))
-        .and(not(name(BASE + ".cli.SubtreeRequest")))
+        .and(not(name(BASE + ".cli.command.backup.FileRestore")))
+        .and(not(name(BASE + ".cli.command.backup.SubtreeRequest")))
         .and(not(name(BASE + ".cli.migrate.StorageVersionMigrator")))
         .and(not(name(BASE + ".cli.adopt.SourceNameRedirector")))
         .should()

@@ -9,8 +9,8 @@ import dev.quorate.ensemble.validation.EnsembleValidator;
 import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.model.Ensemble;
-import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -90,7 +90,7 @@ class ChartNetworkPolicyTest {
   private static Ensemble ensemble(HasMetadata rendered) {
     var cluster = Serialization.unmarshal(Serialization.asYaml(rendered), ZookeeperCluster.class);
     var validationResult =
-        new EnsembleValidator(BundledTables.read())
+        new EnsembleValidator(ValidationTables.fromClasspath())
             .validate(cluster, new ValidationContext(OperatorDefaults.builtIn(), Optional.empty()));
     return ((ValidationResult.Valid) validationResult).ensemble();
   }

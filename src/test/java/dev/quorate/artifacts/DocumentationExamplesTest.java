@@ -14,9 +14,9 @@ import dev.quorate.ensemble.validation.EnsembleValidator;
 import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.local.api.ApiServer;
 import dev.quorate.model.JobImage;
-import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.CodeBlock;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -210,7 +210,9 @@ class DocumentationExamplesTest {
             .create();
     if (accepted.getKind().equals("ZookeeperCluster")) {
       var cluster = Serialization.unmarshal(Serialization.asJson(accepted), ZookeeperCluster.class);
-      assertThat(new EnsembleValidator(BundledTables.read()).validate(cluster, OPERATOR_IN_A_POD))
+      assertThat(
+              new EnsembleValidator(ValidationTables.fromClasspath())
+                  .validate(cluster, OPERATOR_IN_A_POD))
           .isInstanceOf(ValidationResult.Valid.class);
     }
   }

@@ -10,9 +10,9 @@ import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.SpecWarning;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.local.api.ApiServer;
 import dev.quorate.model.Reason;
-import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -111,7 +111,7 @@ class ExamplesTest {
 
   private static ValidationResult.Valid assertValid(ZookeeperCluster cluster) {
     var validationResult =
-        new EnsembleValidator(BundledTables.read())
+        new EnsembleValidator(ValidationTables.fromClasspath())
             .validate(cluster, new ValidationContext(OperatorDefaults.builtIn(), Optional.empty()));
     assertThat(validationResult).isInstanceOf(ValidationResult.Valid.class);
     return (ValidationResult.Valid) validationResult;

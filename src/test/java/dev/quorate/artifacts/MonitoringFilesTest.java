@@ -2,6 +2,7 @@ package dev.quorate.artifacts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.TlsMetrics;
 import dev.quorate.ensemble.desired.CertificateHostNames;
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
@@ -75,7 +76,7 @@ class MonitoringFilesTest {
             Optional.empty(),
             false,
             Optional.empty(),
-            TlsSettings.MetricsMode.ENCRYPTED);
+            TlsMetrics.REQUIRED);
     var ensemble = Ensembles.of(3).version("3.10.0").tls(tlsSettings).build();
     var pod =
         DesiredResources.of(ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath())

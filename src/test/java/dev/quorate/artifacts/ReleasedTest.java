@@ -9,7 +9,7 @@ import dev.quorate.ensemble.validation.EnsembleValidator;
 import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
-import dev.quorate.tables.BundledTables;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ class ReleasedTest {
   @ParameterizedTest
   @MethodSource(RELEASES)
   void releasedEnsemblesPassValidation(Released release) throws IOException {
-    var validator = new EnsembleValidator(BundledTables.read());
+    var validator = new EnsembleValidator(ValidationTables.fromClasspath());
     var context = new ValidationContext(OperatorDefaults.builtIn(), Optional.empty());
 
     assertThat(Stream.concat(release.stored().stream(), release.examples().stream()))

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.quorate.apiserver.ControlPlane;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.model.Labels;
-import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Kubectl;
 import dev.quorate.testing.ValidationCorpusFile;
@@ -60,7 +60,7 @@ class WarningsApiServerIT {
 
   @Test
   void everyForbiddenKeyGroupCausesAWarningWithItsReason() {
-    for (var group : BundledTables.read().configKeys().refused()) {
+    for (var group : ValidationTables.fromClasspath().configKeys().refused()) {
       var key =
           group.prefixes().isEmpty() ? group.keys().getLast() : group.prefixes().getFirst() + "7";
       assertWarning(

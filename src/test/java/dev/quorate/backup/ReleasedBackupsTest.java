@@ -88,7 +88,8 @@ class ReleasedBackupsTest {
     new BackupReader(
             new RestoreParameters(location, "first", until, false),
             Optional.ofNullable(key),
-            InstantSource.fixed(Instant.parse("2100-01-01T00:00:00Z")))
+            InstantSource.fixed(Instant.parse("2100-01-01T00:00:00Z")),
+            _ -> {})
         .read(work)
         .offlineDatabase()
         .startNewHistory(9L << 32)

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.model.ResourceNames;
-import dev.quorate.tables.BundledTables;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,7 +27,10 @@ class PravegaCarryOverTest {
     return new ObjectMapper()
         .writeValueAsString(
             PravegaCarryOver.of(
-                new YAMLMapper().readTree(spec), target, BundledTables.read().configKeys(), notes));
+                new YAMLMapper().readTree(spec),
+                target,
+                ValidationTables.fromClasspath().configKeys(),
+                notes));
   }
 
   @ParameterizedTest

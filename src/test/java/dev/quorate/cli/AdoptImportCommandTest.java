@@ -3,6 +3,7 @@ package dev.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.cluster.CommandContext;
+import dev.quorate.cli.command.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -23,7 +24,13 @@ class AdoptImportCommandTest {
     var writer = new PrintWriter(output);
     var context =
         new CommandContext(
-            writer, writer, Clock.systemUTC(), Map.of(), false, CliCommandsTest.UNREACHABLE_ROUTES);
+            writer,
+            writer,
+            Clock.systemUTC(),
+            Map.of(),
+            false,
+            CliCommandsTest.UNREACHABLE_ROUTES,
+            Thread::sleep);
     return QuorateCommand.of("kubectl zk", context)
         .execute("adopt", "import", path, "--file", folder.resolve("my zk.gz").toString());
   }

@@ -6,6 +6,7 @@ import dev.quorate.api.MigrationGoal;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.adopt.source.PravegaResource;
+import dev.quorate.cli.command.ExitCode;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Role;
 import dev.quorate.testing.Eventually;

@@ -3,6 +3,8 @@ package dev.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.backup.RecoverCommand;
 import dev.quorate.model.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -6,6 +6,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.cli.CliRunner.Output;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.MemberRoutes;
+import dev.quorate.cli.command.ExitCode;
 import dev.quorate.ensemble.diagnosis.DiagnosticRules;
 import dev.quorate.local.api.ApiServer;
 import dev.quorate.local.api.rest.FaultInjector.Fault;
@@ -408,7 +409,8 @@ class CliCommandsTest {
                 Clock.fixed(ClusterFactsFixture.NOW, ZoneOffset.UTC),
                 Map.of(),
                 false,
-                UNREACHABLE_ROUTES));
+                UNREACHABLE_ROUTES,
+                Thread::sleep));
     assertThat(line.execute("generate-completion")).isZero();
     assertThat(out.toString())
         .contains("complete -F _complete_quorate", "doctor", "bundle")

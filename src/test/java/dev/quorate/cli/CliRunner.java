@@ -58,7 +58,8 @@ public final class CliRunner {
     arguments.add("--kubeconfig=" + kubeconfig);
     int code =
         QuorateCommand.of(
-                "kubectl zk", new CommandContext(out, err, clock, Map.of(), false, routes))
+                "kubectl zk",
+                new CommandContext(out, err, clock, Map.of(), false, routes, Thread::sleep))
             .execute(arguments.toArray(String[]::new));
     out.flush();
     err.flush();
@@ -74,6 +75,7 @@ public final class CliRunner {
         Clock.fixed(ClusterFactsFixture.NOW, ZoneOffset.UTC),
         environment,
         false,
-        CliCommandsTest.UNREACHABLE_ROUTES);
+        CliCommandsTest.UNREACHABLE_ROUTES,
+        Thread::sleep);
   }
 }

@@ -2,6 +2,7 @@ package dev.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.cli.command.ExitCode;
 import dev.quorate.ensemble.state.health.MemberExitCode;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.Pod;

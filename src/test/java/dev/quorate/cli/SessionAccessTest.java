@@ -47,6 +47,7 @@ class SessionAccessTest {
             Labels.SASL,
             stage.text());
     var facts = ClusterFactsFixture.of("ready").healthy().withPod(PodSummaries.of(pod)).facts();
-    return SessionAccess.of(new ApiConnection(served.client(), "default", ""), facts).login();
+    return SessionAccess.of(new ApiConnection(served.client(), "default", "", Thread::sleep), facts)
+        .login();
   }
 }

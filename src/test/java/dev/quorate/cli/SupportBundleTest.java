@@ -2,6 +2,7 @@ package dev.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.cli.command.ExitCode;
 import dev.quorate.local.api.rest.FaultInjector.Fault;
 import dev.quorate.model.Labels;
 import dev.quorate.testing.RequiresPosix;

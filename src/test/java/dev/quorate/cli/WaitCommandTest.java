@@ -3,6 +3,7 @@ package dev.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.cli.command.ExitCode;
 import dev.quorate.model.Labels;
 import dev.quorate.testing.Eventually;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -2,10 +2,10 @@ package dev.quorate.dashboards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.ensemble.validation.context.VersionTable.ReleaseSeries;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.local.process.ZooKeeperProcess;
-import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.BareEnsemble;
 import java.io.IOException;
 import java.net.URI;
@@ -31,7 +31,7 @@ class MetricsRecorder {
       Pattern.compile("Started (?:oejs\\.)?ServerConnector@\\w+\\{[^}]*\\}\\{[^}]*:(\\d+)\\}");
 
   static Stream<String> newestOfEachLine() {
-    return BundledTables.read().versions().lines().stream()
+    return ValidationTables.fromClasspath().versions().lines().stream()
         .map(ReleaseSeries::newest)
         .map(Object::toString);
   }

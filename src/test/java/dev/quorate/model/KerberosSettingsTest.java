@@ -2,6 +2,7 @@ package dev.quorate.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.KerberosNames;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +23,7 @@ class KerberosSettingsTest {
           nn/host@A.COM     | WITHOUT_REALM | RULE:[2:$1](nn)s/.+/hdfs/             | hdfs/host
           """)
   void aclNameFollowsTheNamesAndTheRules(
-      String client, KerberosSettings.Names names, String rule, String aclName) {
+      String client, KerberosNames names, String rule, String aclName) {
     var settings =
         new KerberosSettings(
             KerberosPrincipal.parse("zookeeper/zk@A.COM").orElseThrow(),

@@ -3,8 +3,8 @@ package dev.quorate.pravega;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
-import dev.quorate.runtime.resource.ConditionValue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
-import dev.quorate.tables.BundledTables;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.testing.ApiServerTestBase;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.Yaml;
@@ -64,7 +64,11 @@ class PravegaReconcilerTest extends ApiServerTestBase {
     var later = Instant.EPOCH.plus(PravegaOperatorCheck.QUIET_PERIOD);
     new PravegaReconciler(
             new PravegaReconciler.Dependencies(
-                client, OperatorDefaults::builtIn, BundledTables.read(), null, () -> later))
+                client,
+                OperatorDefaults::builtIn,
+                ValidationTables.fromClasspath(),
+                null,
+                () -> later))
         .create(
             cached,
             Optional.of(orphan),

@@ -1,5 +1,8 @@
 package dev.quorate.testing;
 
+import dev.quorate.api.LogFormat;
+import dev.quorate.api.LogLevel;
+import dev.quorate.api.RetentionPolicy;
 import dev.quorate.model.Adoption;
 import dev.quorate.model.ApprovalSettings;
 import dev.quorate.model.AuthSettings;
@@ -48,10 +51,7 @@ public final class Ensembles {
   private final SortedMap<String, String> config = new TreeMap<>();
   private JvmSettings jvmSettings = new JvmSettings(512, List.of());
   private LoggingSettings loggingSettings =
-      new LoggingSettings(
-          LoggingSettings.Level.INFO,
-          LoggingSettings.Format.TEXT,
-          new TreeMap<String, LoggingSettings.Level>());
+      new LoggingSettings(LogLevel.INFO, LogFormat.TEXT, new TreeMap<String, LogLevel>());
   private StorageSettings storageSettings = persistent("10Gi");
   private ClientServiceSettings clientServiceSettings =
       new ClientServiceSettings("ClusterIP", new TreeMap<>(), new TreeMap<>());
@@ -309,8 +309,7 @@ public final class Ensembles {
     return new StorageSettings.Persistent(
         data,
         Optional.empty(),
-        new StorageSettings.Retention(
-            StorageSettings.ReclaimPolicy.RETAIN, StorageSettings.ReclaimPolicy.RETAIN));
+        new StorageSettings.Retention(RetentionPolicy.RETAIN, RetentionPolicy.RETAIN));
   }
 
   public Ensembles auth(AuthSettings settings) {

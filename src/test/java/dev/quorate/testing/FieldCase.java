@@ -12,9 +12,9 @@ import dev.quorate.ensemble.validation.EnsembleValidator;
 import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;
-import dev.quorate.tables.BundledTables;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,8 @@ import java.util.Optional;
  * @param given the other spec fields that this field requires
  */
 public record FieldCase(SpecField field, JsonNode from, JsonNode to, ObjectNode given) {
-  private static final EnsembleValidator VALIDATOR = new EnsembleValidator(BundledTables.read());
+  private static final EnsembleValidator VALIDATOR =
+      new EnsembleValidator(ValidationTables.fromClasspath());
 
   public Cost cost() {
     return field.cost().orElseThrow();

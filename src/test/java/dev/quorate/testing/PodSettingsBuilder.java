@@ -1,6 +1,7 @@
 package dev.quorate.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.api.PodSettingsSpec;
 import dev.quorate.model.PodSettings;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -47,16 +48,16 @@ public final class PodSettingsBuilder {
   static PodSettingsBuilder of(PodSettings settings) {
     var builder = new PodSettingsBuilder();
     builder.resources = settings.resources();
-    builder.nodeSelector.putAll(settings.nodeSelector());
-    builder.affinity = settings.affinity();
-    builder.tolerations = settings.tolerations();
-    builder.topologySpreadConstraints = settings.topologySpreadConstraints();
-    builder.priorityClassName = settings.priorityClassName();
-    builder.serviceAccountName = settings.serviceAccountName();
-    builder.imagePullSecrets = settings.imagePullSecrets();
+    builder.nodeSelector.putAll(settings.spec().nodeSelector());
+    builder.affinity = Optional.ofNullable(settings.spec().affinity());
+    builder.tolerations = settings.spec().tolerations();
+    builder.topologySpreadConstraints = settings.spec().topologySpreadConstraints();
+    builder.priorityClassName = Optional.ofNullable(settings.spec().priorityClassName());
+    builder.serviceAccountName = Optional.ofNullable(settings.spec().serviceAccountName());
+    builder.imagePullSecrets = settings.spec().imagePullSecrets();
     builder.securityContext = settings.securityContext();
-    builder.terminationGracePeriodSeconds = settings.terminationGracePeriodSeconds();
-    builder.labels.putAll(settings.labels());
+    builder.terminationGracePeriodSeconds = settings.spec().terminationGracePeriodSeconds();
+    builder.labels.putAll(settings.spec().labels());
     builder.annotations.putAll(settings.annotations());
     builder.template = settings.template();
     return builder;
@@ -129,19 +130,21 @@ public final class PodSettingsBuilder {
   }
 
   PodSettings build() {
-    return new PodSettings(
-        resources,
-        nodeSelector,
-        affinity,
-        tolerations,
-        topologySpreadConstraints,
-        priorityClassName,
-        serviceAccountName,
-        imagePullSecrets,
-        securityContext,
-        terminationGracePeriodSeconds,
-        labels,
-        annotations,
-        template);
+    var spec =
+        new PodSettingsSpec(
+            resources,
+            nodeSelector,
+            affinity.orElse(null),
+            tolerations,
+            topologySpreadConstraints,
+            priorityClassName.orElse(null),
+            serviceAccountName.orElse(null),
+            imagePullSecrets,
+            securityContext.orElse(null),
+            terminationGracePeriodSeconds,
+            labels,
+            annotations,
+            template.orElse(null));
+    return new PodSettings(spec, resources, securityContext, annotations);
   }
 }

@@ -2,7 +2,7 @@ package dev.quorate.testing;
 
 import dev.quorate.ensemble.desired.pod.RestoreTrialPod;
 import dev.quorate.ensemble.state.LiveObject;
-import dev.quorate.ensemble.state.RestoreTrial;
+import dev.quorate.ensemble.state.RestoreTrialFacts;
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;
@@ -60,7 +60,7 @@ public final class RestoreTrials {
         false,
         Optional.empty(),
         Optional.of(
-            new RestoreTrial(
+            new RestoreTrialFacts(
                 meta.getAnnotations().get(Labels.REVISION),
                 passed,
                 problem,

@@ -2,9 +2,9 @@ package dev.quorate.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.ensemble.validation.context.VersionTable.ReleaseSeries;
 import dev.quorate.local.process.ZooKeeperDistribution;
-import dev.quorate.tables.BundledTables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ class TestedVersionsPageTest {
   @Test
   void newestReleaseOfEachMinorVersionIsTested() {
     var newest =
-        BundledTables.read().versions().lines().stream()
+        ValidationTables.fromClasspath().versions().lines().stream()
             .map(ReleaseSeries::newest)
             .map(Object::toString);
     assertThat(newest).isNotEmpty().isSubsetOf(ZooKeeperDistribution.versions());

@@ -3,7 +3,7 @@ package dev.quorate.artifacts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.api.crd.ConfigSchema;
-import dev.quorate.tables.BundledTables;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,7 +29,7 @@ final class PlainJsonSchema {
     fields.putObject("metadata").put("type", "object");
     fields.putObject("status").put("type", "object");
     if (fields.at("/spec/properties/config") instanceof ObjectNode config) {
-      new ConfigSchema(BundledTables.read().configKeys()).apply(config);
+      new ConfigSchema(ValidationTables.fromClasspath().configKeys()).apply(config);
     }
     return schema.put("$schema", "http://json-schema.org/draft-07/schema#");
   }

@@ -190,7 +190,8 @@ final class BackupBench implements Benchmark {
             task,
             Optional.empty(),
             Files.createTempDirectory(directory, "pod"),
-            InstantSource.system())
+            InstantSource.system(),
+            Thread::sleep)
         .run();
     return Duration.ofNanos(System.nanoTime() - start);
   }

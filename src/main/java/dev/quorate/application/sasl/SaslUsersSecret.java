@@ -2,11 +2,11 @@ package dev.quorate.application.sasl;
 
 import dev.quorate.ensemble.desired.AuthSecrets;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.SaslLogin;
 import dev.quorate.model.SecretData;
-import dev.quorate.runtime.resource.ConditionValue;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Secret;

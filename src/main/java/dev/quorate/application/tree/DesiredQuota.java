@@ -1,6 +1,6 @@
 package dev.quorate.application.tree;
 
-import dev.quorate.runtime.resource.ConditionValue;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.zookeeper.TreeQuota;
 
 /**

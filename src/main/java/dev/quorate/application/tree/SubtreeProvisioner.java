@@ -1,7 +1,7 @@
 package dev.quorate.application.tree;
 
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
-import dev.quorate.runtime.resource.ConditionValue;
 import dev.quorate.zookeeper.AclEntry;
 import dev.quorate.zookeeper.Permission;
 import dev.quorate.zookeeper.RequestFailedException;

@@ -1,7 +1,7 @@
 package dev.quorate.application.tree;
 
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
-import dev.quorate.runtime.resource.ConditionValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -160,8 +160,7 @@ public record TreeWalkResult(
             && tree.aclPolicy().otherUsers().areRemoved()
             && remaining.containsUser()
         ? ConditionValue.ofFalse(Reason.UNGRANTED_ACCESS, text)
-        : new ConditionValue(
-            condition.isTrue(), condition.reason(), condition.message() + "; " + text);
+        : condition.withMessage(condition.message() + "; " + text);
   }
 
   private ConditionValue openZnodesCondition() {

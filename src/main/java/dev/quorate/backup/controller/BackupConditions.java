@@ -1,8 +1,8 @@
 package dev.quorate.backup.controller;
 
 import dev.quorate.api.Condition;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
-import dev.quorate.runtime.resource.ConditionValue;
 import dev.quorate.runtime.resource.StatusConditions;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,12 +31,5 @@ final class BackupConditions {
             Stream.of(conditions.toCondition(StatusConditions.READY, ready)),
             conditions.stalled(ready, isStalled).stream())
         .toList();
-  }
-
-  /** Returns the condition of the given type, if present. The list may be null. */
-  static Stream<Condition> find(List<Condition> conditions, String type) {
-    return Stream.ofNullable(conditions)
-        .flatMap(List::stream)
-        .filter(condition -> type.equals(condition.type()));
   }
 }

@@ -121,7 +121,7 @@ public final class BackupControllers implements AutoCloseable {
             ZookeeperRestore.class,
             new RestoreReconciler(
                 source.ensembles(),
-                new RestoreCheck(
+                new RestoreCheckScheduler(
                     new BackupPodLauncher(writer, dependencies.image(), this::findRetention),
                     dependencies.assignsUids(),
                     dependencies.meters()),

@@ -4,7 +4,7 @@ import dev.quorate.api.ClusterReferenceSpec;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.lookup.EnsembleLookup.Result;
-import dev.quorate.runtime.resource.ConditionValue;
+import dev.quorate.model.ConditionValue;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 

@@ -7,10 +7,11 @@ import dev.quorate.backup.job.BackupResult;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.observe.JobPodStatus;
+import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.job.BackupStep;
-import dev.quorate.runtime.resource.ConditionValue;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
 import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.runtime.resource.StatusReporter;
@@ -96,9 +97,8 @@ final class BackupReconciler implements Reconciler<ZookeeperBackup> {
   }
 
   private static String readyMessage(ZookeeperBackup backup) {
-    return BackupConditions.find(backup.getStatus().conditions(), StatusConditions.READY)
+    return Conditions.find(backup.getStatus().conditions(), StatusConditions.READY)
         .map(Condition::message)
-        .findFirst()
         .orElse("");
   }
 

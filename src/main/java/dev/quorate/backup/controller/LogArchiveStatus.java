@@ -3,8 +3,9 @@ package dev.quorate.backup.controller;
 import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.ensemble.observe.JobPodStatus;
+import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
-import dev.quorate.runtime.resource.ConditionValue;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import java.time.Duration;
@@ -13,7 +14,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Whether a continuous schedule is archiving every transaction, as reported in its LogStored
@@ -93,11 +93,10 @@ record LogArchiveStatus(boolean isArchiving, Instant since, String message) {
 
   private static Optional<Instant> previousTransitionTime(
       ZookeeperBackupSchedule schedule, boolean isArchiving) {
-    return Stream.ofNullable(schedule.getStatus())
-        .flatMap(status -> BackupConditions.find(status.conditions(), TYPE))
-        .filter(condition -> isArchiving == TRUE.equals(condition.status()))
-        .map(condition -> Instant.parse(condition.lastTransitionTime()))
-        .findFirst();
+    return Optional.ofNullable(schedule.getStatus())
+        .flatMap(status -> Conditions.find(status.conditions(), TYPE))
+        .filter(condition -> isArchiving == Conditions.isTrue(condition))
+        .map(condition -> Instant.parse(condition.lastTransitionTime()));
   }
 
   /** Ignores implausible times, because the node sets them and its clock may be wrong. */

@@ -3,9 +3,10 @@ package dev.quorate.backup.controller;
 import dev.quorate.api.TimeRangeStatus;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.model.ClusterEvent;
+import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
 import dev.quorate.model.job.ArchiveCoverage;
-import dev.quorate.runtime.resource.ConditionValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -77,8 +78,7 @@ record RestorableTimes(List<TimeRangeStatus> ranges, Optional<ConditionValue> co
         ? NONE
         : new RestorableTimes(
             status.restorable(),
-            BackupConditions.find(status.conditions(), CONDITION_TYPE)
-                .findFirst()
+            Conditions.find(status.conditions(), CONDITION_TYPE)
                 .map(condition ->
                     Reason.LOG_GAP.text().equals(condition.reason())
                         ? ConditionValue.ofFalse(Reason.LOG_GAP, condition.message())

@@ -14,13 +14,14 @@ import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.ensemble.validation.rule.SubtreeRestoreRules;
+import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RequestExpiry;
 import dev.quorate.model.job.SubtreeResult;
 import dev.quorate.model.job.SubtreeTask;
 import dev.quorate.model.job.TaskJson;
-import dev.quorate.runtime.resource.ConditionValue;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
 import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.runtime.resource.StatusReporter;
@@ -57,7 +58,7 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
 
   private final EnsembleLookup ensembles;
   private final BackupPodLauncher pods;
-  private final RestoreCheck check;
+  private final RestoreCheckScheduler check;
   private final RestoreRuns runs;
   private final Supplier<Stream<ZookeeperBackup>> backups;
   private final StatusReporter statusReporter;
@@ -65,7 +66,7 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
 
   RestoreReconciler(
       EnsembleLookup ensembles,
-      RestoreCheck check,
+      RestoreCheckScheduler check,
       Supplier<Stream<ZookeeperBackup>> backups,
       StatusReporter statusReporter,
       InstantSource clock) {
@@ -186,16 +187,14 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
   private static Optional<Outcome> findReportedOutcome(ZookeeperRestore restore) {
     var reasons = List.of(Reason.RESTORE_COMPLETED.text(), Reason.RESTORE_FAILED.text());
     var status = restore.getStatus();
-    return BackupConditions.find(
-            status == null ? null : status.conditions(), StatusConditions.READY)
+    return Conditions.find(status == null ? null : status.conditions(), StatusConditions.READY)
         .filter(ready -> reasons.contains(ready.reason()))
         .map(ready ->
             new Outcome(
                 SubtreeResult.of(
                     ready.reason().equals(reasons.getFirst()), String.valueOf(ready.message())),
                 status.pod(),
-                status.backup()))
-        .findFirst();
+                status.backup()));
   }
 
   private static Optional<Outcome> readOutcome(ZookeeperRestore restore, OwnedPods owned) {
@@ -217,11 +216,10 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
     }
     owned.unfinished().forEach(pods::delete);
     var cause =
-        BackupConditions.find(
+        Conditions.find(
                 restore.getStatus() == null ? null : restore.getStatus().conditions(),
                 StatusConditions.READY)
             .map(Condition::message)
-            .findFirst()
             .orElse("no operator was running");
     return Optional.of(new Outcome(SubtreeResult.expired(cause), null, null));
   }

@@ -3,6 +3,7 @@ package dev.quorate.backup.controller;
 import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.CronSchedule;
 import dev.quorate.runtime.resource.StatusConditions;
 import java.time.Duration;
@@ -64,9 +65,8 @@ record ScheduledBackups(
   }
 
   private static Optional<Condition> findReadyCondition(ZookeeperBackup backup) {
-    return Stream.ofNullable(backup.getStatus())
-        .flatMap(status -> BackupConditions.find(status.conditions(), StatusConditions.READY))
-        .findFirst();
+    return Optional.ofNullable(backup.getStatus())
+        .flatMap(status -> Conditions.find(status.conditions(), StatusConditions.READY));
   }
 
   static String readyMessage(ZookeeperBackup backup) {

@@ -8,6 +8,7 @@ import dev.quorate.backup.storage.BackupStorageBackend;
 import dev.quorate.backup.storage.StoredBackup;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.model.RestoreSource;
+import dev.quorate.model.Sleeper;
 import dev.quorate.model.job.RestoreParameters;
 import dev.quorate.model.job.RestoreResult;
 import java.io.IOException;
@@ -18,8 +19,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * @param key the key for an encrypted backup
  */
 public record BackupReader(
-    RestoreParameters request, Optional<BackupKey> key, InstantSource clock) {
+    RestoreParameters request, Optional<BackupKey> key, InstantSource clock, Sleeper sleeper) {
   private static final Logger LOG = LoggerFactory.getLogger(BackupReader.class);
 
   /**
@@ -42,9 +41,6 @@ public record BackupReader(
   private static final Duration MAX_GAP_WAIT = Duration.ofSeconds(30);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final int MAX_POLLS_PER_ATTEMPT = 10;
-
-  /** Used only to sleep. Nothing but the termination of the pod interrupts the wait. */
-  private static final CountDownLatch NEVER_RELEASED = new CountDownLatch(1);
 
   /**
    * The loaded data.
@@ -167,8 +163,7 @@ public record BackupReader(
   }
 
   /** Each attempt loads the backup again, which costs far more than a listing. */
-  private static void awaitChange(BackupStorageBackend store, Set<String> files)
-      throws IOException {
+  private void awaitChange(BackupStorageBackend store, Set<String> files) throws IOException {
     for (int i = 0; i < MAX_POLLS_PER_ATTEMPT; i++) {
       pause();
       if (!files.equals(Set.copyOf(store.list()))) {
@@ -177,9 +172,9 @@ public record BackupReader(
     }
   }
 
-  private static void pause() throws IOException {
+  private void pause() throws IOException {
     try {
-      NEVER_RELEASED.await(POLL_INTERVAL.toSeconds(), TimeUnit.SECONDS);
+      sleeper.sleep(POLL_INTERVAL);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while waiting for the transaction log archive", e);

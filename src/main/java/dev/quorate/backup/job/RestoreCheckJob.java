@@ -2,6 +2,7 @@ package dev.quorate.backup.job;
 
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.TransactionLogArchive;
+import dev.quorate.model.Sleeper;
 import dev.quorate.model.job.RestoreCheckResult;
 import dev.quorate.model.job.RestoreParameters;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  * ensemble and only reads the storage.
  */
 public record RestoreCheckJob(
-    RestoreParameters request, Optional<BackupKey> key, InstantSource clock) {
+    RestoreParameters request, Optional<BackupKey> key, InstantSource clock, Sleeper sleeper) {
 
   /**
    * Runs the check.
@@ -26,7 +27,7 @@ public record RestoreCheckJob(
   public RestoreCheckResult run(Path work) {
     try (var store = BackupStorageFactory.open(request.place())) {
       var start = clock.instant();
-      var loaded = new BackupReader(request, key, clock).read(work);
+      var loaded = new BackupReader(request, key, clock, sleeper).read(work);
       var database = loaded.offlineDatabase();
       var dataTime =
           new TransactionLogArchive(store, loaded.backup().logArchiveName(), key, work)

@@ -5,6 +5,7 @@ import dev.quorate.backup.HistoryEpochs;
 import dev.quorate.backup.OfflineDatabase;
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.Sleeper;
 import dev.quorate.model.job.RestoreResult;
 import dev.quorate.model.job.RestoreTask;
 import dev.quorate.model.job.TaskJson;
@@ -35,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * @param podDir a directory that lives as long as the pod
  */
 public record RestoreJob(
-    RestoreTask task, Optional<BackupKey> key, Path podDir, InstantSource clock) {
+    RestoreTask task, Optional<BackupKey> key, Path podDir, InstantSource clock, Sleeper sleeper) {
   private static final Logger LOG = LoggerFactory.getLogger(RestoreJob.class);
   private static final String DATABASE_DIR = "version-2";
   private static final String CONF_DIR = "conf";
@@ -72,7 +73,8 @@ public record RestoreJob(
     }
     var scratch = podDir.resolve("restore");
     Directories.deleteRecursively(scratch);
-    var loaded = new BackupReader(task.wanted(), key, clock).read(Files.createDirectory(scratch));
+    var loaded =
+        new BackupReader(task.wanted(), key, clock, sleeper).read(Files.createDirectory(scratch));
     Directories.deleteRecursively(scratch);
     new DiskSpaceReclaimer(data, Path.of(task.log()))
         .ensureFreeSpace(loaded.offlineDatabase().snapshotSize());

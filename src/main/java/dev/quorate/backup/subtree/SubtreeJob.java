@@ -9,6 +9,7 @@ import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.StoredBackup;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.backup.storage.TransactionLogArchive.Segment;
+import dev.quorate.model.Sleeper;
 import dev.quorate.model.job.ChangeReport;
 import dev.quorate.model.job.SubtreeResult;
 import dev.quorate.model.job.SubtreeTask;
@@ -30,8 +31,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The work of the pod of a {@code ZookeeperRestore}. It replays the archived transaction log from a
@@ -41,15 +40,14 @@ import java.util.concurrent.TimeUnit;
  * @param work an empty directory
  * @param out receives the change report
  */
-public record SubtreeJob(SubtreeTask task, Optional<BackupKey> key, Path work, PrintStream out) {
+public record SubtreeJob(
+    SubtreeTask task, Optional<BackupKey> key, Path work, PrintStream out, Sleeper sleeper) {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final int MAX_IDLE_POLLS = 180;
 
   /** A gap can be temporary while segments are merged. */
   private static final int MAX_POLLS_WITH_GAP = 6;
-
-  private static final CountDownLatch NEVER_RELEASED = new CountDownLatch(1);
 
   /**
    * Runs the job.
@@ -61,7 +59,7 @@ public record SubtreeJob(SubtreeTask task, Optional<BackupKey> key, Path work, P
     try (var session = openSession()) {
       var history = replay(session);
       if (!task.request().reportOnly()) {
-        return new SubtreeRestorer(session, task).restore(history.source());
+        return new SubtreeRestorer(session, task, sleeper).restore(history.source());
       }
       out.println(ChangeReport.LOG_PREFIX + TaskJson.write(history.changes()));
       return SubtreeResult.of(
@@ -186,7 +184,7 @@ public record SubtreeJob(SubtreeTask task, Optional<BackupKey> key, Path work, P
             "the transaction log archive does not cover the period from %s to the present: it %s after zxid 0x%x; check the conditions and status.restorable of the schedule, use a later time, or restore into a new ensemble"
                 .formatted(task.request().until(), hasGap ? "has a gap" : "ends", database.zxid()));
       }
-      pause();
+      sleeper.sleep(POLL_INTERVAL);
     }
   }
 
@@ -239,9 +237,5 @@ public record SubtreeJob(SubtreeTask task, Optional<BackupKey> key, Path work, P
               .formatted(until));
     }
     history.copyFrom(database.tree());
-  }
-
-  static void pause() throws InterruptedException {
-    NEVER_RELEASED.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
   }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.backup.subtree;
 
+import dev.quorate.model.Sleeper;
 import dev.quorate.model.job.SubtreeResult;
 import dev.quorate.model.job.SubtreeTask;
 import dev.quorate.zookeeper.AclEntry;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param maxRounds how often it writes before it gives up
  */
-record SubtreeRestorer(SubtreeSession session, SubtreeTask task, int maxRounds) {
+record SubtreeRestorer(SubtreeSession session, SubtreeTask task, Sleeper sleeper, int maxRounds) {
   private static final Logger LOG = LoggerFactory.getLogger(SubtreeRestorer.class);
   private static final int MAX_ROUNDS = 20;
   private static final int MAX_LISTED_CONFLICTS = 10;
@@ -32,8 +33,8 @@ record SubtreeRestorer(SubtreeSession session, SubtreeTask task, int maxRounds) 
   /** A cautious rate for the estimate; see docs/reference/performance.md. */
   private static final int WRITES_PER_SECOND = 1000;
 
-  SubtreeRestorer(SubtreeSession session, SubtreeTask task) {
-    this(session, task, MAX_ROUNDS);
+  SubtreeRestorer(SubtreeSession session, SubtreeTask task, Sleeper sleeper) {
+    this(session, task, sleeper, MAX_ROUNDS);
   }
 
   /**
@@ -58,7 +59,7 @@ record SubtreeRestorer(SubtreeSession session, SubtreeTask task, int maxRounds) 
       try {
         var live = session.read(request.path(), justCreated, writer.batchLimit());
         var plan = new RestorePlan(source.znodes(), live, request.replace());
-        new RestoreChecks(session, task).check(plan, live);
+        new SubtreeRestoreGuards(session, task).check(plan, live);
         if (first == null) {
           regained = RegainedAccess.find(plan, live, readParentAcl());
           first = plan;
@@ -77,7 +78,7 @@ record SubtreeRestorer(SubtreeSession session, SubtreeTask task, int maxRounds) 
         justCreated = Map.of();
         obstacle = e.getMessage();
         LOG.warn("a request failed, so the subtree is read again: {}", obstacle);
-        SubtreeJob.pause();
+        sleeper.sleep(SubtreeJob.POLL_INTERVAL);
       }
     }
     throw new IOException(

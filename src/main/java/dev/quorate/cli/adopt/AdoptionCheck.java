@@ -5,9 +5,9 @@ import dev.quorate.cli.adopt.manifest.AdoptionMode;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
 import dev.quorate.cli.adopt.source.SourcePreparation;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.ensemble.validation.context.VersionTable;
 import dev.quorate.model.ZooKeeperVersion;
-import dev.quorate.tables.BundledTables;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ public record AdoptionCheck(
       String image,
       KubernetesSerialization json,
       Instant now) {
-    var tables = BundledTables.read();
+    var tables = ValidationTables.fromClasspath();
     var manifest = AdoptionManifest.of(source, mode, image, tables, json);
     var blockers = new ArrayList<>(AdoptionBlockers.of(source, mode));
     // With blockers, some fields are incomplete for a reason that is already listed.

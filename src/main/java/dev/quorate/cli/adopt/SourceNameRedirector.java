@@ -10,7 +10,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
-import dev.quorate.model.ServerPort;
+import dev.quorate.model.ServiceClientPort;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -174,7 +174,7 @@ public final class SourceNameRedirector {
             .build();
     if (to.namespace().equals(namespace)) {
       redirected.getSpec().setSelector(Labels.roleSelector(to.cluster(), Role.VOTER));
-      ServerPort.findClientPort(redirected)
+      ServiceClientPort.find(redirected)
           .ifPresent(port -> port.setTargetPort(new IntOrString(ServerLine.CLIENT_PORT)));
     } else if (canBecomeAlias(originalOf(service))) {
       redirected.setSpec(new ServiceSpec());
@@ -192,7 +192,7 @@ public final class SourceNameRedirector {
   /** An alias is only a DNS name, so it has no address and cannot translate ports. */
   static boolean canBecomeAlias(Service service) {
     return "ClusterIP".equals(service.getSpec().getType())
-        && ServerPort.findClientPort(service)
+        && ServiceClientPort.find(service)
             .filter(port -> port.getPort() == ServerLine.CLIENT_PORT)
             .isPresent();
   }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.kubeconfig.ApiAccess;
 import dev.quorate.kubeconfig.ApiAccessException;
+import dev.quorate.model.Sleeper;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -19,8 +20,9 @@ import java.util.Optional;
  * works in.
  *
  * @param api the address of the API server, for error messages
+ * @param sleeper pauses between two polls
  */
-public record ApiConnection(KubernetesClient client, String namespace, String api)
+public record ApiConnection(KubernetesClient client, String namespace, String api, Sleeper sleeper)
     implements AutoCloseable {
   private static final String DEFAULT_NAMESPACE = "default";
   private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
@@ -46,7 +48,8 @@ public record ApiConnection(KubernetesClient client, String namespace, String ap
     return new ApiConnection(
         client,
         namespace.orElse(DEFAULT_NAMESPACE),
-        ApiAccess.describeDestination(overrides(options), context.environment()));
+        ApiAccess.describeDestination(overrides(options), context.environment()),
+        context.sleeper());
   }
 
   private static ApiAccess.Overrides overrides(ClusterOptions options) {

@@ -8,6 +8,8 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperZnode;
+import dev.quorate.model.ConditionType;
+import dev.quorate.model.Conditions;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -124,8 +126,8 @@ record ApplicationReader(KubernetesClient client) {
 
   private static ApplicationSummary toSummary(
       HasMetadata resource, String kind, String subject, List<Condition> conditions) {
-    var ready = conditions.stream().filter(c -> "Ready".equals(c.type())).findFirst();
-    boolean isReady = ready.filter(c -> "True".equals(c.status())).isPresent();
+    var ready = Conditions.find(conditions, ConditionType.READY);
+    boolean isReady = ready.filter(Conditions::isTrue).isPresent();
     return new ApplicationSummary(
         resource.getMetadata().getNamespace(),
         kind + resource.getMetadata().getName(),

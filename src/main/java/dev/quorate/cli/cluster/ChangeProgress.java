@@ -3,6 +3,7 @@ package dev.quorate.cli.cluster;
 import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -36,21 +37,19 @@ public record ChangeProgress(
             .isPresent();
     return Stream.of(ConditionType.STALLED, ConditionType.PAUSED)
         .flatMap(type -> condition(type).stream())
-        .filter(condition -> !isRestoring && TRUE.equals(condition.status()))
+        .filter(condition -> !isRestoring && Conditions.isTrue(condition))
         .findFirst();
   }
 
   /** Returns the Stalled condition if it is True, even if it is for an earlier generation. */
   public Optional<Condition> findLastStall() {
-    return lastCondition(ConditionType.STALLED).filter(stall -> TRUE.equals(stall.status()));
+    return lastCondition(ConditionType.STALLED).filter(Conditions::isTrue);
   }
 
   /** Whether every member runs, votes and has no pending request, whatever Ready says. */
   public boolean areMembersSettled() {
-    return condition(ConditionType.MEMBERSHIP_IN_SYNC)
-            .filter(c -> TRUE.equals(c.status()))
-            .isPresent()
-        && condition(ConditionType.DEGRADED).filter(c -> "False".equals(c.status())).isPresent()
+    return condition(ConditionType.MEMBERSHIP_IN_SYNC).filter(Conditions::isTrue).isPresent()
+        && condition(ConditionType.DEGRADED).filter(Conditions::isFalse).isPresent()
         && findRemainingPodWork().isEmpty();
   }
 
@@ -124,10 +123,7 @@ public record ChangeProgress(
   }
 
   private Optional<Condition> lastCondition(ConditionType type) {
-    return Stream.ofNullable(resource.getStatus())
-        .flatMap(status -> Stream.ofNullable(status.conditions()))
-        .flatMap(List::stream)
-        .filter(condition -> type.text().equals(condition.type()))
-        .findFirst();
+    return Optional.ofNullable(resource.getStatus())
+        .flatMap(status -> Conditions.find(status.conditions(), type));
   }
 }

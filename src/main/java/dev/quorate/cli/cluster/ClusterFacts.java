@@ -12,6 +12,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
 import java.time.Instant;
 import java.util.Collection;
@@ -64,7 +65,7 @@ public record ClusterFacts(
   }
 
   public Optional<Condition> condition(String type) {
-    return conditions().stream().filter(c -> type.equals(c.type())).findFirst();
+    return Conditions.find(conditions(), type);
   }
 
   /** Returns the value of an annotation of the resource. */
@@ -78,9 +79,7 @@ public record ClusterFacts(
   }
 
   public boolean hasQuorum() {
-    return condition(ConditionType.QUORUM_AVAILABLE.text())
-        .filter(c -> "True".equals(c.status()))
-        .isPresent();
+    return condition(ConditionType.QUORUM_AVAILABLE.text()).filter(Conditions::isTrue).isPresent();
   }
 
   /** Returns whether a restore or recovery has stopped the members, or is stopping them. */
@@ -100,9 +99,7 @@ public record ClusterFacts(
 
   /** Returns whether the operator cannot continue without manual action. */
   public boolean isStalled() {
-    return condition(ConditionType.STALLED.text())
-        .filter(c -> "True".equals(c.status()))
-        .isPresent();
+    return condition(ConditionType.STALLED.text()).filter(Conditions::isTrue).isPresent();
   }
 
   public List<MemberStatus> members() {

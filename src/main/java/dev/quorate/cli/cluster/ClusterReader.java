@@ -55,6 +55,11 @@ public final class ClusterReader {
         clock.instant());
   }
 
+  public OperatorLeaseWatch watchLease(String namespace, String name) {
+    return new OperatorLeaseWatch(
+        () -> readLease(namespace, name), PacingClock.of(apiConnection.sleeper()));
+  }
+
   /** Reads only the resource and its pods, without querying the members. */
   public ClusterFacts readWithoutMembers(String name) {
     var resource = new ClusterFinder(apiConnection).require(name);
@@ -163,7 +168,7 @@ public final class ClusterReader {
    * Reads the operator's leader election Lease, which is in the operator's namespace and not in the
    * cluster's.
    */
-  public Probed<Optional<Lease>> readLease(String namespace, String name) {
+  private Probed<Optional<Lease>> readLease(String namespace, String name) {
     try {
       return Probed.known(
           Optional.ofNullable(

@@ -1,6 +1,7 @@
 package dev.quorate.cli.cluster;
 
 import dev.quorate.cli.text.TerminalSanitizer;
+import dev.quorate.model.Sleeper;
 import java.io.PrintWriter;
 import java.time.Clock;
 import java.util.Map;
@@ -19,7 +20,8 @@ public record CommandContext(
     Clock clock,
     Map<String, String> environment,
     boolean terminal,
-    MemberRoutes routes) {
+    MemberRoutes routes,
+    Sleeper sleeper) {
 
   /**
    * Returns a copy whose writers escape control characters, because commands print untrusted text.
@@ -31,6 +33,7 @@ public record CommandContext(
         clock,
         environment,
         terminal,
-        routes);
+        routes,
+        sleeper);
   }
 }

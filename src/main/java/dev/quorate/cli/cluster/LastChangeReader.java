@@ -4,6 +4,7 @@ import dev.quorate.api.ConfigurationChangeStatus;
 import dev.quorate.api.RolloutStatus;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
@@ -31,7 +32,7 @@ final class LastChangeReader {
   /** Returns empty if the members run with the current spec, or the change is making progress. */
   Optional<LastChange> find(ClusterFacts facts) {
     var ready = facts.condition(ConditionType.READY.text());
-    if (ready.filter(c -> "True".equals(c.status())).isPresent()) {
+    if (ready.filter(Conditions::isTrue).isPresent()) {
       return Optional.empty();
     }
     return ready.filter(c -> Reason.INVALID_SPEC.text().equals(c.reason())).isPresent()
@@ -54,10 +55,7 @@ final class LastChangeReader {
 
   private Optional<LastChange> findAppliedChange(ClusterFacts facts) {
     boolean isOutdated =
-        facts
-            .condition(ConditionType.UP_TO_DATE.text())
-            .filter(c -> "False".equals(c.status()))
-            .isPresent();
+        facts.condition(ConditionType.UP_TO_DATE.text()).filter(Conditions::isFalse).isPresent();
     var pods = pods(facts.resource()).toList();
     return facts.status().stream()
         .flatMap(status -> Stream.ofNullable(status.configurationHistory()))

@@ -1,6 +1,7 @@
 package dev.quorate.cli.cluster;
 
 import dev.quorate.cli.text.ProgressPrinter;
+import dev.quorate.model.Sleeper;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -16,19 +17,18 @@ public final class Poller {
 
   private final ApiConnection api;
   private final ProgressPrinter printer;
-  private final PacingClock clock = new StopSignal();
   private final long deadline;
 
   /** Starts the timeout, which all waits of this poller share. */
   public Poller(ApiConnection api, ProgressPrinter printer, Duration timeout) {
     this.api = api;
     this.printer = printer;
-    this.deadline = clock.nanos() + timeout.toNanos();
+    this.deadline = System.nanoTime() + timeout.toNanos();
   }
 
   /** Returns the first result of the check; empty if the timeout expires before there is one. */
   public <T> Optional<T> await(Supplier<Optional<T>> check) throws InterruptedException {
-    return poll(check, interval -> clock.waitUntil(clock.nanos() + interval.toNanos()));
+    return poll(check, api.sleeper());
   }
 
   /**
@@ -54,11 +54,11 @@ public final class Poller {
     }
   }
 
-  private <T> Optional<T> poll(Supplier<Optional<T>> check, Pause pause)
+  private <T> Optional<T> poll(Supplier<Optional<T>> check, Sleeper pause)
       throws InterruptedException {
     var result = tryCheck(check);
-    while (result.isEmpty() && deadline - clock.nanos() > 0) {
-      pause.atMost(INTERVAL);
+    while (result.isEmpty() && deadline - System.nanoTime() > 0) {
+      pause.sleep(INTERVAL);
       result = tryCheck(check);
     }
     return result;
@@ -75,9 +75,5 @@ public final class Poller {
       printer.print("A request failed; retrying. " + api.explain(e));
       return Optional.empty();
     }
-  }
-
-  private interface Pause {
-    void atMost(Duration interval) throws InterruptedException;
   }
 }

@@ -2,9 +2,9 @@ package dev.quorate.cli.cluster;
 
 import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperRestore;
-import dev.quorate.api.ZookeeperRestoreStatus;
 import dev.quorate.ensemble.validation.rule.SubtreeRestoreRules;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
 import java.util.List;
 import java.util.Optional;
@@ -34,10 +34,8 @@ public final class UnfinishedRestores {
   }
 
   private static Optional<Condition> findReady(ZookeeperRestore restore) {
-    return Optional.ofNullable(restore.getStatus()).map(ZookeeperRestoreStatus::conditions).stream()
-        .flatMap(List::stream)
-        .filter(condition -> ConditionType.READY.text().equals(condition.type()))
-        .findFirst();
+    return Optional.ofNullable(restore.getStatus())
+        .flatMap(status -> Conditions.find(status.conditions(), ConditionType.READY));
   }
 
   public static String cancelCommand(ZookeeperRestore restore) {

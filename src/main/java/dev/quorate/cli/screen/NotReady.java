@@ -5,6 +5,7 @@ import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.LastChange;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.Conditions;
 import java.util.Optional;
 
 /**
@@ -19,7 +20,6 @@ import java.util.Optional;
  */
 public record NotReady(
     String reason, String message, String since, boolean stalled, LastChange lastChange) {
-  private static final String TRUE = "True";
 
   /** Returns empty if the cluster is ready or has no status. */
   static Optional<NotReady> of(ClusterFacts facts) {
@@ -27,7 +27,7 @@ public record NotReady(
   }
 
   private static Optional<NotReady> of(ClusterFacts facts, Condition ready) {
-    if (!TRUE.equals(ready.status())) {
+    if (!Conditions.isTrue(ready)) {
       return Optional.of(
           new NotReady(
               ready.reason(),

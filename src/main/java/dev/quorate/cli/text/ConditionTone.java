@@ -2,6 +2,7 @@ package dev.quorate.cli.text;
 
 import dev.quorate.api.Condition;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.Conditions;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,9 +38,7 @@ public final class ConditionTone {
 
   /** Returns a table cell with the reason of the Ready condition. */
   public static Cell readyCell(List<Condition> conditions) {
-    return conditions.stream()
-        .filter(c -> ConditionType.READY.text().equals(c.type()))
-        .findFirst()
+    return Conditions.find(conditions, ConditionType.READY)
         .map(c -> Cell.of(of(c), c.reason()))
         .orElse(Cell.of(Tone.WARNING, "no status"));
   }

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.desired;
 
+import dev.quorate.api.RetentionPolicy;
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
 import dev.quorate.ensemble.desired.pod.MemberVolumes;
 import dev.quorate.ensemble.desired.pod.RevisionedPodTemplate;
@@ -52,7 +53,7 @@ final class MembersStatefulSet {
     return switch (storageSettings) {
       case StorageSettings.Persistent(_, _, var retention) ->
           new StatefulSetPersistentVolumeClaimRetentionPolicy(
-              retention.whenDeleted().keyword(), StorageSettings.ReclaimPolicy.RETAIN.keyword());
+              retention.whenDeleted() == RetentionPolicy.DELETE ? "Delete" : "Retain", "Retain");
       case StorageSettings.Ephemeral _ -> null;
     };
   }

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.observe;
 
-import dev.quorate.ensemble.state.RestoreTrial;
+import dev.quorate.ensemble.state.RestoreTrialFacts;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.RestoreTrialResult;
@@ -128,8 +128,8 @@ public final class JobPodStatus {
   }
 
   /** Reads the result of a trial pod, which retries reading a backup until it succeeds. */
-  static RestoreTrial toRestoreTrial(Pod pod) {
-    return new RestoreTrial(
+  static RestoreTrialFacts toRestoreTrial(Pod pod) {
+    return new RestoreTrialFacts(
         NullSafe.text(NullSafe.annotations(pod.getMetadata()).get(Labels.REVISION)),
         termination(pod).filter(termination -> termination.getExitCode() == 0).isPresent(),
         lastFailure(pod).or(() -> waitingReason(pod).filter(_ -> !isStarting(pod))),

@@ -2,7 +2,6 @@ package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.model.Labels;
-import dev.quorate.model.StorageSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -121,8 +120,7 @@ public final class LiveObjects {
   private static boolean deletesWhenScaled(StatefulSet set) {
     return Optional.ofNullable(set.getSpec())
         .map(StatefulSetSpec::getPersistentVolumeClaimRetentionPolicy)
-        .filter(
-            policy -> StorageSettings.ReclaimPolicy.DELETE.keyword().equals(policy.getWhenScaled()))
+        .filter(policy -> "Delete".equals(policy.getWhenScaled()))
         .isPresent();
   }
 

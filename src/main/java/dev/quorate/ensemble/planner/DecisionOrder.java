@@ -16,7 +16,7 @@ import dev.quorate.ensemble.planner.membership.AddressDriftRule;
 import dev.quorate.ensemble.planner.membership.NameConflictCheck;
 import dev.quorate.ensemble.planner.membership.RecoveryRule;
 import dev.quorate.ensemble.planner.membership.RemoveMemberRule;
-import dev.quorate.ensemble.planner.membership.RestorePreflight;
+import dev.quorate.ensemble.planner.membership.RestoreTrialRule;
 import dev.quorate.ensemble.planner.membership.ServerLineCompatibility;
 import dev.quorate.ensemble.planner.membership.StaleAddressCheck;
 import dev.quorate.ensemble.planner.membership.StopEnsembleRule;
@@ -128,7 +128,7 @@ final class DecisionOrder {
               new UnmanagedServerRule(),
               new StorageClassMismatchRule(),
               RecoveryRule::reportIfUnneeded,
-              RestorePreflight::evaluate,
+              RestoreTrialRule::evaluate,
               CertificateRule::warnIfCaLost,
               RestoreConflictCheck::warnIfRestoreSkipped)
           .map(PasswordRotationRule::requireAcceptedPassword)

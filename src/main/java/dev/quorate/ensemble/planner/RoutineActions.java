@@ -6,7 +6,7 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.planner.membership.ContactPoints;
 import dev.quorate.ensemble.planner.membership.NameConflictCheck;
 import dev.quorate.ensemble.planner.membership.RecoveryRule;
-import dev.quorate.ensemble.planner.membership.RestorePreflight;
+import dev.quorate.ensemble.planner.membership.RestoreTrialRule;
 import dev.quorate.ensemble.planner.quorum.BootstrapDecision;
 import dev.quorate.ensemble.planner.tls.CaRotation;
 import dev.quorate.ensemble.planner.tls.CertificateState;
@@ -63,7 +63,7 @@ final class RoutineActions {
             templates.updatesOf(
                 input.state().statefulSet(templates.role()).orElseThrow().volumes()))
         .forEach(actions::add);
-    RestorePreflight.actions(input).forEach(actions::add);
+    RestoreTrialRule.actions(input).forEach(actions::add);
     // The answer precedes the optional objects, so that a rejection of those cannot delay it.
     BootstrapDecision.answer(input)
         .ifPresent(

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.planner;
 
 import dev.quorate.ensemble.desired.config.ZooCfg;
-import dev.quorate.ensemble.desired.pod.ServerProbes;
+import dev.quorate.ensemble.desired.pod.KubeletProbes;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.DisruptionBlocker;
 import dev.quorate.ensemble.plan.PendingStep;
@@ -34,7 +34,7 @@ final class TimeoutGate {
   private static Optional<String> checkInitLimit(PlanInput input, DataTimes times) {
     var limit =
         remainsSingleServer(input)
-            ? ServerProbes.startupTime(input.ensemble())
+            ? KubeletProbes.startupTime(input.ensemble())
             : ZooCfg.initLimit(input.ensemble());
     return limit.compareTo(times.requiredInitLimit()) >= 0
         ? Optional.empty()

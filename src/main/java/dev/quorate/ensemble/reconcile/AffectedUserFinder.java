@@ -9,6 +9,7 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.validation.context.UsersByAuthMethod;
 import dev.quorate.model.AuthStage;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
 import dev.quorate.model.TlsStage;
@@ -75,7 +76,7 @@ record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
         .flatMap(status ->
             new StatusConditions(status.conditions(), 0, state.now())
                 .findPrevious(StatusConditions.READY))
-        .filter(ready -> !"True".equals(ready.status()))
+        .filter(ready -> !Conditions.isTrue(ready))
         .map(Condition::lastTransitionTime)
         .map(Instant::parse)
         .orElse(state.now());

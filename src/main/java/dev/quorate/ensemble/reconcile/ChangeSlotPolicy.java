@@ -7,6 +7,7 @@ import dev.quorate.ensemble.state.health.MemberHealth;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.ensemble.status.StatusTimestamps;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
 import java.time.Instant;
 import java.util.Optional;
@@ -47,9 +48,7 @@ final class ChangeSlotPolicy {
   }
 
   private static Optional<Condition> findStalledCondition(ZookeeperClusterStatus status) {
-    return status.conditions().stream()
-        .filter(c -> ConditionType.STALLED.text().equals(c.type()) && "True".equals(c.status()))
-        .findFirst();
+    return Conditions.find(status.conditions(), ConditionType.STALLED).filter(Conditions::isTrue);
   }
 
   private static boolean shouldReleaseStalled(ReconcileSummary.Planned planned, Condition stalled) {

@@ -121,9 +121,7 @@ record LocalVolumeWarnings(Ensemble ensemble, List<PersistentVolumeClaim> pvcs) 
 
   private boolean selectsKarpenterNodes() {
     var required =
-        ensemble
-            .pod()
-            .affinity()
+        Optional.ofNullable(ensemble.pod().spec().affinity())
             .map(Affinity::getNodeAffinity)
             .map(NodeAffinity::getRequiredDuringSchedulingIgnoredDuringExecution)
             .stream()
@@ -131,7 +129,7 @@ record LocalVolumeWarnings(Ensemble ensemble, List<PersistentVolumeClaim> pvcs) 
             .flatMap(term -> SpecValues.listOrEmpty(term.getMatchExpressions()).stream())
             .filter(requirement -> !"DoesNotExist".equals(requirement.getOperator()))
             .map(NodeSelectorRequirement::getKey);
-    return Stream.concat(ensemble.pod().nodeSelector().keySet().stream(), required)
+    return Stream.concat(ensemble.pod().spec().nodeSelector().keySet().stream(), required)
         .anyMatch(key -> key != null && key.startsWith("karpenter."));
   }
 

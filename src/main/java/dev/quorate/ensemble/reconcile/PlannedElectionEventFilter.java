@@ -5,6 +5,7 @@ import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.status.LeaderHistory;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
@@ -72,9 +73,7 @@ final class PlannedElectionEventFilter {
 
   /** The event for an election in progress; empty if the status shows none. */
   private static Optional<ClusterEvent> electionEvent(ZookeeperClusterStatus status) {
-    return status.conditions().stream()
-        .filter(c -> ConditionType.QUORUM_AVAILABLE.text().equals(c.type()))
-        .findFirst()
+    return Conditions.find(status.conditions(), ConditionType.QUORUM_AVAILABLE)
         .flatMap(PlannedElectionEventFilter::electionEvent);
   }
 

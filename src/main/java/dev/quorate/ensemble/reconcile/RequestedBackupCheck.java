@@ -5,8 +5,8 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.ensemble.validation.context.Violation;
+import dev.quorate.ensemble.validation.rule.BackupEligibility;
 import dev.quorate.ensemble.validation.rule.RecoveryRules;
-import dev.quorate.ensemble.validation.rule.RestoreBackupCheck;
 import dev.quorate.model.Labels;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Role;
@@ -28,7 +28,7 @@ record RequestedBackupCheck(KubernetesClient client) {
             isValidRequest(cluster, annotation) && isRestorePending(annotation, state))
         .map(RecoveryRules::parseBackupName)
         .flatMap(name ->
-            new RestoreBackupCheck(name, find(cluster, name))
+            new BackupEligibility(name, find(cluster, name))
                 .findViolation(
                     RecoveryRules.RESTORE_FIELD,
                     cluster,

@@ -25,7 +25,7 @@ public record LiveObject(
     Optional<String> controllerName,
     boolean terminating,
     Optional<String> clusterIp,
-    Optional<RestoreTrial> restoreTrial,
+    Optional<RestoreTrialFacts> restoreTrial,
     Optional<String> staleAddressUser,
     Set<Flag> flags) {
 
@@ -51,7 +51,7 @@ public record LiveObject(
       Optional<String> controllerName,
       boolean terminating,
       Optional<String> clusterIp,
-      Optional<RestoreTrial> restoreTrial,
+      Optional<RestoreTrialFacts> restoreTrial,
       Optional<String> staleAddressUser) {
     this(
         kind,

@@ -2,9 +2,11 @@ package dev.quorate.ensemble.status;
 
 import dev.quorate.api.Condition;
 import dev.quorate.ensemble.state.health.QuorumSummary;
-import dev.quorate.ensemble.status.DiagnosisCondition.ConditionValue;
+import dev.quorate.ensemble.status.DiagnosisCondition.DiagnosisValue;
 import dev.quorate.ensemble.validation.context.SpecWarning;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import java.time.Instant;
@@ -21,7 +23,7 @@ import java.util.stream.Collectors;
  * of Ready, Reconciling, Stalled and Paused is True at any time.
  */
 final class ClusterConditions {
-  private final Map<ConditionType, ConditionValue> values = new EnumMap<>(ConditionType.class);
+  private final Map<ConditionType, DiagnosisValue> values = new EnumMap<>(ConditionType.class);
 
   private ClusterConditions() {}
 
@@ -31,7 +33,7 @@ final class ClusterConditions {
    * @param diagnosis the DiagnosisClear condition, which affects no other condition
    */
   static ClusterConditions of(
-      ConditionInput input, StatusView before, ConditionValue diagnosis, RequestReport requests) {
+      ConditionInput input, StatusView before, DiagnosisValue diagnosis, RequestReport requests) {
     var outage = PlannedOutage.evaluate(input, before);
     var quorum = outage.orElseGet(() -> requests.describeQuorum(QuorumCondition.evaluate(input)));
     var membership = MembershipCondition.evaluate(input);
@@ -45,7 +47,7 @@ final class ClusterConditions {
             stalled.isTrue());
     var ready =
         outage
-            .map(planned -> ConditionResult.ofFalse(planned.reason(), evaluatedReady.message()))
+            .map(planned -> ConditionValue.ofFalse(planned.reason(), evaluatedReady.message()))
             .orElse(evaluatedReady);
     var clusterConditions = new ClusterConditions();
     clusterConditions.put(ConditionType.READY, stalled.isTrue() ? notReady(ready, stalled) : ready);
@@ -68,32 +70,32 @@ final class ClusterConditions {
     return clusterConditions;
   }
 
-  private void put(ConditionType type, ConditionResult result) {
-    values.put(type, ConditionValue.of(result));
+  private void put(ConditionType type, ConditionValue result) {
+    values.put(type, DiagnosisValue.of(result));
   }
 
-  private static ConditionResult notReady(ConditionResult ready, ConditionResult stalled) {
-    return ready.isTrue() ? ConditionResult.ofFalse(stalled.reason(), stalled.message()) : ready;
+  private static ConditionValue notReady(ConditionValue ready, ConditionValue stalled) {
+    return ready.isTrue() ? ConditionValue.ofFalse(stalled.reason(), stalled.message()) : ready;
   }
 
-  private static ConditionResult evaluatePaused(ConditionInput input, ConditionResult stalled) {
+  private static ConditionValue evaluatePaused(ConditionInput input, ConditionValue stalled) {
     if (input.ensemble().isEmpty()) {
-      return ConditionResult.ofUnknown(Reason.INVALID_SPEC, "");
+      return ConditionValue.ofUnknown(Reason.INVALID_SPEC, "");
     }
     if (input.isStopped() && !stalled.isTrue()) {
-      return ConditionResult.ofTrue(Reason.STOPPED, "spec.stopped is true");
+      return ConditionValue.ofTrue(Reason.STOPPED, "spec.stopped is true");
     }
     return input.isPaused()
-        ? ConditionResult.ofTrue(
+        ? ConditionValue.ofTrue(
             Reason.PAUSED, "spec.paused is true, so the operator changes nothing")
-        : ConditionResult.asExpected();
+        : ConditionValue.asExpected();
   }
 
-  private static ConditionResult evaluateReconciling(
-      ConditionInput input, ConditionResult ready, ConditionResult stalled) {
+  private static ConditionValue evaluateReconciling(
+      ConditionInput input, ConditionValue ready, ConditionValue stalled) {
     return ready.isTrue() || stalled.isTrue() || input.isPaused() || input.isStopped()
-        ? ConditionResult.asExpected()
-        : ConditionResult.ofTrue(ready.reason(), ready.message());
+        ? ConditionValue.asExpected()
+        : ConditionValue.ofTrue(ready.reason(), ready.message());
   }
 
   /**
@@ -110,35 +112,24 @@ final class ClusterConditions {
 
   private static Condition toCondition(
       ConditionType type,
-      ConditionValue value,
+      DiagnosisValue value,
       List<Condition> previous,
       long generation,
       Instant now) {
-    String status = value.conditionStatus().text();
     return new Condition(
         type.text(),
-        status,
+        value.conditionStatus().text(),
         value.reason(),
         BoundedText.truncate(value.message()),
-        previousTransitionTime(type, status, previous)
-            .orElseGet(() -> StatusTimestamps.format(now)),
+        Conditions.transitionTime(previous, type.text(), value.conditionStatus(), now),
         generation);
-  }
-
-  private static Optional<String> previousTransitionTime(
-      ConditionType type, String status, List<Condition> previous) {
-    return previous.stream()
-        .filter(c -> type.text().equals(c.type()) && status.equals(c.status()))
-        .map(Condition::lastTransitionTime)
-        .filter(time -> time != null)
-        .findFirst();
   }
 
   /**
    * Computes the SpecWarnings condition, which lists the validation warnings of a spec that is
    * nevertheless applied. The condition is absent if there are none.
    */
-  private static Optional<ConditionResult> evaluateSpecWarnings(ConditionInput input) {
+  private static Optional<ConditionValue> evaluateSpecWarnings(ConditionInput input) {
     List<SpecWarning> warnings =
         input.planned().stream().flatMap(p -> p.validated().warnings().stream()).toList();
     if (warnings.isEmpty()) {
@@ -147,7 +138,7 @@ final class ClusterConditions {
     var reason = warnings.getFirst().reason();
     boolean sameReason = warnings.stream().allMatch(w -> w.reason() == reason);
     return Optional.of(
-        ConditionResult.ofTrue(
+        ConditionValue.ofTrue(
             sameReason ? reason : Reason.SPEC_WARNING,
             warnings.stream()
                 .map(w -> w.field() + ": " + w.message())
@@ -159,27 +150,27 @@ final class ClusterConditions {
    * voter of the committed configuration is not synced, and while there is no quorum. An ensemble
    * that has never formed is not degraded.
    */
-  private static ConditionResult evaluateDegraded(ConditionInput input, ConditionResult quorum) {
+  private static ConditionValue evaluateDegraded(ConditionInput input, ConditionValue quorum) {
     return switch (quorum.status()) {
       case TRUE -> evaluateDegradedWithQuorum(input);
-      case UNKNOWN -> ConditionResult.ofUnknown(quorum.reason(), quorum.message());
+      case UNKNOWN -> ConditionValue.ofUnknown(quorum.reason(), quorum.message());
       case FALSE ->
           input.formed()
-              ? ConditionResult.ofTrue(quorum.reason(), quorum.message())
-              : ConditionResult.ofFalse(quorum.reason(), "");
+              ? ConditionValue.ofTrue(quorum.reason(), quorum.message())
+              : ConditionValue.ofFalse(quorum.reason(), "");
     };
   }
 
-  private static ConditionResult evaluateDegradedWithQuorum(ConditionInput input) {
+  private static ConditionValue evaluateDegradedWithQuorum(ConditionInput input) {
     var unsynced = input.quorum().unsyncedVoters();
     if (unsynced.isEmpty()) {
-      return ConditionResult.asExpected();
+      return ConditionValue.asExpected();
     }
     boolean wiped =
         unsynced.stream()
             .map(input.health()::get)
             .anyMatch(h -> h != null && h.reason() == Reason.DISK_WIPED);
-    return ConditionResult.ofTrue(
+    return ConditionValue.ofTrue(
         wiped ? Reason.DISK_WIPED : Reason.VOTER_NOT_SYNCED,
         QuorumSummary.format(input.quorum()) + "; " + describeUnsynced(input, unsynced));
   }

@@ -3,8 +3,9 @@ package dev.quorate.ensemble.status;
 import dev.quorate.api.Condition;
 import dev.quorate.api.ProblemStatus;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.status.ConditionResult.ConditionStatus;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.ConditionValue;
+import dev.quorate.model.ConditionValue.ConditionStatus;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,8 +19,8 @@ final class DiagnosisCondition {
   private static final String REASON_NOT_EXAMINED = "NotExamined";
 
   /** The value while no member runs that could be examined. */
-  static final ConditionValue STOPPED =
-      new ConditionValue(ConditionStatus.UNKNOWN, REASON_NOT_EXAMINED, "spec.stopped is true");
+  static final DiagnosisValue STOPPED =
+      new DiagnosisValue(ConditionStatus.UNKNOWN, REASON_NOT_EXAMINED, "spec.stopped is true");
 
   private DiagnosisCondition() {}
 
@@ -27,25 +28,25 @@ final class DiagnosisCondition {
    * The status, reason and message of a condition. The reason is a string, because it can be the
    * name of a diagnostic rule.
    */
-  record ConditionValue(ConditionStatus conditionStatus, String reason, String message) {
-    static ConditionValue of(ConditionResult conditionResult) {
-      return new ConditionValue(
+  record DiagnosisValue(ConditionStatus conditionStatus, String reason, String message) {
+    static DiagnosisValue of(ConditionValue conditionResult) {
+      return new DiagnosisValue(
           conditionResult.status(), conditionResult.reason().text(), conditionResult.message());
     }
   }
 
-  static ConditionValue evaluate(
+  static DiagnosisValue evaluate(
       DiagnosisResult diagnosis, List<ProblemStatus> problems, StatusView before) {
     return ProblemStatuses.findRootCause(problems)
         .map(rootCause ->
-            new ConditionValue(
+            new DiagnosisValue(
                 ConditionStatus.FALSE, rootCause.rule(), message(rootCause, problems)))
         .or(() -> keepPreviousIfClear(diagnosis, before))
         .orElseGet(() -> withoutProblem(diagnosis.clear()));
   }
 
   /** Keeps a True condition after an operator restart, until there are enough samples to decide. */
-  private static Optional<ConditionValue> keepPreviousIfClear(
+  private static Optional<DiagnosisValue> keepPreviousIfClear(
       DiagnosisResult diagnosis, StatusView before) {
     return diagnosis.warmingUp()
         ? before
@@ -55,15 +56,15 @@ final class DiagnosisCondition {
         : Optional.empty();
   }
 
-  private static ConditionValue copyOf(Condition condition) {
-    return new ConditionValue(ConditionStatus.TRUE, condition.reason(), condition.message());
+  private static DiagnosisValue copyOf(Condition condition) {
+    return new DiagnosisValue(ConditionStatus.TRUE, condition.reason(), condition.message());
   }
 
-  private static ConditionValue withoutProblem(Probed<Boolean> clear) {
+  private static DiagnosisValue withoutProblem(Probed<Boolean> clear) {
     return switch (clear) {
-      case Probed.Known<Boolean> _ -> new ConditionValue(ConditionStatus.TRUE, REASON_CLEAR, "");
+      case Probed.Known<Boolean> _ -> new DiagnosisValue(ConditionStatus.TRUE, REASON_CLEAR, "");
       case Probed.Unknown<Boolean>(String cause) ->
-          new ConditionValue(ConditionStatus.UNKNOWN, REASON_NOT_EXAMINED, cause);
+          new DiagnosisValue(ConditionStatus.UNKNOWN, REASON_NOT_EXAMINED, cause);
     };
   }
 

@@ -4,6 +4,7 @@ import dev.quorate.api.TlsStatus;
 import dev.quorate.ensemble.state.CaFacts.RotationStep;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
@@ -22,7 +23,7 @@ import java.util.Optional;
 final class EncryptedCondition {
   private EncryptedCondition() {}
 
-  static Optional<ConditionResult> evaluate(ConditionInput input) {
+  static Optional<ConditionValue> evaluate(ConditionInput input) {
     var stages = memberStages(input);
     var target = input.ensemble().map(Ensemble::tlsStage);
     if (target.filter(TlsStage::servesTls).isEmpty()
@@ -36,7 +37,7 @@ final class EncryptedCondition {
     }
     if (target.equals(Optional.of(TlsStage.ACCEPTING))) {
       return Optional.of(
-          ConditionResult.ofFalse(
+          ConditionValue.ofFalse(
               Reason.SWITCHING_TLS,
               "traffic between members stays in plaintext until you remove spec.adopt.members, so that you can roll back"));
     }
@@ -47,7 +48,7 @@ final class EncryptedCondition {
    * Returns the condition while a TLS switch is incomplete. Between two stages every pod is up to
    * date, although more restarts will follow.
    */
-  static Optional<ConditionResult> findSwitchInProgress(ConditionInput input) {
+  static Optional<ConditionValue> findSwitchInProgress(ConditionInput input) {
     var stages = memberStages(input);
     var heldAt = input.ensemble().map(Ensemble::tlsStage).filter(TlsStage.ACCEPTING::equals);
     return stages.stream().allMatch(stage -> heldAt.equals(Optional.of(stage)))
@@ -69,9 +70,9 @@ final class EncryptedCondition {
         : podStages;
   }
 
-  private static ConditionResult evaluateEncrypted(ConditionInput input, int members) {
+  private static ConditionValue evaluateEncrypted(ConditionInput input, int members) {
     if (!isTlsRequired(input)) {
-      return ConditionResult.ofTrue(
+      return ConditionValue.ofTrue(
           Reason.AS_EXPECTED,
           "traffic between members uses TLS only; clients can use TLS or plaintext"
               + caRotationNotice(input));
@@ -82,11 +83,11 @@ final class EncryptedCondition {
             .filter(member -> !input.isUpToDate(member.id()))
             .count();
     return acceptingPlaintext > 0
-        ? ConditionResult.ofFalse(
+        ? ConditionValue.ofFalse(
             Reason.SWITCHING_TLS,
             "traffic between members uses TLS only; %d of %d members still accept plaintext clients"
                 .formatted(acceptingPlaintext, members))
-        : ConditionResult.ofTrue(
+        : ConditionValue.ofTrue(
             Reason.AS_EXPECTED,
             "traffic between members uses TLS only; clients must use TLS with a client certificate (mTLS)"
                 + caRotationNotice(input));
@@ -124,21 +125,21 @@ final class EncryptedCondition {
     };
   }
 
-  private static ConditionResult evaluateSwitching(
+  private static ConditionValue evaluateSwitching(
       ConditionInput input, List<TlsStage> stages, TlsStage target) {
     if (stages.isEmpty()) {
-      return ConditionResult.ofFalse(
+      return ConditionValue.ofFalse(
           input.isStopped() ? Reason.STOPPED : Reason.POD_MISSING, "no member has a pod");
     }
     if (input.isPaused() || input.isStopped()) {
-      return ConditionResult.ofFalse(
+      return ConditionValue.ofFalse(
           Reason.SWITCHING_TLS,
           "the change to the TLS stage %s waits because spec.%s is true"
               .formatted(target.text(), input.isStopped() ? "stopped" : "paused"));
     }
     var unmanaged = input.quorum().external();
     if (!unmanaged.isEmpty()) {
-      return ConditionResult.ofFalse(
+      return ConditionValue.ofFalse(
           Reason.SWITCHING_TLS,
           ("the TLS change is blocked because the operator does not manage the servers %s and"
                   + " cannot reconfigure them; remove them from the ensemble first")
@@ -146,7 +147,7 @@ final class EncryptedCondition {
     }
     var lowest = Collections.min(stages);
     var highest = Collections.max(stages);
-    return ConditionResult.ofFalse(
+    return ConditionValue.ofFalse(
         Reason.SWITCHING_TLS,
         ("%s, and the target stage is %s; each stage (Plain, Accepting,"
                 + " Dialling, Required) needs a rolling restart")

@@ -4,6 +4,7 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.ensemble.state.health.MembershipDiff;
 import dev.quorate.ensemble.state.health.MembershipDrift;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
@@ -23,21 +24,21 @@ import java.util.stream.Stream;
 final class MembershipCondition {
   private MembershipCondition() {}
 
-  static ConditionResult evaluate(ConditionInput input) {
+  static ConditionValue evaluate(ConditionInput input) {
     if (input.ensemble().isEmpty()) {
-      return ConditionResult.ofUnknown(
+      return ConditionValue.ofUnknown(
           Reason.INVALID_SPEC, "the desired members are unknown because the spec is invalid");
     }
     return switch (input.quorum().config()) {
       case Probed.Unknown<QuorumConfig>(String cause) ->
-          ConditionResult.ofUnknown(
+          ConditionValue.ofUnknown(
               Reason.MEMBERSHIP_UNKNOWN, input.isStopped() ? "spec.stopped is true" : cause);
       case Probed.Known<QuorumConfig>(QuorumConfig committed) ->
           compare(input.ensemble().get(), committed, input.quorum());
     };
   }
 
-  private static ConditionResult compare(
+  private static ConditionValue compare(
       Ensemble ensemble, QuorumConfig committed, QuorumView quorum) {
     var resourceNames = ensemble.names();
     var membershipDrift = MembershipDrift.of(committed, quorum, resourceNames);
@@ -57,8 +58,8 @@ final class MembershipCondition {
         .map(s -> MembershipDrift.removalAdvice(s, resourceNames))
         .forEach(differences::add);
     return differences.isEmpty()
-        ? ConditionResult.ofTrue(Reason.MEMBERSHIP_IN_SYNC, "")
-        : ConditionResult.ofFalse(
+        ? ConditionValue.ofTrue(Reason.MEMBERSHIP_IN_SYNC, "")
+        : ConditionValue.ofFalse(
             reason(ensemble, committed, membershipDrift), String.join("; ", differences));
   }
 

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.status;
 
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,9 +36,9 @@ public final class PlannedOutage {
    * Returns the result that replaces the QuorumAvailable condition, or empty if there is no planned
    * outage.
    */
-  static Optional<ConditionResult> evaluate(ConditionInput input, StatusView before) {
+  static Optional<ConditionValue> evaluate(ConditionInput input, StatusView before) {
     if (input.isStopped()) {
-      return Optional.of(ConditionResult.ofFalse(Reason.STOPPED, "spec.stopped is true"));
+      return Optional.of(ConditionValue.ofFalse(Reason.STOPPED, "spec.stopped is true"));
     }
     var restartedAt =
         before
@@ -53,7 +54,7 @@ public final class PlannedOutage {
             && !isOverdue
             && !input.quorum().canCommitWrites()
         ? Optional.of(
-            ConditionResult.ofFalse(
+            ConditionValue.ofFalse(
                 Reason.WAKING, "the members are starting again with their existing data"))
         : Optional.empty();
   }

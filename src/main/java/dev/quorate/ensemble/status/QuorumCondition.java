@@ -3,6 +3,7 @@ package dev.quorate.ensemble.status;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.health.LeaderAbsence;
 import dev.quorate.ensemble.state.health.QuorumSummary;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 
@@ -16,43 +17,43 @@ import dev.quorate.model.Reason;
 final class QuorumCondition {
   private QuorumCondition() {}
 
-  static ConditionResult evaluate(ConditionInput input) {
+  static ConditionValue evaluate(ConditionInput input) {
     var quorum = input.quorum();
     return switch (quorum.leader()) {
       case Probed.Known<MemberId>(MemberId leader)
           when quorum.isAvailable() && !quorum.canCommitWrites() ->
-          ConditionResult.ofUnknown(
+          ConditionValue.ofUnknown(
               Reason.QUORUM_UNKNOWN,
               "%s is the leader, but its followers are still copying its data; %s"
                   .formatted(input.memberName(leader), QuorumSummary.format(quorum)));
       case Probed.Known<MemberId>(MemberId leader) when quorum.isAvailable() ->
-          ConditionResult.ofTrue(
+          ConditionValue.ofTrue(
               Reason.LEADER_ELECTED,
               "%s is the leader; %s"
                   .formatted(input.memberName(leader), QuorumSummary.format(quorum)));
       case Probed.Known<MemberId> _ ->
-          ConditionResult.ofUnknown(Reason.QUORUM_UNKNOWN, QuorumSummary.format(quorum));
+          ConditionValue.ofUnknown(Reason.QUORUM_UNKNOWN, QuorumSummary.format(quorum));
       case Probed.Unknown<MemberId>(String cause) -> withoutLeader(input, cause);
     };
   }
 
-  private static ConditionResult withoutLeader(ConditionInput input, String cause) {
+  private static ConditionValue withoutLeader(ConditionInput input, String cause) {
     var absence = LeaderAbsence.of(input.state(), input.electionVoters());
     if (absence.reason() == Reason.QUORUM_UNKNOWN) {
-      return ConditionResult.ofUnknown(absence.reason(), absence.describe() + ": " + cause);
+      return ConditionValue.ofUnknown(absence.reason(), absence.describe() + ": " + cause);
     }
     var remedy = absence.findRemedy(input.resourceNames());
     // Lost data also proves that a quorum existed earlier, even if that was not recorded.
     return input.formed() || remedy.isPresent()
-        ? ConditionResult.ofFalse(
+        ? ConditionValue.ofFalse(
             absence.reason(), absence.describe() + remedy.map(advice -> "; " + advice).orElse(""))
         : neverFormed(input);
   }
 
-  private static ConditionResult neverFormed(ConditionInput input) {
+  private static ConditionValue neverFormed(ConditionInput input) {
     return input.planned().isPresent()
-        ? ConditionResult.ofFalse(Reason.FORMING, "the first quorum has not formed yet")
-        : ConditionResult.ofFalse(
+        ? ConditionValue.ofFalse(Reason.FORMING, "the first quorum has not formed yet")
+        : ConditionValue.ofFalse(
             Reason.INVALID_SPEC, "the ensemble cannot form until you correct the spec");
   }
 }

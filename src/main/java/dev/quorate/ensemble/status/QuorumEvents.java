@@ -4,6 +4,7 @@ import dev.quorate.api.Condition;
 import dev.quorate.api.LeaderStatus;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
 import java.util.Objects;
 import java.util.Optional;
@@ -70,7 +71,7 @@ final class QuorumEvents {
     }
     String leader = after.leader().get();
     var election = LeaderHistory.findNewElection(before, after);
-    if (before.hasStatus(type, ConditionResult.ConditionStatus.FALSE)) {
+    if (before.hasStatus(type, ConditionValue.ConditionStatus.FALSE)) {
       return Optional.of(
           ClusterEvent.of(Reason.LEADER_ELECTED, leader, electionMessage(election, current)));
     }

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.status;
 
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.health.QuorumSummary;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
 import java.util.Optional;
 import java.util.Set;
@@ -49,15 +50,15 @@ final class ReadyCondition {
 
   /** The results of the conditions on which Ready depends. */
   record OtherConditions(
-      ConditionResult quorum,
-      ConditionResult membership,
-      ConditionResult upToDate,
-      ConditionResult stalled) {}
+      ConditionValue quorum,
+      ConditionValue membership,
+      ConditionValue upToDate,
+      ConditionValue stalled) {}
 
-  static ConditionResult evaluate(ConditionInput input, OtherConditions others) {
+  static ConditionValue evaluate(ConditionInput input, OtherConditions others) {
     return switch (input.summary()) {
       case ReconcileSummary.InvalidSpec invalid ->
-          ConditionResult.ofFalse(
+          ConditionValue.ofFalse(
               Reason.INVALID_SPEC,
               invalid.validated().message() + "; " + describeUnchangedEnsemble(input, others));
       case ReconcileSummary.Planned planned ->
@@ -68,7 +69,7 @@ final class ReadyCondition {
               .or(() -> ifNotTrue(others.upToDate()))
               .or(() -> ifNotTrue(others.membership()))
               .orElseGet(() ->
-                  ConditionResult.ofTrue(Reason.ENSEMBLE_READY, planned.plan().stage().message()));
+                  ConditionValue.ofTrue(Reason.ENSEMBLE_READY, planned.plan().stage().message()));
     };
   }
 
@@ -78,7 +79,7 @@ final class ReadyCondition {
         : "the operator changes nothing: " + others.quorum().message();
   }
 
-  private static Optional<ConditionResult> fromStage(Stage stage, ConditionResult stalled) {
+  private static Optional<ConditionValue> fromStage(Stage stage, ConditionValue stalled) {
     if (IN_PROGRESS_REASONS.contains(stage.reason())
         && stalled.isTrue()
         && PREFERRED_STALL_REASONS.contains(stalled.reason())) {
@@ -86,15 +87,14 @@ final class ReadyCondition {
           stage.message().contains(stalled.message())
               ? stage.message()
               : stalled.message() + "; " + stage.message();
-      return Optional.of(ConditionResult.ofFalse(stalled.reason(), message));
+      return Optional.of(ConditionValue.ofFalse(stalled.reason(), message));
     }
     if (stage.isReady()) {
       return Optional.empty();
     }
     return switch (stage.reason()) {
-      case QUORUM_UNKNOWN ->
-          Optional.of(ConditionResult.ofUnknown(stage.reason(), stage.message()));
-      default -> Optional.of(ConditionResult.ofFalse(stage.reason(), stage.message()));
+      case QUORUM_UNKNOWN -> Optional.of(ConditionValue.ofUnknown(stage.reason(), stage.message()));
+      default -> Optional.of(ConditionValue.ofFalse(stage.reason(), stage.message()));
     };
   }
 
@@ -102,19 +102,19 @@ final class ReadyCondition {
    * Skips reminders and write conflicts. A conflicting write is retried in the next reconciliation,
    * and what the ensemble waits for is more useful.
    */
-  private static Optional<ConditionResult> fromBlockers(ConditionInput input) {
+  private static Optional<ConditionValue> fromBlockers(ConditionInput input) {
     return input
         .conditionBlockers()
         .filter(b -> b.reason() != Reason.SITUATION_CHANGED && !Stage.isReminder(b.reason()))
         .findFirst()
-        .map(b -> ConditionResult.ofFalse(b.reason(), b.message()));
+        .map(b -> ConditionValue.ofFalse(b.reason(), b.message()));
   }
 
-  private static Optional<ConditionResult> ifNotTrue(ConditionResult result) {
+  private static Optional<ConditionValue> ifNotTrue(ConditionValue result) {
     return result.isTrue() ? Optional.empty() : Optional.of(result);
   }
 
-  private static Optional<ConditionResult> membersNotReady(ConditionInput input) {
+  private static Optional<ConditionValue> membersNotReady(ConditionInput input) {
     String waiting =
         input.voters().stream()
             .filter(id -> !input.isReady(id))
@@ -123,7 +123,7 @@ final class ReadyCondition {
     return waiting.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            ConditionResult.ofFalse(
+            ConditionValue.ofFalse(
                 Reason.MEMBERS_NOT_READY,
                 "%s; waiting for %s".formatted(QuorumSummary.format(input.quorum()), waiting)));
   }

@@ -1,9 +1,10 @@
 package dev.quorate.ensemble.status;
 
 import dev.quorate.ensemble.plan.Blocker;
-import dev.quorate.ensemble.status.DiagnosisCondition.ConditionValue;
+import dev.quorate.ensemble.status.DiagnosisCondition.DiagnosisValue;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
 import dev.quorate.model.job.RestoreResult;
 import java.util.List;
@@ -41,22 +42,22 @@ public record RequestReport(
             || EXPECTED_MEMBER_EVENTS.contains(event.reason()));
   }
 
-  ConditionResult describeQuorum(ConditionResult quorum) {
+  ConditionValue describeQuorum(ConditionValue quorum) {
     return step.filter(_ -> QuorumEvents.LOSS_REASONS.contains(quorum.reason()))
-        .map(text -> new ConditionResult(quorum.status(), quorum.reason(), text))
+        .map(text -> new ConditionValue(quorum.status(), quorum.reason(), text))
         .orElse(quorum);
   }
 
   /** A stalled restore keeps its reason, so that those who wait for the restore give up. */
-  ConditionResult describeReady(ConditionResult ready, ConditionInput input, boolean isStalled) {
+  ConditionValue describeReady(ConditionValue ready, ConditionInput input, boolean isStalled) {
     if (step.isEmpty() || ready.isTrue()) {
       return ready;
     }
     if (!QuorumEvents.LOSS_REASONS.contains(ready.reason())) {
-      return new ConditionResult(
+      return new ConditionValue(
           ready.status(), ready.reason(), step.get() + "; " + ready.message());
     }
-    return ConditionResult.ofFalse(
+    return ConditionValue.ofFalse(
         isStalled ? ready.reason() : Reason.RECOVERING,
         Stream.concat(step.stream(), input.blockers().map(Blocker::fullMessage))
             .collect(Collectors.joining("; ")));
@@ -66,7 +67,7 @@ public record RequestReport(
    * Computes the Restored condition. It outlives the pod that has reported it, and ends when the
    * next restore or recovery stops the members.
    */
-  Optional<ConditionValue> restoredCondition(ConditionInput input, StatusView before) {
+  Optional<DiagnosisValue> restoredCondition(ConditionInput input, StatusView before) {
     boolean isStopping =
         input.planned().filter(p -> p.plan().stage().reason() == Reason.RECOVERING).isPresent();
     if (isStopping) {
@@ -75,16 +76,16 @@ public record RequestReport(
     return restored
         .filter(_ -> input.quorum().isAvailable())
         .map(result ->
-            ConditionValue.of(
-                ConditionResult.ofTrue(
+            DiagnosisValue.of(
+                ConditionValue.ofTrue(
                     result.lacksLog() ? Reason.RESTORED_WITHOUT_LOG : Reason.RESTORE_COMPLETED,
                     result.describe())))
         .or(() ->
             before
                 .condition(ConditionType.RESTORED)
                 .map(kept ->
-                    new ConditionValue(
-                        ConditionResult.ConditionStatus.TRUE, kept.reason(), kept.message())));
+                    new DiagnosisValue(
+                        ConditionValue.ConditionStatus.TRUE, kept.reason(), kept.message())));
   }
 
   /** Returns the event for a Restored condition that has appeared or changed. */

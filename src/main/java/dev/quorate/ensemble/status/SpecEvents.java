@@ -4,6 +4,7 @@ import dev.quorate.api.Condition;
 import dev.quorate.api.RolloutStatus;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
 import java.util.Arrays;
 import java.util.Objects;
@@ -87,7 +88,7 @@ final class SpecEvents {
       return Optional.of(
           ClusterEvent.of(Reason.PAUSED, "spec.paused is true, so the operator changes nothing"));
     }
-    return wasPaused && after.hasStatus(ConditionType.PAUSED, ConditionResult.ConditionStatus.FALSE)
+    return wasPaused && after.hasStatus(ConditionType.PAUSED, ConditionValue.ConditionStatus.FALSE)
         ? Optional.of(
             ClusterEvent.of(Reason.RESUMED, "spec.paused is false again; reconciliation resumes"))
         : Optional.empty();

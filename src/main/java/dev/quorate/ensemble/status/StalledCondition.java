@@ -6,6 +6,7 @@ import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.PodReadinessIssue;
 import dev.quorate.ensemble.state.health.MemberHealth;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
 import java.time.Instant;
 import java.util.Optional;
@@ -26,35 +27,35 @@ final class StalledCondition {
 
   private StalledCondition() {}
 
-  static ConditionResult evaluate(ConditionInput input) {
+  static ConditionValue evaluate(ConditionInput input) {
     return switch (input.summary()) {
       case ReconcileSummary.InvalidSpec invalid ->
-          ConditionResult.ofTrue(
+          ConditionValue.ofTrue(
               Reason.INVALID_SPEC,
               "%s; the operator changes nothing until you correct the spec"
                   .formatted(invalid.validated().message()));
-      case ReconcileSummary.Planned _ when input.isPaused() -> ConditionResult.asExpected();
+      case ReconcileSummary.Planned _ when input.isPaused() -> ConditionValue.asExpected();
       case ReconcileSummary.Planned planned ->
           fromBlockers(input)
               .or(() -> hasDisruptiveAction(planned) ? Optional.empty() : findCrashLoop(input))
               .or(() -> findExceededDeadline(input, planned))
-              .orElseGet(ConditionResult::asExpected);
+              .orElseGet(ConditionValue::asExpected);
     };
   }
 
-  private static Optional<ConditionResult> fromBlockers(ConditionInput input) {
+  private static Optional<ConditionValue> fromBlockers(ConditionInput input) {
     return input
         .conditionBlockers()
         .filter(b -> b.reason().needsManualAction())
         .findFirst()
-        .map(b -> ConditionResult.ofTrue(b.reason(), b.fullMessage()));
+        .map(b -> ConditionValue.ofTrue(b.reason(), b.fullMessage()));
   }
 
   private static boolean hasDisruptiveAction(ReconcileSummary.Planned planned) {
     return planned.plan().actions().stream().anyMatch(Action::isDisruptive);
   }
 
-  private static Optional<ConditionResult> findExceededDeadline(
+  private static Optional<ConditionValue> findExceededDeadline(
       ConditionInput input, ReconcileSummary.Planned planned) {
     int deadline = planned.validated().ensemble().rollout().progressDeadlineSeconds();
     Instant latest = input.state().now().minusSeconds(deadline);
@@ -66,7 +67,7 @@ final class StalledCondition {
                 .filter(p -> !isReady(p) && unreadySince(p).isBefore(latest))
                 .isPresent())
         .map(h ->
-            ConditionResult.ofTrue(
+            ConditionValue.ofTrue(
                 Reason.PROGRESS_DEADLINE_EXCEEDED,
                 "%s has not become ready within %d s (spec.rollout.progressDeadlineSeconds): %s"
                     .formatted(input.memberName(h.id()), deadline, input.notReadyMessage(h.id()))))
@@ -81,7 +82,7 @@ final class StalledCondition {
     return pod.unreadySince().orElse(pod.createdAt());
   }
 
-  private static Optional<ConditionResult> findCrashLoop(ConditionInput input) {
+  private static Optional<ConditionValue> findCrashLoop(ConditionInput input) {
     return input.health().values().stream()
         .filter(h -> h.reason() == Reason.CRASH_LOOP || h.reason() == Reason.POD_STARTING)
         .flatMap(h -> input.pod(h.id()).flatMap(p -> findCrashLoop(input, h, p)).stream())
@@ -89,7 +90,7 @@ final class StalledCondition {
         .or(() -> findFailingOtherContainer(input));
   }
 
-  private static Optional<ConditionResult> findFailingOtherContainer(ConditionInput input) {
+  private static Optional<ConditionValue> findFailingOtherContainer(ConditionInput input) {
     return input.health().keySet().stream()
         .filter(id ->
             input
@@ -98,7 +99,7 @@ final class StalledCondition {
                 .filter(o -> needsManualAction(o))
                 .isPresent())
         .map(id ->
-            ConditionResult.ofTrue(
+            ConditionValue.ofTrue(
                 Reason.CRASH_LOOP,
                 "%s: %s".formatted(input.memberName(id), input.notReadyMessage(id))))
         .findFirst();
@@ -117,18 +118,17 @@ final class StalledCondition {
         && waiting.reason().equals("CreateContainerConfigError");
   }
 
-  private static Optional<ConditionResult> findCrashLoop(
+  private static Optional<ConditionValue> findCrashLoop(
       ConditionInput input, MemberHealth health, PodFacts pod) {
     String name = input.memberName(health.id());
     if (pod.container() instanceof ContainerState.Waiting waiting && isMisconfigured(waiting)) {
-      return Optional.of(
-          ConditionResult.ofTrue(Reason.CRASH_LOOP, name + ": " + waiting.message()));
+      return Optional.of(ConditionValue.ofTrue(Reason.CRASH_LOOP, name + ": " + waiting.message()));
     }
     return pod.lastExit()
         .filter(_ -> pod.restarts() >= CRASH_LOOP_RESTARTS && !pod.ready())
         .map(Exit::code)
         .map(code ->
-            ConditionResult.ofTrue(
+            ConditionValue.ofTrue(
                 Reason.CRASH_LOOP,
                 ("%s keeps crashing, most recently with exit code %d; check"
                         + " its log with kubectl logs --previous")

@@ -13,6 +13,8 @@ import dev.quorate.api.QuorumStatus;
 import dev.quorate.api.RolloutStatus;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Conditions;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -80,7 +82,7 @@ record StatusView(
   }
 
   Optional<Condition> condition(ConditionType type) {
-    return conditions.stream().filter(c -> type.text().equals(c.type())).findFirst();
+    return Conditions.find(conditions, type);
   }
 
   boolean isMissing() {
@@ -88,10 +90,10 @@ record StatusView(
   }
 
   boolean isTrue(ConditionType type) {
-    return hasStatus(type, ConditionResult.ConditionStatus.TRUE);
+    return hasStatus(type, ConditionValue.ConditionStatus.TRUE);
   }
 
-  boolean hasStatus(ConditionType type, ConditionResult.ConditionStatus expected) {
+  boolean hasStatus(ConditionType type, ConditionValue.ConditionStatus expected) {
     return condition(type).map(c -> expected.text().equals(c.status())).orElse(false);
   }
 

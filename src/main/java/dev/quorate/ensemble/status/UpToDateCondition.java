@@ -2,6 +2,7 @@ package dev.quorate.ensemble.status;
 
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.state.ObservedMember;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ZooKeeperVersion;
@@ -37,14 +38,14 @@ final class UpToDateCondition {
 
   private UpToDateCondition() {}
 
-  static ConditionResult evaluate(ConditionInput input) {
+  static ConditionValue evaluate(ConditionInput input) {
     if (input.ensemble().isEmpty()) {
-      return ConditionResult.ofFalse(
+      return ConditionValue.ofFalse(
           Reason.INVALID_SPEC, "the spec was rejected, so the operator changes nothing");
     }
     if (input.revisions().isEmpty()) {
       var reason = input.planned().orElseThrow().plan().stage().reason();
-      return ConditionResult.ofUnknown(
+      return ConditionValue.ofUnknown(
           reason,
           "the operator has not compared the objects and pods with the spec; see the Ready condition");
     }
@@ -56,12 +57,12 @@ final class UpToDateCondition {
   }
 
   /** Ignores failed writes that name a member, because they concern its pod and not the spec. */
-  private static Optional<ConditionResult> findUnappliedChange(ConditionInput input) {
+  private static Optional<ConditionValue> findUnappliedChange(ConditionInput input) {
     return input
         .conditionBlockers()
         .filter(UpToDateCondition::blocksSpecChange)
         .findFirst()
-        .map(b -> ConditionResult.ofFalse(b.reason(), b.message()))
+        .map(b -> ConditionValue.ofFalse(b.reason(), b.message()))
         .or(() -> findChangeInProgress(input));
   }
 
@@ -70,22 +71,22 @@ final class UpToDateCondition {
         || (blocker.member().isEmpty() && FAILED_WRITE_REASONS.contains(blocker.reason()));
   }
 
-  private static Optional<ConditionResult> findChangeInProgress(ConditionInput input) {
+  private static Optional<ConditionValue> findChangeInProgress(ConditionInput input) {
     return input
         .planned()
         .map(p -> p.plan().stage())
         .filter(stage -> IN_PROGRESS_REASONS.contains(stage.reason()))
-        .map(stage -> ConditionResult.ofFalse(stage.reason(), stage.message()));
+        .map(stage -> ConditionValue.ofFalse(stage.reason(), stage.message()));
   }
 
-  private static Optional<ConditionResult> findOutdatedPods(ConditionInput input) {
+  private static Optional<ConditionValue> findOutdatedPods(ConditionInput input) {
     return RolloutProgress.of(input)
         .filter(r -> !r.isComplete())
         .map(r ->
-            ConditionResult.ofFalse(r.reason().orElse(Reason.CONFIGURATION_CHANGED), r.describe()));
+            ConditionValue.ofFalse(r.reason().orElse(Reason.CONFIGURATION_CHANGED), r.describe()));
   }
 
-  private static Optional<ConditionResult> findVersionMismatch(ConditionInput input) {
+  private static Optional<ConditionValue> findVersionMismatch(ConditionInput input) {
     var desired = input.ensemble().map(Ensemble::version).orElseThrow();
     List<String> others =
         input.state().members().values().stream()
@@ -96,7 +97,7 @@ final class UpToDateCondition {
     return others.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            ConditionResult.ofFalse(
+            ConditionValue.ofFalse(
                 Reason.VERSION_MISMATCH,
                 "spec.version is %s, but %s".formatted(desired, String.join(", ", others))));
   }
@@ -108,11 +109,11 @@ final class UpToDateCondition {
         .orElse(false);
   }
 
-  private static ConditionResult upToDateResult(ConditionInput input) {
+  private static ConditionValue upToDateResult(ConditionInput input) {
     boolean anyPodExists =
         input.state().members().values().stream().anyMatch(m -> m.pod().isPresent());
     return anyPodExists
-        ? ConditionResult.ofTrue(Reason.UP_TO_DATE, "")
-        : ConditionResult.ofUnknown(Reason.POD_MISSING, "no member has a pod");
+        ? ConditionValue.ofTrue(Reason.UP_TO_DATE, "")
+        : ConditionValue.ofUnknown(Reason.POD_MISSING, "no member has a pod");
   }
 }

@@ -53,12 +53,7 @@ public final class AuthMapper {
   }
 
   private static Optional<KerberosSettings> kerberos(KerberosSpec spec) {
-    var names =
-        switch (SpecValues.orDefault(spec.names(), KerberosNames.SHORT)) {
-          case SHORT -> KerberosSettings.Names.SHORT;
-          case WITHOUT_REALM -> KerberosSettings.Names.WITHOUT_REALM;
-          case FULL -> KerberosSettings.Names.FULL;
-        };
+    var names = SpecValues.orDefault(spec.names(), KerberosNames.SHORT);
     var rules =
         SaslRules.rules(spec).flatMap(rule -> AuthToLocalRule.parse(rule).stream()).toList();
     return KerberosPrincipal.parse(spec.principal())

@@ -13,7 +13,7 @@ import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
-import dev.quorate.model.ServerPort;
+import dev.quorate.model.ServiceClientPort;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -66,7 +66,7 @@ record ClientServiceMapper(
     for (String name : resourceNames.origin().previousServices()) {
       liveServices
           .apply(name)
-          .flatMap(ServerPort::findClientPort)
+          .flatMap(ServiceClientPort::find)
           .ifPresent(port -> ports.put(name, port.getPort()));
     }
     return ports;

@@ -1,15 +1,12 @@
 package dev.quorate.ensemble.validation;
 
 import dev.quorate.api.ApprovalMode;
-import dev.quorate.api.LogFormat;
-import dev.quorate.api.LogLevel;
 import dev.quorate.api.LoggingSpec;
 import dev.quorate.api.NetworkPolicySpec;
 import dev.quorate.api.ObserversSpec;
 import dev.quorate.api.PerformanceProbeSpec;
 import dev.quorate.api.PodSettingsSpec;
 import dev.quorate.api.RestoreSpec;
-import dev.quorate.api.RetentionPolicy;
 import dev.quorate.api.StorageSpec;
 import dev.quorate.api.VolumeSpec;
 import dev.quorate.api.ZookeeperCluster;
@@ -182,27 +179,7 @@ final class EnsembleMapper {
   }
 
   private static LoggingSettings loggingSettings(LoggingSpec spec) {
-    var loggers = new TreeMap<String, LoggingSettings.Level>();
-    spec.loggers().forEach((name, level) -> loggers.put(name, level(level)));
-    return new LoggingSettings(level(spec.level()), format(spec.format()), loggers);
-  }
-
-  private static LoggingSettings.Level level(LogLevel level) {
-    return switch (level) {
-      case TRACE -> LoggingSettings.Level.TRACE;
-      case DEBUG -> LoggingSettings.Level.DEBUG;
-      case INFO -> LoggingSettings.Level.INFO;
-      case WARN -> LoggingSettings.Level.WARN;
-      case ERROR -> LoggingSettings.Level.ERROR;
-      case OFF -> LoggingSettings.Level.OFF;
-    };
-  }
-
-  private static LoggingSettings.Format format(LogFormat format) {
-    return switch (format) {
-      case TEXT -> LoggingSettings.Format.TEXT;
-      case JSON -> LoggingSettings.Format.JSON;
-    };
+    return new LoggingSettings(spec.level(), spec.format(), new TreeMap<>(spec.loggers()));
   }
 
   private static StorageSettings storageSettings(StorageSpec spec) {
@@ -213,8 +190,7 @@ final class EnsembleMapper {
               volume(spec.data()),
               Optional.ofNullable(spec.log()).map(EnsembleMapper::volume),
               new StorageSettings.Retention(
-                  reclaimPolicy(spec.retention().whenDeleted()),
-                  reclaimPolicy(spec.retention().whenScaled())));
+                  spec.retention().whenDeleted(), spec.retention().whenScaled()));
     };
   }
 
@@ -229,13 +205,6 @@ final class EnsembleMapper {
             Optional.ofNullable(spec.volumeAttributesClassName()).filter(name -> !name.isEmpty())));
   }
 
-  private static StorageSettings.ReclaimPolicy reclaimPolicy(RetentionPolicy policy) {
-    return switch (policy) {
-      case RETAIN -> StorageSettings.ReclaimPolicy.RETAIN;
-      case DELETE -> StorageSettings.ReclaimPolicy.DELETE;
-    };
-  }
-
   /**
    * Converts the pod section of the spec.
    *
@@ -246,23 +215,14 @@ final class EnsembleMapper {
       PodSettingsSpec spec, MemorySizing memory, boolean userAssigned) {
     boolean usesAssignedUser = userAssigned && spec.securityContext() == null;
     return new PodSettings(
+        spec,
         memory.resources(spec),
-        SpecValues.sortedMapOrEmpty(spec.nodeSelector()),
-        Optional.ofNullable(spec.affinity()),
-        spec.tolerations(),
-        spec.topologySpreadConstraints(),
-        Optional.ofNullable(spec.priorityClassName()),
-        Optional.ofNullable(spec.serviceAccountName()),
-        spec.imagePullSecrets(),
         usesAssignedUser
             ? Optional.of(PodSecurityDefaults.restrictedContext(true))
             : Optional.ofNullable(spec.securityContext()),
-        spec.terminationGracePeriodSeconds(),
-        SpecValues.sortedMapOrEmpty(spec.labels()),
         usesAssignedUser
             ? withRequiredScc(spec.annotations())
-            : SpecValues.sortedMapOrEmpty(spec.annotations()),
-        Optional.ofNullable(spec.template()).filter(t -> !t.isNull() && !t.isEmpty()));
+            : SpecValues.sortedMapOrEmpty(spec.annotations()));
   }
 
   private static SortedMap<String, String> withRequiredScc(Map<String, String> annotations) {

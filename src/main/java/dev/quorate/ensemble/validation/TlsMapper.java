@@ -49,15 +49,7 @@ public final class TlsMapper {
             .flatMap(certificate -> certificateSource(certificate, resourceNames)),
         "true".equals(annotations.get(Labels.REFUSE_PLAINTEXT)),
         TlsRules.parseTime(annotations.get(Labels.RENEW_CAS)),
-        metricsMode(spec.metrics()));
-  }
-
-  private static TlsSettings.MetricsMode metricsMode(TlsMetrics desired) {
-    return switch (SpecValues.orDefault(desired, TlsMetrics.PLAINTEXT)) {
-      case PLAINTEXT -> TlsSettings.MetricsMode.PLAINTEXT;
-      case ACCEPTED -> TlsSettings.MetricsMode.BOTH;
-      case REQUIRED -> TlsSettings.MetricsMode.ENCRYPTED;
-    };
+        SpecValues.orDefault(spec.metrics(), TlsMetrics.PLAINTEXT));
   }
 
   private static Optional<CertificateSource> certificateSource(

@@ -1,5 +1,6 @@
 package dev.quorate.runtime.resource;
 
+import dev.quorate.model.ConditionValue;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -2,6 +2,8 @@ package dev.quorate.runtime.resource;
 
 import dev.quorate.api.Condition;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Conditions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -18,16 +20,14 @@ import java.util.Optional;
  */
 public record StatusConditions(List<Condition> previous, long generation, Instant now) {
   public static final String READY = "Ready";
-  private static final String TRUE = "True";
 
   public Condition toCondition(String type, ConditionValue value) {
-    var status = status(value);
     return new Condition(
         type,
-        status,
+        value.status().text(),
         value.reason().text(),
         value.message(),
-        transitionTime(type, status),
+        Conditions.transitionTime(previous, type, value.status(), now),
         generation);
   }
 
@@ -53,7 +53,7 @@ public record StatusConditions(List<Condition> previous, long generation, Instan
   private boolean hasPersisted(ConditionValue value) {
     var threshold = formatTime(now.minus(ResourceRequeueDelays.WHILE_WAITING));
     return !hasReadyChanged(previous, value)
-        && find(previous, READY)
+        && Conditions.find(previous, READY)
             .filter(c -> Objects.equals(c.observedGeneration(), generation))
             .filter(c -> c.lastTransitionTime() != null)
             .filter(c -> c.lastTransitionTime().compareTo(threshold) <= 0)
@@ -64,48 +64,32 @@ public record StatusConditions(List<Condition> previous, long generation, Instan
     return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
-  private static String status(ConditionValue value) {
-    return value.isTrue() ? TRUE : "False";
-  }
-
   /**
    * Returns whether the status or the reason of the Ready condition differs from the previous one.
    */
   public static boolean hasReadyChanged(List<Condition> previous, ConditionValue ready) {
-    return find(previous, READY)
-        .filter(c -> status(ready).equals(c.status()) && ready.reason().text().equals(c.reason()))
+    return Conditions.find(previous, READY)
+        .filter(c ->
+            ready.status().text().equals(c.status()) && ready.reason().text().equals(c.reason()))
         .isEmpty();
   }
 
   /** Returns whether Ready is True for the given generation. */
   public static boolean isReady(List<Condition> conditions, Long generation) {
-    return find(conditions, READY)
-        .filter(c -> TRUE.equals(c.status()) && generation.equals(c.observedGeneration()))
+    return Conditions.find(conditions, READY)
+        .filter(c -> Conditions.isTrue(c) && generation.equals(c.observedGeneration()))
         .isPresent();
   }
 
   /** Returns whether the Ready condition, with any status, was written for the given generation. */
   public static boolean hasObservedGeneration(List<Condition> conditions, Long generation) {
-    return find(conditions, READY)
+    return Conditions.find(conditions, READY)
         .filter(c -> generation.equals(c.observedGeneration()))
         .isPresent();
   }
 
   /** Returns a condition of the previous status; empty if that status did not have it. */
   public Optional<Condition> findPrevious(String type) {
-    return find(previous, type);
-  }
-
-  private static Optional<Condition> find(List<Condition> conditions, String type) {
-    return conditions == null
-        ? Optional.empty()
-        : conditions.stream().filter(c -> type.equals(c.type())).findFirst();
-  }
-
-  private String transitionTime(String type, String status) {
-    return find(previous, type)
-        .filter(c -> status.equals(c.status()))
-        .map(Condition::lastTransitionTime)
-        .orElseGet(() -> formatTime(now));
+    return Conditions.find(previous, type);
   }
 }

@@ -3,6 +3,7 @@ package dev.quorate.runtime.resource;
 import dev.quorate.api.ClusterReferenceSpec;
 import dev.quorate.api.Condition;
 import dev.quorate.model.ClusterEvent;
+import dev.quorate.model.ConditionValue;
 import dev.quorate.model.EventOccurrence;
 import dev.quorate.runtime.notify.Notification;
 import dev.quorate.runtime.write.EventPublisher;

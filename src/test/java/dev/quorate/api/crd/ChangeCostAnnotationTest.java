@@ -7,7 +7,7 @@ import dev.quorate.api.Change;
 import dev.quorate.api.Cost;
 import dev.quorate.api.ZookeeperClusterSpec;
 import dev.quorate.api.ZookeeperClusterStatus;
-import dev.quorate.tables.BundledTables;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -56,7 +56,7 @@ class ChangeCostAnnotationTest {
   @Test
   void everyFieldDescriptionEndsWithItsChangeCost() {
     var spec =
-        QuorateCrdGenerator.zookeeperClusters(BundledTables.read())
+        QuorateCrdGenerator.zookeeperClusters(ValidationTables.fromClasspath())
             .at("/spec/versions/0/schema/openAPIV3Schema/properties/spec");
 
     assertThat(SpecFields.leafFields()).allMatch(field -> field.costSentence().isPresent());

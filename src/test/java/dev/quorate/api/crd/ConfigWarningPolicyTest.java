@@ -1,6 +1,6 @@
 package dev.quorate.api.crd;
 
-import dev.quorate.tables.BundledTables;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.testing.GoldenFile;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class ConfigWarningPolicyTest {
             "# Generated from config-keys.yaml. To refresh it:\n# "
                 + GoldenFile.refreshCommand(getClass())
                 + "\n"
-                + ConfigWarningPolicy.generateYaml(BundledTables.read().configKeys()),
+                + ConfigWarningPolicy.generateYaml(ValidationTables.fromClasspath().configKeys()),
             getClass());
     GoldenFile.at("deploy/warnings/zookeeper-annotations.yaml")
         .assertUpToDate(

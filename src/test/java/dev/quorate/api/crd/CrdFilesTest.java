@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.tables.BundledTables;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.testing.GoldenFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,7 @@ class CrdFilesTest {
 
   static Stream<ObjectNode> definitions() {
     return Stream.of(
-            QuorateCrdGenerator.zookeeperClusters(BundledTables.read()),
+            QuorateCrdGenerator.zookeeperClusters(ValidationTables.fromClasspath()),
             QuorateCrdGenerator.zookeeperUsers(),
             QuorateCrdGenerator.zookeeperZnodes(),
             QuorateCrdGenerator.zookeeperBackups(),
@@ -61,7 +61,7 @@ class CrdFilesTest {
   void clusterCrdLeavesSpaceForNewFields() {
     var crd =
         ServedVersions.addServedVersions(
-            QuorateCrdGenerator.zookeeperClusters(BundledTables.read()));
+            QuorateCrdGenerator.zookeeperClusters(ValidationTables.fromClasspath()));
 
     assertThat(compactSize(crd)).as(SIZE_ADVICE).isLessThanOrEqualTo(178_000);
   }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.api.ZookeeperClusterSpec;
 import dev.quorate.api.ZookeeperClusterStatus;
-import dev.quorate.tables.BundledTables;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -21,13 +21,15 @@ class CrdSchemaTest {
   private static final Pattern FIELD_REFERENCE_IN_RULE =
       Pattern.compile("(?<!has\\()\\b(?:self|oldSelf)\\.\\??(\\w+)");
 
-  private final ObjectNode crd = QuorateCrdGenerator.zookeeperClusters(BundledTables.read());
+  private final ObjectNode crd =
+      QuorateCrdGenerator.zookeeperClusters(ValidationTables.fromClasspath());
   private final JsonNode version = crd.at("/spec/versions/0");
   private final JsonNode schema = version.at("/schema/openAPIV3Schema");
 
   @Test
   void generatedCrdIsDeterministic() {
-    assertThat(QuorateCrdGenerator.zookeeperClusters(BundledTables.read())).isEqualTo(crd);
+    assertThat(QuorateCrdGenerator.zookeeperClusters(ValidationTables.fromClasspath()))
+        .isEqualTo(crd);
   }
 
   @Test

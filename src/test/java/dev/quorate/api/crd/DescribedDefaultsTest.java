@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.quorate.tables.BundledTables;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.testing.FieldCase;
 import dev.quorate.testing.FieldCases;
 import java.io.IOException;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DescribedDefaultsTest {
   private static final ObjectMapper YAML = new YAMLMapper();
   private static final JsonNode SPEC =
-      QuorateCrdGenerator.zookeeperClusters(BundledTables.read())
+      QuorateCrdGenerator.zookeeperClusters(ValidationTables.fromClasspath())
           .at("/spec/versions/0/schema/openAPIV3Schema/properties/spec");
 
   static Stream<FieldCase> fieldsWithAPlainDefault() {

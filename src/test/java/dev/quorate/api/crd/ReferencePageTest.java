@@ -7,8 +7,8 @@ import dev.quorate.api.ZookeeperBackupSpec;
 import dev.quorate.api.ZookeeperRestoreSpec;
 import dev.quorate.api.ZookeeperUserSpec;
 import dev.quorate.api.ZookeeperZnodeSpec;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.model.Labels;
-import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.GeneratedBlock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,8 +26,8 @@ class ReferencePageTest {
 
   private final ReferenceTables tables =
       new ReferenceTables(
-          QuorateCrdGenerator.zookeeperClusters(BundledTables.read()),
-          BundledTables.read().configKeys());
+          QuorateCrdGenerator.zookeeperClusters(ValidationTables.fromClasspath()),
+          ValidationTables.fromClasspath().configKeys());
 
   @Test
   void referenceListsEveryClusterSpecField() throws IOException {
@@ -88,7 +88,7 @@ class ReferencePageTest {
   @Test
   void everyOptionalFieldDocumentsItsDefault() {
     var spec =
-        QuorateCrdGenerator.zookeeperClusters(BundledTables.read())
+        QuorateCrdGenerator.zookeeperClusters(ValidationTables.fromClasspath())
             .at("/spec/versions/0/schema/openAPIV3Schema/properties/spec");
 
     assertThat(SpecFields.leafFields())

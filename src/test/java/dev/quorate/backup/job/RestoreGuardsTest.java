@@ -69,7 +69,7 @@ class RestoreGuardsTest {
 
   private Set<String> read(String name, Instant until) throws IOException {
     var parameters = new RestoreParameters(storageLocation(), name, until, false, limits);
-    return new BackupReader(parameters, Optional.empty(), InstantSource.fixed(hours(24)))
+    return new BackupReader(parameters, Optional.empty(), InstantSource.fixed(hours(24)), _ -> {})
         .read(Files.createTempDirectory(folder, "work"))
         .offlineDatabase()
         .children("/");

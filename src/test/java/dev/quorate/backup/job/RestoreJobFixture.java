@@ -77,7 +77,7 @@ final class RestoreJobFixture {
             volume.toString(),
             membership.toString(),
             history);
-    new RestoreJob(task, key, pod, clock).run();
+    new RestoreJob(task, key, pod, clock, _ -> {}).run();
   }
 
   void wipe() throws IOException {

@@ -56,7 +56,7 @@ class RestoreJobTest {
   }
 
   private Set<String> read(RestoreParameters parameters) throws IOException {
-    return new BackupReader(parameters, Optional.empty(), InstantSource.fixed(hours(24)))
+    return new BackupReader(parameters, Optional.empty(), InstantSource.fixed(hours(24)), _ -> {})
         .read(Files.createTempDirectory(folder, "work"))
         .offlineDatabase()
         .children("/");

@@ -318,7 +318,7 @@ final class SimulatedHistory {
     var scratch = newDirectory("restore");
     try {
       return new BackupReader(
-              new RestoreParameters(place, name, until, true), Optional.empty(), later)
+              new RestoreParameters(place, name, until, true), Optional.empty(), later, _ -> {})
           .read(scratch)
           .offlineDatabase();
     } finally {

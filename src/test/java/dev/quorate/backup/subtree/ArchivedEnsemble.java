@@ -142,7 +142,11 @@ final class ArchivedEnsemble implements AutoCloseable {
   SubtreeResult run(SubtreeTask task, OutputStream out) throws Exception {
     var result =
         new SubtreeJob(
-                task, Optional.empty(), work(), new PrintStream(out, true, StandardCharsets.UTF_8))
+                task,
+                Optional.empty(),
+                work(),
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                Thread::sleep)
             .run();
     var synced = new CompletableFuture<Integer>();
     client.sync("/", (code, _, _) -> synced.complete(code), null);

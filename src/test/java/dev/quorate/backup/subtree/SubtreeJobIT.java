@@ -217,7 +217,10 @@ class SubtreeJobIT {
     var minutes = new AtomicInteger();
     InstantSource clock = () -> Instant.EPOCH.plusSeconds(60L * minutes.incrementAndGet());
     return new BackupReader(
-            new RestoreParameters(zk.location, null, until, true), Optional.empty(), clock)
+            new RestoreParameters(zk.location, null, until, true),
+            Optional.empty(),
+            clock,
+            Thread::sleep)
         .read(zk.work())
         .offlineDatabase();
   }
@@ -294,7 +297,8 @@ class SubtreeJobIT {
     var source = new SubtreeSource(new TreeMap<>(Map.of("/once", znode)), 1, Instant.EPOCH, false);
     var task = zk.task(new SubtreeTask.Request("/once", Instant.EPOCH, false, false, false));
     try (var session = openSession()) {
-      assertThat(new SubtreeRestorer(session, task, 1).restore(source).created()).isOne();
+      assertThat(new SubtreeRestorer(session, task, Thread::sleep, 1).restore(source).created())
+          .isOne();
     }
   }
 
@@ -418,7 +422,8 @@ class SubtreeJobIT {
         new RestoreCheckJob(
             new RestoreParameters(zk.location, null, RestoreSource.LATEST, true),
             Optional.empty(),
-            InstantSource.system());
+            InstantSource.system(),
+            Thread::sleep);
     assertThat(check.run(zk.work()).dataTime()).isNotNull();
 
     // The second part of a name is the zxid before the segment, and the third is its last zxid.
@@ -461,7 +466,7 @@ class SubtreeJobIT {
                   "/limits",
                   new ZnodeState(null, certificateAcl, 0, 0, CreateMode.PERSISTENT, -1, 1)));
       assertThatThrownBy(() ->
-              new SubtreeRestorer(session, zk.task(request))
+              new SubtreeRestorer(session, zk.task(request), Thread::sleep)
                   .restore(new SubtreeSource(source, 1, Instant.EPOCH, false)))
           .hasMessageContaining("scheme x509");
     }
@@ -481,7 +486,8 @@ class SubtreeJobIT {
         new BackupReader(
             new RestoreParameters(zk.location, null, until, true),
             Optional.empty(),
-            InstantSource.fixed(until.plusSeconds(3600)));
+            InstantSource.fixed(until.plusSeconds(3600)),
+            Thread::sleep);
 
     assertThat(reader.read(zk.work()).offlineDatabase().children("/"))
         .contains("before")

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.certificate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.KerberosNames;
 import dev.quorate.ensemble.state.AuthFacts;
 import dev.quorate.model.AuthSettings;
 import dev.quorate.model.KerberosPrincipal;
@@ -48,7 +49,7 @@ class MemberCredentialsTest {
                       new KerberosSettings(
                           KerberosPrincipal.parse(PRINCIPAL).orElseThrow(),
                           "keys",
-                          KerberosSettings.Names.SHORT,
+                          KerberosNames.SHORT,
                           List.of())))),
           false,
           List.of(),

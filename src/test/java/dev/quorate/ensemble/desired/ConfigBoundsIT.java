@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.desired.config.SystemProperties;
 import dev.quorate.ensemble.validation.context.ConfigKeys;
 import dev.quorate.ensemble.validation.context.ConfigKeys.Bounds;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.local.process.ZooKeeperProcess;
-import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.BareEnsemble;
 import dev.quorate.testing.Eventually;
 import java.util.Map;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("versions")
 class ConfigBoundsIT {
-  private static final ConfigKeys KEYS = BundledTables.read().configKeys();
+  private static final ConfigKeys KEYS = ValidationTables.fromClasspath().configKeys();
 
   /** Combines the longest tick with the smallest tick counts. The next test does the opposite. */
   @Test

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.desired.config.ZooCfg;
 import dev.quorate.ensemble.validation.context.ConfigKeys;
 import dev.quorate.ensemble.validation.context.ConfigKeys.Bounds;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.model.Ensemble;
-import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Topologies;
 import java.util.Map;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that every zoo.cfg key that a user may set reaches the servers through a rolling restart.
  */
 class ConfigKeyRestartTest {
-  private static final ConfigKeys KEYS = BundledTables.read().configKeys();
+  private static final ConfigKeys KEYS = ValidationTables.fromClasspath().configKeys();
   private static final String IGNORED_BY_FIRST_RELEASE = "jute.maxbuffer.extrasize";
 
   static Stream<Arguments> everyKey() {

@@ -10,6 +10,7 @@ import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.UsersByAuthMethod;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
@@ -18,7 +19,6 @@ import dev.quorate.model.ServerLine;
 import dev.quorate.model.TlsSettings;
 import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
-import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.GoldenFolder;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -50,7 +50,8 @@ public record DesiredResourcesCase(Path folder) {
   }
 
   private static final Path ROOT = Path.of("src/test/resources/desired");
-  private static final EnsembleValidator VALIDATOR = new EnsembleValidator(BundledTables.read());
+  private static final EnsembleValidator VALIDATOR =
+      new EnsembleValidator(ValidationTables.fromClasspath());
 
   /**
    * The contents of {@code in-topology.yaml}. Without the file, all desired voters are configured,

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.api.LogFormat;
+import dev.quorate.api.LogLevel;
 import dev.quorate.ensemble.desired.config.ConfigFiles;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.model.Ensemble;
@@ -154,9 +156,7 @@ class RenderedServerIT {
         .config("snapCount", "5000")
         .config("jute.maxbuffer", "2000000")
         .jvm(96, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Djava.security.debug=properties")
-        .logging(
-            new LoggingSettings(
-                LoggingSettings.Level.INFO, LoggingSettings.Format.JSON, new TreeMap<>()))
+        .logging(new LoggingSettings(LogLevel.INFO, LogFormat.JSON, new TreeMap<>()))
         .build();
   }
 

@@ -2,6 +2,9 @@ package dev.quorate.ensemble.desired;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.LogFormat;
+import dev.quorate.api.LogLevel;
+import dev.quorate.api.RetentionPolicy;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.desired.object.PropertiesText;
 import dev.quorate.model.ClientServiceSettings;
@@ -153,8 +156,7 @@ class RevisionTest {
   }
 
   private static LoggingSettings jsonLogging() {
-    return new LoggingSettings(
-        LoggingSettings.Level.INFO, LoggingSettings.Format.JSON, new TreeMap<>());
+    return new LoggingSettings(LogLevel.INFO, LogFormat.JSON, new TreeMap<>());
   }
 
   private static ClientServiceSettings loadBalancer() {
@@ -166,7 +168,6 @@ class RevisionTest {
     return new StorageSettings.Persistent(
         new StorageSettings.Volume("10Gi", Optional.empty()),
         Optional.empty(),
-        new StorageSettings.Retention(
-            StorageSettings.ReclaimPolicy.DELETE, StorageSettings.ReclaimPolicy.DELETE));
+        new StorageSettings.Retention(RetentionPolicy.DELETE, RetentionPolicy.DELETE));
   }
 }

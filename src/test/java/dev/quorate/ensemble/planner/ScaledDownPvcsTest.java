@@ -2,6 +2,7 @@ package dev.quorate.ensemble.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.RetentionPolicy;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.state.LiveObject;
@@ -21,9 +22,7 @@ class ScaledDownPvcsTest {
   private static final String PVC = "PersistentVolumeClaim";
 
   private static Ensembles deleting(int voters) {
-    var retention =
-        new StorageSettings.Retention(
-            StorageSettings.ReclaimPolicy.RETAIN, StorageSettings.ReclaimPolicy.DELETE);
+    var retention = new StorageSettings.Retention(RetentionPolicy.RETAIN, RetentionPolicy.DELETE);
     var data = Ensembles.persistent("10Gi").data();
     return Ensembles.of(voters)
         .storage(new StorageSettings.Persistent(data, Optional.empty(), retention));

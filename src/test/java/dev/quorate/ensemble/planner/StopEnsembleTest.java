@@ -2,6 +2,7 @@ package dev.quorate.ensemble.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.RetentionPolicy;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.model.StorageSettings;
 import dev.quorate.testing.Ensembles;
@@ -15,9 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that a stopped ensemble keeps everything that it needs to resume. */
 class StopEnsembleTest {
   private static Ensembles deletingPvcsWhenScaled() {
-    var retention =
-        new StorageSettings.Retention(
-            StorageSettings.ReclaimPolicy.RETAIN, StorageSettings.ReclaimPolicy.DELETE);
+    var retention = new StorageSettings.Retention(RetentionPolicy.RETAIN, RetentionPolicy.DELETE);
     return Ensembles.of(3)
         .storage(
             new StorageSettings.Persistent(

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.RetentionPolicy;
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.plan.Action;
@@ -298,8 +299,7 @@ class VolumeExpansionRuleTest {
     return new StorageSettings.Persistent(
         new StorageSettings.Volume(size, storageClass),
         log ? Optional.of(new StorageSettings.Volume("4Gi", Optional.empty())) : Optional.empty(),
-        new StorageSettings.Retention(
-            StorageSettings.ReclaimPolicy.RETAIN, StorageSettings.ReclaimPolicy.RETAIN));
+        new StorageSettings.Retention(RetentionPolicy.RETAIN, RetentionPolicy.RETAIN));
   }
 
   // Operator restarts between any two steps

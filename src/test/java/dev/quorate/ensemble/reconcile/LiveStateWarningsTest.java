@@ -9,7 +9,7 @@ import dev.quorate.ensemble.validation.EnsembleValidator;
 import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
-import dev.quorate.tables.BundledTables;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.testing.TlsFactsBuilder;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -26,7 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LiveStateWarningsTest {
-  private static final EnsembleValidator VALIDATOR = new EnsembleValidator(BundledTables.read());
+  private static final EnsembleValidator VALIDATOR =
+      new EnsembleValidator(ValidationTables.fromClasspath());
   private static final String PROVISIONER = "volume.kubernetes.io/storage-provisioner: ";
   private static final String LOCAL_PATH = PROVISIONER + "rancher.io/local-path";
 

@@ -2,8 +2,8 @@ package dev.quorate.ensemble.validation;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.ensemble.validation.context.VersionTable.Advisory;
-import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.GeneratedBlock;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ class AdvisoriesPageTest {
   @Test
   void advisoriesPageListsEveryAdvisory() throws IOException {
     var rows =
-        BundledTables.read().versions().advisories().stream()
+        ValidationTables.fromClasspath().versions().advisories().stream()
             .map(AdvisoriesPageTest::row)
             .collect(joining("\n"));
     new GeneratedBlock(Path.of("docs/reference/advisories.md"), "advisories")

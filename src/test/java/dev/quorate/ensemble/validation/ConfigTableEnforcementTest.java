@@ -5,9 +5,9 @@ import static dev.quorate.ensemble.validation.ValidationFixture.violations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.validation.context.ConfigKeys;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.ensemble.validation.context.Violation;
 import dev.quorate.ensemble.validation.rule.ConfigValueRules;
-import dev.quorate.tables.BundledTables;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * keys, so the operator can receive any JSON value for the others.
  */
 class ConfigTableEnforcementTest {
-  private final ConfigKeys keys = BundledTables.read().configKeys();
+  private final ConfigKeys keys = ValidationTables.fromClasspath().configKeys();
 
   @Test
   void everyForbiddenKeyIsRejectedWithTheReasonOfItsGroup() {

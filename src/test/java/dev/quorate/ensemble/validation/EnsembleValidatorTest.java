@@ -5,6 +5,9 @@ import static dev.quorate.ensemble.validation.ValidationFixture.violations;
 import static dev.quorate.ensemble.validation.ValidationFixture.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.LogFormat;
+import dev.quorate.api.LogLevel;
+import dev.quorate.api.RetentionPolicy;
 import dev.quorate.ensemble.validation.context.Violation;
 import dev.quorate.model.ClientServiceSettings;
 import dev.quorate.model.Ensemble.Rollout;
@@ -35,19 +38,16 @@ class EnsembleValidatorTest {
     assertThat(ensemble.jvm().heapMebibytes()).isEqualTo(614);
     assertThat(ensemble.jvm().options()).isEmpty();
     assertThat(ensemble.logging())
-        .isEqualTo(
-            new LoggingSettings(
-                LoggingSettings.Level.INFO, LoggingSettings.Format.TEXT, new TreeMap<>()));
+        .isEqualTo(new LoggingSettings(LogLevel.INFO, LogFormat.TEXT, new TreeMap<>()));
     assertThat(ensemble.storage())
         .isEqualTo(
             new StorageSettings.Persistent(
                 new StorageSettings.Volume("10Gi", Optional.empty()),
                 Optional.empty(),
-                new StorageSettings.Retention(
-                    StorageSettings.ReclaimPolicy.RETAIN, StorageSettings.ReclaimPolicy.RETAIN)));
+                new StorageSettings.Retention(RetentionPolicy.RETAIN, RetentionPolicy.RETAIN)));
     assertThat(ensemble.clientService())
         .isEqualTo(new ClientServiceSettings("ClusterIP", new TreeMap<>(), new TreeMap<>()));
-    assertThat(ensemble.pod().terminationGracePeriodSeconds()).isEqualTo(60);
+    assertThat(ensemble.pod().spec().terminationGracePeriodSeconds()).isEqualTo(60);
     assertThat(ensemble.pod().resources().getLimits().toString()).contains("memory=1024Mi");
     assertThat(ensemble.pod().resources().getRequests().toString())
         .contains("memory=1024Mi", "cpu=200m");
@@ -68,9 +68,7 @@ class EnsembleValidatorTest {
 
     assertThat(
             ensemble.observers().storage().map(s -> ((StorageSettings.Persistent) s).retention()))
-        .contains(
-            new StorageSettings.Retention(
-                StorageSettings.ReclaimPolicy.DELETE, StorageSettings.ReclaimPolicy.DELETE));
+        .contains(new StorageSettings.Retention(RetentionPolicy.DELETE, RetentionPolicy.DELETE));
   }
 
   @Test

@@ -2,7 +2,7 @@ package dev.quorate.ensemble.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.tables.BundledTables;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,7 +61,7 @@ class IneffectiveSettingsTest {
 
   @Test
   void configKeyTablesReferOnlyToKnownKeys() {
-    var keys = BundledTables.read().configKeys();
+    var keys = ValidationTables.fromClasspath().configKeys();
 
     assertThat(keys.knownKeys())
         .containsAll(keys.knownValues().keySet())

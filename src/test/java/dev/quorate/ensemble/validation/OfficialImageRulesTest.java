@@ -2,8 +2,8 @@ package dev.quorate.ensemble.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.ensemble.validation.rule.OfficialImageRules;
-import dev.quorate.tables.BundledTables;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +46,8 @@ class OfficialImageRulesTest {
   }
 
   private static String remedyFor(String variable) {
-    return OfficialImageRules.remedyForEnvVar(variable, BundledTables.read().configKeys());
+    return OfficialImageRules.remedyForEnvVar(
+        variable, ValidationTables.fromClasspath().configKeys());
   }
 
   @ParameterizedTest

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.ensemble.validation.context.Violation;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ZooKeeperVersion;
-import dev.quorate.tables.BundledTables;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,8 @@ import java.util.Optional;
 final class ValidationFixture {
   static final String STORAGE = "\nstorage: {data: {size: 10Gi}}";
 
-  static final EnsembleValidator VALIDATOR = new EnsembleValidator(BundledTables.read());
+  static final EnsembleValidator VALIDATOR =
+      new EnsembleValidator(ValidationTables.fromClasspath());
 
   private ValidationFixture() {}
 

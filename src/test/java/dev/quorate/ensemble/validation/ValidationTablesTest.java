@@ -9,7 +9,6 @@ import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.ensemble.validation.context.VersionTable;
 import dev.quorate.ensemble.validation.context.VersionTable.Advisory;
 import dev.quorate.model.ZooKeeperVersion;
-import dev.quorate.tables.BundledTables;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +16,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ValidationTablesTest {
-  private final ValidationTables validationTables = BundledTables.read();
+  private final ValidationTables validationTables = ValidationTables.fromClasspath();
 
   @Test
   void defaultVersionIsNotBlockedAndHasNoWarnings() {

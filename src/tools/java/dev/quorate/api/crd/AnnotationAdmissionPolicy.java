@@ -6,12 +6,12 @@ import dev.quorate.ensemble.validation.EnsembleValidator;
 import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.ensemble.validation.context.Violation;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Role;
-import dev.quorate.tables.BundledTables;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Optional;
@@ -135,7 +135,7 @@ final class AnnotationAdmissionPolicy {
                 .formatted(NAME_PLACEHOLDER, annotationRule.invalidExample()),
             ZookeeperCluster.class);
     var validationResult =
-        new EnsembleValidator(BundledTables.read())
+        new EnsembleValidator(ValidationTables.fromClasspath())
             .validate(cluster, new ValidationContext(OperatorDefaults.builtIn(), Optional.empty()));
     return ((ValidationResult.Invalid) validationResult)
         .violations().stream()

@@ -1,7 +1,7 @@
 package dev.quorate.cli.adopt.source;
 
 import dev.quorate.model.Labels;
-import dev.quorate.model.ServerPort;
+import dev.quorate.model.ServiceClientPort;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -111,7 +111,7 @@ public record SourceObjects(
             .getLabels()
             .entrySet()
             .containsAll(selector.entrySet())
-        && ServerPort.findClientPort(service).isPresent();
+        && ServiceClientPort.find(service).isPresent();
   }
 
   /**

@@ -1,15 +1,16 @@
 package dev.quorate.cli.adopt.steps;
 
-import dev.quorate.api.Condition;
+import static dev.quorate.cli.adopt.steps.SourceServers.podName;
+import static dev.quorate.cli.adopt.steps.SourceServers.replicas;
+
 import dev.quorate.api.MigrationGoal;
-import dev.quorate.cli.adopt.SourceNameRedirector;
 import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.StatefulSetSettings;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ChangeProgress;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.Reason;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.SourceRequest;
 import dev.quorate.model.SourceRequest.Action;
@@ -25,18 +26,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Stops or starts the servers of a source when the operator asks for it in the status. For a source
- * outside the Kubernetes cluster, it prints each request and waits for the user.
+ * Stops the servers of a source when the operator asks for it in the status. For a source outside
+ * the Kubernetes cluster, it prints each request and waits for the user.
  */
 public final class Cutover {
   private final Steps steps;
   private final Takeover takeover;
+  private final SourceServers servers;
   private boolean redirectsPodNames = true;
   private long lastRedirect = System.nanoTime();
 
   public Cutover(Steps steps, Takeover takeover) {
     this.steps = steps;
     this.takeover = takeover;
+    this.servers = new SourceServers(steps);
     if (!takeover.isMigration()) {
       throw new CommandException(
           "%s has no spec.migrateFrom. Only a migration to new members has a cutover; an adoption in place needs none."
@@ -64,7 +67,7 @@ public final class Cutover {
                   .boxed()
                   .toList()
                   .reversed()
-                  .forEach(ordinal -> scale(source, "Stop", ordinal, ordinal)));
+                  .forEach(ordinal -> servers.scale(source, "Stop", ordinal, ordinal)));
     }
     steps.await(() -> nextForwardStep(keepLast));
     // The redirect after a stop may have failed.
@@ -102,8 +105,8 @@ public final class Cutover {
     String target = takeover.names().qualifiedName();
     try {
       return redirectsPodNames
-          ? redirector(source).redirectTo(target)
-          : redirector(source).redirectServicesTo(target);
+          ? servers.redirector(source).redirectTo(target)
+          : servers.redirector(source).redirectServicesTo(target);
     } catch (KubernetesClientException e) {
       if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
           && ApiConnection.messageOf(e).contains("endpointslices")) {
@@ -115,10 +118,6 @@ public final class Cutover {
     }
   }
 
-  private SourceNameRedirector redirector(StatefulSet source) {
-    return new SourceNameRedirector(steps.client(), steps.client().resource(source).require());
-  }
-
   private Optional<String> nextForwardStep(boolean keepLast) {
     takeover.requireGoal(MigrationGoal.MOVED);
     var ready = takeover.ready();
@@ -128,21 +127,18 @@ public final class Cutover {
     }
     var source = takeover.sourceStatefulSet().filter(statefulSet -> replicas(statefulSet) > 0);
     if (source.isEmpty()) {
-      return Optional.of(ChangeProgress.describe(ready)).filter(_ -> !isReady(ready));
+      return Optional.of(ChangeProgress.describe(ready)).filter(_ -> !Conditions.isTrue(ready));
     }
     // A server that restarts at the wrong moment is removed without a request to stop it.
     int last = replicas(source.get()) - 1;
     String pod = podName(source.get(), last);
-    if (!isReady(ready) && request.filter(wanted -> wanted.is(Action.STOP, pod)).isEmpty()) {
+    if (!Conditions.isTrue(ready)
+        && request.filter(wanted -> wanted.is(Action.STOP, pod)).isEmpty()) {
       return Optional.of(ChangeProgress.describe(ready));
     }
     return keepLast && last == 0
         ? Optional.empty()
-        : Optional.of(stop(source.get(), last, isReady(ready)));
-  }
-
-  private static boolean isReady(Condition ready) {
-    return ready.status().equals("True");
+        : Optional.of(stop(source.get(), last, Conditions.isTrue(ready)));
   }
 
   /** Returns what the command waits for next. */
@@ -154,7 +150,7 @@ public final class Cutover {
     }
     return findServerThatIsDown(source, hasLeft ? 0 : ordinal)
         .orElseGet(() -> {
-          scale(source, "Stop", ordinal, ordinal);
+          servers.scale(source, "Stop", ordinal, ordinal);
           redirect(source);
           return podName(source, ordinal) + " is stopping";
         });
@@ -181,76 +177,5 @@ public final class Cutover {
     return steps.servers().mode(pod, port) instanceof Probed.Unknown<?>(String reason)
         ? Optional.of("%s is not serving: %s".formatted(name, reason))
         : Optional.empty();
-  }
-
-  /** Returns the votes and the clients to the source. The new members keep following it. */
-  public void rollBack() {
-    var source = takeover.sourceStatefulSet();
-    if (source.filter(statefulSet -> replicas(statefulSet) == 0).isPresent()
-        || isReady(takeover.readyEvenIfStalled())) {
-      throw new CommandException(
-          "The migration cannot be rolled back, because the last source server has stopped. Next: "
-              + takeover.command("finish"));
-    }
-    steps.change(
-        "Set spec.migrateFrom.until to Following",
-        () -> takeover.patch("{\"spec\":{\"migrateFrom\":{\"until\":\"Following\"}}}"));
-    source.ifPresent(statefulSet ->
-        steps.change(
-            "Route the source's Services to its own pods",
-            () -> redirector(statefulSet).undoRedirect().forEach(steps::say)));
-    source
-        .filter(_ -> steps.isDryRun())
-        .ifPresent(statefulSet ->
-            IntStream.range(replicas(statefulSet), takeover.sourceServers().size())
-                .forEach(ordinal -> scale(statefulSet, "Start", ordinal, ordinal + 1)));
-    steps.say(
-        "The rollback discards no data. If this command ends early, the rollback stays requested, but no further source server starts. To cancel it: "
-            + takeover.command("cutover"));
-    steps.await(this::nextRollbackStep);
-    takeover
-        .sourceStatefulSet()
-        .ifPresent(statefulSet -> new PravegaOwnership(steps, statefulSet).restore());
-    steps.conclude(
-        ("The source has all votes again, and the new members only follow it. To try again: %s\n"
-                + "To give up, delete the ZookeeperCluster %s and its PVCs; see docs/how-to/delete.md.")
-            .formatted(takeover.command("cutover"), takeover.names().cluster()));
-  }
-
-  private Optional<String> nextRollbackStep() {
-    takeover.requireGoal(MigrationGoal.FOLLOWING);
-    var ready = takeover.readyEvenIfStalled();
-    takeover
-        .sourceStatefulSet()
-        .filter(this::needsNextServer)
-        .ifPresent(source -> scale(source, "Start", replicas(source), replicas(source) + 1));
-    return Optional.of(ChangeProgress.describe(ready))
-        .filter(_ -> !Takeover.is(ready, Reason.FOLLOWING_SOURCE));
-  }
-
-  /**
-   * A server that was stopped but not removed yet still has its vote, so the operator only waits
-   * for it to sync.
-   */
-  private boolean needsNextServer(StatefulSet source) {
-    String pod = podName(source, replicas(source));
-    return takeover
-        .findSourceRequest()
-        .filter(request -> request.is(Action.START, pod) || request.is(Action.SYNC, pod))
-        .isPresent();
-  }
-
-  private void scale(StatefulSet source, String verb, int ordinal, int replicas) {
-    steps.change(
-        "%s %s by scaling the source to %d".formatted(verb, podName(source, ordinal), replicas),
-        () -> steps.edit(source, live -> live.getSpec().setReplicas(replicas)));
-  }
-
-  private static int replicas(StatefulSet source) {
-    return source.getSpec().getReplicas();
-  }
-
-  private static String podName(StatefulSet source, int ordinal) {
-    return source.getMetadata().getName() + "-" + ordinal;
   }
 }

@@ -10,6 +10,7 @@ import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
@@ -258,10 +259,7 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
     var progress = takeover().progress();
     return progress.resource().isMarkedForDeletion()
         || progress.resource().getStatus() == null
-        || progress
-            .condition(ConditionType.PAUSED)
-            .filter(paused -> paused.status().equals("True"))
-            .isPresent()
+        || progress.condition(ConditionType.PAUSED).filter(Conditions::isTrue).isPresent()
         || progress
             .condition(ConditionType.READY)
             .filter(ready -> Takeover.is(ready, Reason.INVALID_SPEC))

@@ -5,7 +5,7 @@ import dev.quorate.cli.adopt.source.HelmRelease;
 import dev.quorate.cli.adopt.source.SourceOwner;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ServerLine;
-import dev.quorate.model.ServerPort;
+import dev.quorate.model.ServiceClientPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -86,7 +86,7 @@ record OldRelease(
                     .formatted(object.getKind(), object.getMetadata().getName()),
                 () -> steps.edit(object, live -> markAsKept(live, ensemble))));
     int port =
-        ServerPort.findClientPort(clientService)
+        ServiceClientPort.find(clientService)
             .map(ServicePort::getPort)
             .orElse(ServerLine.CLIENT_PORT);
     new OldReleaseAdvice(owner, flux, newest, clientService, port).lines().forEach(steps::say);

@@ -8,7 +8,7 @@ import dev.quorate.cli.adopt.source.SourcePreparation;
 import dev.quorate.cli.adopt.source.StatefulSetSettings;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.tables.BundledTables;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -91,7 +91,8 @@ public record Preparation(Steps steps, Optional<String> image) {
       SourceEnsemble source, StatefulSet statefulSet, Optional<String> image) {
     findProblem(source, statefulSet)
         .or(() ->
-            AdoptionCheck.findBlockedRelease(source.versions(), BundledTables.read().versions())
+            AdoptionCheck.findBlockedRelease(
+                    source.versions(), ValidationTables.fromClasspath().versions())
                 .filter(_ -> image.isEmpty())
                 .map(bug ->
                     bug

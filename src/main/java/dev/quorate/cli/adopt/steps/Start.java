@@ -3,6 +3,7 @@ package dev.quorate.cli.adopt.steps;
 import dev.quorate.cli.adopt.AdoptionCheck;
 import dev.quorate.cli.cluster.ChangeProgress;
 import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -90,7 +91,7 @@ public record Start(Steps steps) {
     steps.change("Let the operator restart the members, one at a time", () -> {});
     steps.await(() -> {
       var ready = takeover.ready();
-      return ready.status().equals("True")
+      return Conditions.isTrue(ready)
           ? takeover.progress().findRemainingWork()
           : Optional.of(ChangeProgress.describe(ready));
     });

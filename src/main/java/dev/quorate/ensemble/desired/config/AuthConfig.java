@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.desired.config;
 
+import dev.quorate.api.KerberosNames;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Jaas;
@@ -43,10 +44,10 @@ final class AuthConfig {
   private static void addKerberos(KerberosSettings kerberos, Map<String, String> keys) {
     keys.put(
         "kerberos.removeHostFromPrincipal",
-        Boolean.toString(kerberos.names() == KerberosSettings.Names.SHORT));
+        Boolean.toString(kerberos.names() == KerberosNames.SHORT));
     keys.put(
         "kerberos.removeRealmFromPrincipal",
-        Boolean.toString(kerberos.names() != KerberosSettings.Names.FULL));
+        Boolean.toString(kerberos.names() != KerberosNames.FULL));
     keys.put("security.auth_to_local", kerberos.rulesText());
   }
 

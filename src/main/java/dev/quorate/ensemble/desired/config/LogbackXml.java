@@ -1,5 +1,7 @@
 package dev.quorate.ensemble.desired.config;
 
+import dev.quorate.api.LogFormat;
+import dev.quorate.api.LogLevel;
 import dev.quorate.model.LoggingSettings;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +74,7 @@ final class LogbackXml {
     var levels = levels(loggingSettings);
     if (Boolean.parseBoolean(config.get("audit.enable"))) {
       // Audit records are INFO lines, which a higher level of a parent logger would discard.
-      levels.putIfAbsent(AUDIT_LOGGER, LoggingSettings.Level.INFO);
+      levels.putIfAbsent(AUDIT_LOGGER, LogLevel.INFO);
     }
     return document(loggingSettings, loggers(levels) + SNAPSHOT_ERROR_APPENDER);
   }
@@ -104,14 +106,14 @@ final class LogbackXml {
             escapeXmlText(pattern(loggingSettings.format())), loggers, loggingSettings.level());
   }
 
-  private static String pattern(LoggingSettings.Format format) {
+  private static String pattern(LogFormat format) {
     return switch (format) {
       case TEXT -> TEXT;
       case JSON -> JSON;
     };
   }
 
-  private static String loggers(SortedMap<String, LoggingSettings.Level> levels) {
+  private static String loggers(SortedMap<String, LogLevel> levels) {
     return levels.entrySet().stream()
         .map(e ->
             "  <logger name=\"%s\" level=\"%s\"/>\n"
@@ -119,10 +121,10 @@ final class LogbackXml {
         .collect(Collectors.joining());
   }
 
-  private static SortedMap<String, LoggingSettings.Level> levels(LoggingSettings loggingSettings) {
-    var levels = new TreeMap<String, LoggingSettings.Level>();
-    if (loggingSettings.level() == LoggingSettings.Level.INFO) {
-      FOUR_LETTER_WORD_LOGGERS.forEach(logger -> levels.put(logger, LoggingSettings.Level.WARN));
+  private static SortedMap<String, LogLevel> levels(LoggingSettings loggingSettings) {
+    var levels = new TreeMap<String, LogLevel>();
+    if (loggingSettings.level() == LogLevel.INFO) {
+      FOUR_LETTER_WORD_LOGGERS.forEach(logger -> levels.put(logger, LogLevel.WARN));
     }
     levels.putAll(loggingSettings.loggers());
     return levels;

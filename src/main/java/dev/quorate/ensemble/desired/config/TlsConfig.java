@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.desired.config;
 
+import dev.quorate.api.TlsMetrics;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ServerPort;
@@ -87,7 +88,7 @@ public final class TlsConfig {
     return stage.servesTls()
         && ensemble
             .tls()
-            .filter(tlsSettings -> tlsSettings.metrics() == TlsSettings.MetricsMode.ENCRYPTED)
+            .filter(tlsSettings -> tlsSettings.metrics() == TlsMetrics.REQUIRED)
             .isPresent();
   }
 
@@ -135,13 +136,12 @@ public final class TlsConfig {
   /**
    * HTTP and HTTPS must share one port. With two different ports, servers open only the HTTPS port.
    */
-  private static void addMetrics(
-      TlsSettings.MetricsMode metricsMode, SortedMap<String, String> keys) {
-    if (metricsMode == TlsSettings.MetricsMode.PLAINTEXT) {
+  private static void addMetrics(TlsMetrics metricsMode, SortedMap<String, String> keys) {
+    if (metricsMode == TlsMetrics.PLAINTEXT) {
       return;
     }
     keys.put("metricsProvider.httpsPort", Integer.toString(ServerPort.METRICS));
-    if (metricsMode == TlsSettings.MetricsMode.ENCRYPTED) {
+    if (metricsMode == TlsMetrics.REQUIRED) {
       keys.put("metricsProvider.httpPort", "-1");
     }
     keys.put("metricsProvider.ssl.enabledProtocols", PROTOCOLS);

@@ -208,9 +208,7 @@ public final class BackupPod {
       Parameters parameters,
       Program program) {
     var member =
-        new PodTemplateSpecBuilder()
-            .withSpec(MemberTemplate.jobPodSpec(ensemble, program.image()))
-            .build();
+        new PodTemplateSpecBuilder().withSpec(JobPodSpec.of(ensemble, program.image())).build();
     var volumes = new ArrayList<>(volumes(ensemble, topology));
     volumes.addAll(BackupStorageAccess.volumes(parameters.storage()));
     var pod =

@@ -1,8 +1,6 @@
 package dev.quorate.ensemble.desired.pod;
 
-import dev.quorate.ensemble.desired.object.CanonicalJson;
 import dev.quorate.model.Ensemble;
-import dev.quorate.model.JobImage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.PodSecurityDefaults;
 import dev.quorate.model.Role;
@@ -11,6 +9,7 @@ import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -30,29 +29,8 @@ final class MemberTemplate {
         .build();
   }
 
-  /**
-   * Returns the pod spec for a backup or restore pod, which inherits the members' identity and
-   * scheduling settings.
-   */
-  static PodSpec jobPodSpec(Ensemble ensemble, JobImage image) {
-    // The overlay's containers and volumes are meant only for members, so only a few fields are
-    // copied.
-    var overlay =
-        ensemble
-            .pod()
-            .template()
-            .map(template -> CanonicalJson.fromTree(template, PodTemplateSpec.class).getSpec())
-            .orElseGet(PodSpec::new);
-    return new PodSpecBuilder(spec(ensemble, Role.VOTER, "", false))
-        .withHostUsers(overlay.getHostUsers())
-        .withRuntimeClassName(overlay.getRuntimeClassName())
-        .withSchedulerName(overlay.getSchedulerName())
-        .withImagePullSecrets(image.mergePullSecrets(ensemble.pod().imagePullSecrets()))
-        .build();
-  }
-
-  private static PodSpec spec(Ensemble ensemble, Role role, String configName, boolean bootstrap) {
-    var pod = ensemble.pod();
+  static PodSpec spec(Ensemble ensemble, Role role, String configName, boolean bootstrap) {
+    var pod = ensemble.pod().spec();
     return new PodSpecBuilder()
         .withAffinity(PodPlacement.affinity(ensemble, role))
         .withAutomountServiceAccountToken(false)
@@ -62,11 +40,14 @@ final class MemberTemplate {
         .withEnableServiceLinks(false)
         .withImagePullSecrets(pod.imagePullSecrets())
         .withNodeSelector(pod.nodeSelector().isEmpty() ? null : pod.nodeSelector())
-        .withPriorityClassName(pod.priorityClassName().orElse(null))
+        .withPriorityClassName(pod.priorityClassName())
         .withSecurityContext(
-            pod.securityContext().orElseGet(() -> PodSecurityDefaults.restrictedContext(false)))
+            ensemble
+                .pod()
+                .securityContext()
+                .orElseGet(() -> PodSecurityDefaults.restrictedContext(false)))
         .withServiceAccountName(
-            pod.serviceAccountName().orElseGet(ensemble.names()::serviceAccount))
+            Objects.requireNonNullElse(pod.serviceAccountName(), ensemble.names().serviceAccount()))
         .withTerminationGracePeriodSeconds((long) pod.terminationGracePeriodSeconds())
         .withTolerations(pod.tolerations())
         .withTopologySpreadConstraints(PodPlacement.topologySpread(ensemble, role))
@@ -75,7 +56,7 @@ final class MemberTemplate {
   }
 
   private static Map<String, String> labels(Ensemble ensemble, Role role) {
-    var labels = new TreeMap<>(ensemble.pod().labels());
+    var labels = new TreeMap<>(ensemble.pod().spec().labels());
     labels.putAll(Labels.memberLabels(ensemble.names().cluster(), role));
     return labels;
   }

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraintBuilder;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -21,11 +22,12 @@ final class PodPlacement {
   private PodPlacement() {}
 
   static Affinity affinity(Ensemble ensemble, Role role) {
-    return ensemble.pod().affinity().orElseGet(() -> defaultAntiAffinity(ensemble, role));
+    return Optional.ofNullable(ensemble.pod().spec().affinity())
+        .orElseGet(() -> defaultAntiAffinity(ensemble, role));
   }
 
   static List<TopologySpreadConstraint> topologySpread(Ensemble ensemble, Role role) {
-    var configured = ensemble.pod().topologySpreadConstraints();
+    var configured = ensemble.pod().spec().topologySpreadConstraints();
     return configured.isEmpty() ? List.of(defaultZoneSpread(ensemble, role)) : configured;
   }
 

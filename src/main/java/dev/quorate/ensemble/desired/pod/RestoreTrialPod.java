@@ -32,7 +32,7 @@ public final class RestoreTrialPod {
             .addToLabels(Labels.COMPONENT, "backup")
             .addToAnnotations(Labels.REVISION, revision(ensemble, restoreSource))
             .build();
-    var memberSpec = MemberTemplate.jobPodSpec(ensemble, restoreSource.image());
+    var memberSpec = JobPodSpec.of(ensemble, restoreSource.image());
     return BackupContainer.standalonePod(
             container(ensemble, restoreSource), metadata, memberSpec, volumes)
         .editSpec()

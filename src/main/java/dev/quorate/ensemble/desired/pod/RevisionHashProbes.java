@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.ProbeBuilder;
 /**
  * The container probes of the operator's first release, kept as an input of the revision (the hash
  * whose change restarts members). They must not change, or an operator upgrade would restart every
- * member. In actual pods, {@link ServerProbes} replaces them.
+ * member. In actual pods, {@link KubeletProbes} replaces them.
  */
 final class RevisionHashProbes {
   private RevisionHashProbes() {}

@@ -56,7 +56,7 @@ public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
         withOverlay(
             ensemble,
             HostAliasesTemplate.applyTo(
-                ServerProbes.applyTo(
+                KubeletProbes.applyTo(
                     ServerEnvironment.withToolConfiguration(podTemplate), ensemble),
                 resourceNames,
                 topology.addresses()));

@@ -94,8 +94,7 @@ public final class SubtreeRestorePod {
             .withResources(ensemble.pod().resources())
             .withVolumeMounts(mounts)
             .build();
-    var member =
-        new PodTemplateSpecBuilder().withSpec(MemberTemplate.jobPodSpec(ensemble, image)).build();
+    var member = new PodTemplateSpecBuilder().withSpec(JobPodSpec.of(ensemble, image)).build();
     var spec =
         HostAliasesTemplate.applyTo(member, ensemble.names(), topology.addresses()).getSpec();
     return BackupContainer.standalonePod(container, metadata, spec, volumes)

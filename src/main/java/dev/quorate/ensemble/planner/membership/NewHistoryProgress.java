@@ -33,7 +33,7 @@ final class NewHistoryProgress {
                 .backup()
                 .map(backup ->
                     state.replicas(Role.VOTER) == 0
-                        || RestorePreflight.hasPassed(ensemble, backup, state))
+                        || RestoreTrialRule.hasPassed(ensemble, backup, state))
                 .orElseGet(() -> !state.quorum().isAvailable()));
   }
 

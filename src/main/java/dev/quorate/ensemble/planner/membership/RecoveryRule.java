@@ -190,7 +190,7 @@ public final class RecoveryRule implements PlanningRule {
     return request
         .backup()
         .flatMap(
-            backup -> RestorePreflight.findSpaceWarning(input.ensemble(), backup, input.state()))
+            backup -> RestoreTrialRule.findSpaceWarning(input.ensemble(), backup, input.state()))
         .map(warning -> "; " + warning)
         .orElse("");
   }

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.planner.volume;
 
+import dev.quorate.api.RetentionPolicy;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.LiveObject;
@@ -43,7 +44,7 @@ public final class ScaledDownPvcs {
   private static boolean deletesWhenScaled(PlanInput input, MemberId id) {
     return input.ensemble().forRole(id.role()).storage()
             instanceof StorageSettings.Persistent storage
-        && storage.retention().whenScaled() == StorageSettings.ReclaimPolicy.DELETE;
+        && storage.retention().whenScaled() == RetentionPolicy.DELETE;
   }
 
   /** The data PVC is last, because the member is found through it. */

@@ -11,6 +11,8 @@ import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.api.LogFormat;
+import dev.quorate.api.LogLevel;
 import dev.quorate.model.LoggingSettings;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
@@ -37,7 +39,7 @@ class LogbackXmlTest {
         "$1 ${HOME} {} %d %msg (x) 'y' größe 😀"
       })
   void messageIsPreservedInAJsonLine(String message) throws Exception {
-    var json = json(line(LoggingSettings.Format.JSON, message, null));
+    var json = json(line(LogFormat.JSON, message, null));
 
     assertThat(json.path("message").asText()).isEqualTo(message);
     assertThat(json.path("level").asText()).isEqualTo("WARN");
@@ -50,7 +52,7 @@ class LogbackXmlTest {
   @Test
   void stackTraceStaysOnOneJsonLine() throws Exception {
     var failure = new IllegalStateException("bad \"thing\"\nin C:\\x", new Exception("cause"));
-    var line = line(LoggingSettings.Format.JSON, "failed", failure);
+    var line = line(LogFormat.JSON, "failed", failure);
 
     assertThat(line.strip().lines()).hasSize(1);
     assertThat(json(line).path("exception").asText())
@@ -60,16 +62,13 @@ class LogbackXmlTest {
 
   @Test
   void controlCharactersBecomeSpaces() throws Exception {
-    assertThat(
-            json(line(LoggingSettings.Format.JSON, "a\u0000b\tc\u001bd", null))
-                .path("message")
-                .asText())
+    assertThat(json(line(LogFormat.JSON, "a\u0000b\tc\u001bd", null)).path("message").asText())
         .isEqualTo("a b c d");
   }
 
   @Test
   void textFormatIsHumanReadable() throws Exception {
-    assertThat(line(LoggingSettings.Format.TEXT, "two servers left", null))
+    assertThat(line(LogFormat.TEXT, "two servers left", null))
         .isEqualTo(
             "2026-01-02T03:04:05.006Z WARN  [QuorumPeer[myid=1](plain=[0:0]:2181)]"
                 + " SomeLogger - two servers left\n");
@@ -79,13 +78,9 @@ class LogbackXmlTest {
   void loggersHaveTheConfiguredLevels() throws Exception {
     var context =
         context(
-            LoggingSettings.Format.TEXT,
-            LoggingSettings.Level.WARN,
-            Map.of(
-                "org.apache.zookeeper.audit",
-                LoggingSettings.Level.TRACE,
-                "a<b&\"c",
-                LoggingSettings.Level.OFF));
+            LogFormat.TEXT,
+            LogLevel.WARN,
+            Map.of("org.apache.zookeeper.audit", LogLevel.TRACE, "a<b&\"c", LogLevel.OFF));
 
     assertThat(context.getLogger("ROOT").getLevel()).isEqualTo(Level.WARN);
     assertThat(context.getLogger("org.apache.zookeeper.audit").getLevel()).isEqualTo(Level.TRACE);
@@ -96,43 +91,35 @@ class LogbackXmlTest {
   void fourLetterWordCommandsAreLoggedOnlyIfTheUserEnablesThem() throws Exception {
     var logger = "org.apache.zookeeper.server.NIOServerCnxn";
 
-    assertThat(level(LoggingSettings.Level.INFO, Map.of(), logger)).isEqualTo(Level.WARN);
-    assertThat(
-            level(LoggingSettings.Level.INFO, Map.of(logger, LoggingSettings.Level.INFO), logger))
-        .isEqualTo(Level.INFO);
-    assertThat(level(LoggingSettings.Level.DEBUG, Map.of(), logger)).isEqualTo(Level.DEBUG);
-    assertThat(level(LoggingSettings.Level.ERROR, Map.of(), logger)).isEqualTo(Level.ERROR);
+    assertThat(level(LogLevel.INFO, Map.of(), logger)).isEqualTo(Level.WARN);
+    assertThat(level(LogLevel.INFO, Map.of(logger, LogLevel.INFO), logger)).isEqualTo(Level.INFO);
+    assertThat(level(LogLevel.DEBUG, Map.of(), logger)).isEqualTo(Level.DEBUG);
+    assertThat(level(LogLevel.ERROR, Map.of(), logger)).isEqualTo(Level.ERROR);
   }
 
   @Test
   void auditRecordsAreWrittenUnlessTheAuditLoggerItselfIsTurnedDown() throws Exception {
     assertThat(auditLevel(Map.of())).isEqualTo(Level.INFO);
-    assertThat(auditLevel(Map.of("org.apache.zookeeper", LoggingSettings.Level.OFF)))
-        .isEqualTo(Level.INFO);
-    assertThat(auditLevel(Map.of("org.apache.zookeeper.audit", LoggingSettings.Level.ERROR)))
+    assertThat(auditLevel(Map.of("org.apache.zookeeper", LogLevel.OFF))).isEqualTo(Level.INFO);
+    assertThat(auditLevel(Map.of("org.apache.zookeeper.audit", LogLevel.ERROR)))
         .isEqualTo(Level.ERROR);
   }
 
-  private static Level auditLevel(Map<String, LoggingSettings.Level> loggers) throws Exception {
+  private static Level auditLevel(Map<String, LogLevel> loggers) throws Exception {
     var loggingSettings =
-        new LoggingSettings(
-            LoggingSettings.Level.WARN, LoggingSettings.Format.TEXT, new TreeMap<>(loggers));
+        new LoggingSettings(LogLevel.WARN, LogFormat.TEXT, new TreeMap<>(loggers));
     return context(LogbackXml.of(loggingSettings, Map.of("audit.enable", "true")))
         .getLogger(Slf4jAuditLogger.class)
         .getEffectiveLevel();
   }
 
-  private static Level level(
-      LoggingSettings.Level root, Map<String, LoggingSettings.Level> loggers, String logger)
+  private static Level level(LogLevel root, Map<String, LogLevel> loggers, String logger)
       throws Exception {
-    return context(LoggingSettings.Format.TEXT, root, loggers)
-        .getLogger(logger)
-        .getEffectiveLevel();
+    return context(LogFormat.TEXT, root, loggers).getLogger(logger).getEffectiveLevel();
   }
 
-  private static String line(LoggingSettings.Format format, String message, Throwable failure)
-      throws Exception {
-    var context = context(format, LoggingSettings.Level.INFO, Map.of());
+  private static String line(LogFormat format, String message, Throwable failure) throws Exception {
+    var context = context(format, LogLevel.INFO, Map.of());
     var logger = context.getLogger("org.apache.zookeeper.SomeLogger");
     var event = new LoggingEvent("", logger, Level.WARN, message, failure, null);
     event.setThreadName("QuorumPeer[myid=1](plain=[0:0]:2181)");
@@ -143,10 +130,7 @@ class LogbackXmlTest {
   }
 
   private static LoggerContext context(
-      LoggingSettings.Format format,
-      LoggingSettings.Level level,
-      Map<String, LoggingSettings.Level> loggers)
-      throws Exception {
+      LogFormat format, LogLevel level, Map<String, LogLevel> loggers) throws Exception {
     return context(
         LogbackXml.of(new LoggingSettings(level, format, new TreeMap<>(loggers)), Map.of()));
   }

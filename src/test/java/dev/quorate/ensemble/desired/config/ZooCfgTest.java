@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.pod.JvmFlags;
 import dev.quorate.ensemble.validation.context.ConfigKeys;
+import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.TlsStage;
-import dev.quorate.tables.BundledTables;
 import dev.quorate.testing.Ensembles;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -52,7 +52,7 @@ class ZooCfgTest {
 
   @Test
   void validationRejectsManagedKeys() {
-    var keys = BundledTables.read().configKeys();
+    var keys = ValidationTables.fromClasspath().configKeys();
 
     assertThat(ZooCfg.managedSettings().keySet())
         .filteredOn(key -> keys.refused().stream().noneMatch(forbidden -> matches(forbidden, key)))
@@ -126,7 +126,7 @@ class ZooCfgTest {
 
   @Test
   void everyUnprefixedSystemPropertyIsKnownToValidation() {
-    var known = BundledTables.read().configKeys();
+    var known = ValidationTables.fromClasspath().configKeys();
     var plain = new TreeSet<String>(known.integers().keySet());
     plain.addAll(known.booleans());
     plain.addAll(known.texts());
@@ -156,7 +156,7 @@ class ZooCfgTest {
 
   @Test
   void validationKnowsEveryAcceptedKeyThatTlsOverrides() {
-    var keys = BundledTables.read().configKeys();
+    var keys = ValidationTables.fromClasspath().configKeys();
     var set = TlsConfig.of(Ensembles.three(), TlsStage.REQUIRED);
     set.keySet().retainAll(keys.knownKeys());
 

@@ -31,7 +31,7 @@ class MemberTemplateTest {
                         """))
             .build();
 
-    var job = MemberTemplate.jobPodSpec(ensemble, IMAGE);
+    var job = JobPodSpec.of(ensemble, IMAGE);
 
     assertThat(job.getNodeSelector()).containsEntry("pool", "zookeeper");
     assertThat(job.getRuntimeClassName()).isEqualTo("gvisor");
@@ -43,7 +43,7 @@ class MemberTemplateTest {
   void jobPodsHaveThePullSecretsOfMembersAndOperator() {
     var ensemble = Ensembles.of(3).pod(pod -> pod.imagePullSecrets("own", "mirror")).build();
 
-    assertThat(MemberTemplate.jobPodSpec(ensemble, IMAGE).getImagePullSecrets())
+    assertThat(JobPodSpec.of(ensemble, IMAGE).getImagePullSecrets())
         .extracting(LocalObjectReference::getName)
         .containsExactly("own", "mirror", "registry");
   }
@@ -55,7 +55,7 @@ class MemberTemplateTest {
             .pod(pod -> pod.securityContext(PodSecurityDefaults.restrictedContext(true)))
             .build();
 
-    var context = MemberTemplate.jobPodSpec(ensemble, IMAGE).getSecurityContext();
+    var context = JobPodSpec.of(ensemble, IMAGE).getSecurityContext();
     assertThat(context.getRunAsNonRoot()).isTrue();
     assertThat(context.getRunAsUser()).isNull();
     assertThat(context.getFsGroup()).isNull();

@@ -1,0 +1,216 @@
+package dev.quorate.backup.controller;
+
+import dev.quorate.api.RestoreCheckSpec;
+import dev.quorate.api.ZookeeperRestore;
+import dev.quorate.api.ZookeeperRestoreStatus;
+import dev.quorate.ensemble.desired.pod.RestoreCheckPod;
+import dev.quorate.ensemble.lookup.EnsembleLookup;
+import dev.quorate.ensemble.observe.JobPodStatus;
+import dev.quorate.ensemble.validation.rule.BackupStorageRules;
+import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Conditions;
+import dev.quorate.model.Reason;
+import dev.quorate.model.job.RestoreCheckResult;
+import dev.quorate.model.job.TaskJson;
+import dev.quorate.runtime.metrics.BackupMeters;
+import dev.quorate.runtime.resource.StatusConditions;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Runs the recurring pod of a ZookeeperRestore with {@code mode: Check}, and evaluates the age of
+ * the data that it restored.
+ */
+record RestoreCheckScheduler(
+    BackupPodLauncher pods, BooleanSupplier assignsUids, BackupMeters meters) {
+  private static final int DEFAULT_INTERVAL_MINUTES = 60;
+  private static final int DEFAULT_MEMORY_MEBIBYTES = 1024;
+  private static final int AGE_TOLERANCE_MINUTES = 5;
+
+  /** Allows for a new node and an image pull. */
+  private static final int START_TIMEOUT_MINUTES = 5;
+
+  /** A new pod gets the current image of the operator, and may get a different node. */
+  private static final int REPLACE_WAITING_POD_MINUTES = 15;
+
+  private static final int MIN_RUN_TIMEOUT_MINUTES = 30;
+
+  /**
+   * The state of a check.
+   *
+   * @param dataTime the time of the newest data that any check has restored
+   */
+  record State(ConditionValue condition, Optional<Instant> dataTime) {}
+
+  /**
+   * Starts a pod if one is due, and records the metrics.
+   *
+   * @param violation why the spec is invalid; such a check also counts as failed
+   */
+  State reconcile(ZookeeperRestore restore, OwnedPods owned, Optional<ConditionValue> violation) {
+    var check =
+        Objects.requireNonNullElse(
+            restore.getSpec().check(), new RestoreCheckSpec(null, null, null, null, null));
+    int interval = Objects.requireNonNullElse(check.intervalMinutes(), DEFAULT_INTERVAL_MINUTES);
+    int maxAge =
+        Objects.requireNonNullElse(check.maxAgeMinutes(), 2 * interval + AGE_TOLERANCE_MINUTES);
+    var present = owned.all().stream().filter(pod -> !OwnedPods.isTerminating(pod)).toList();
+    var finished =
+        present.stream().filter(pod -> JobPodStatus.termination(pod).isPresent()).toList();
+    var result = finished.reversed().stream().findFirst().map(RestoreCheckScheduler::readResult);
+    var dataTime =
+        result
+            .map(RestoreCheckResult::dataTime)
+            .or(() ->
+                Optional.ofNullable(restore.getStatus())
+                    .map(ZookeeperRestoreStatus::dataTime)
+                    .flatMap(BackupStorageRules::parseTime));
+    finished.stream().filter(JobPodStatus::isRunningAfterJobExit).forEach(pods::terminate);
+    owned.unfinished().stream().filter(owned::isOnUnreachableNode).forEach(pods::delete);
+    boolean isDue =
+        owned.unfinished().isEmpty()
+            && present.stream().allMatch(pod -> isOlderThan(interval, pod, owned.now()));
+    var stuck =
+        owned.unfinished().stream()
+            .filter(present::contains)
+            .findFirst()
+            .flatMap(pod -> checkProgress(pod, interval, maxAge, owned.now()));
+    var failure =
+        violation
+            .or(() -> isDue ? createPod(restore, check, owned) : Optional.empty())
+            .or(() -> stuck);
+    // The newest finished pod stays, because it has the result and the time of the last check.
+    // After a later failure, that result must not make the check pass again.
+    finished.reversed().stream().skip(failure.isPresent() ? 0 : 1).forEach(pods::delete);
+    var since = dataTime.orElseGet(() -> OwnedPods.creationTime(restore));
+    boolean isTooOld = since.plus(Duration.ofMinutes(maxAge)).isBefore(owned.now());
+    var condition =
+        failure
+            .or(() -> result.map(last -> evaluate(last, isTooOld, maxAge)))
+            .or(() -> findPreviousFailure(restore))
+            .orElseGet(() ->
+                ConditionValue.ofFalse(
+                    Reason.RESTORE_RUNNING,
+                    owned.unfinished().stream()
+                        .findFirst()
+                        .map(pod -> pods.describeProgress(pod, owned.now()))
+                        .orElse("the first check is starting")));
+    boolean isFailing =
+        isTooOld || (!condition.isTrue() && condition.reason() != Reason.RESTORE_RUNNING);
+    meters.recordCheck(
+        restore.getMetadata().getNamespace(),
+        OwnedPods.name(restore),
+        new BackupMeters.CheckValues(dataTime, isFailing));
+    return new State(condition, dataTime);
+  }
+
+  private static boolean isOlderThan(int minutes, Pod pod, Instant now) {
+    return OwnedPods.creationTime(pod).plus(Duration.ofMinutes(minutes)).isBefore(now);
+  }
+
+  /**
+   * Returns a failure if the pod does not start or does not finish in time, and deletes it later. A
+   * slow pod keeps running as long as its result could still be recent enough.
+   */
+  private Optional<ConditionValue> checkProgress(Pod pod, int interval, int maxAge, Instant now) {
+    boolean isRunning = JobPodStatus.isRunning(pod);
+    int timeout = isRunning ? Math.max(interval, MIN_RUN_TIMEOUT_MINUTES) : START_TIMEOUT_MINUTES;
+    if (!isOlderThan(timeout, pod, now)) {
+      return Optional.empty();
+    }
+    var message =
+        isRunning
+            ? "pod %1$s has not finished within %2$d minutes; for the cause, run kubectl logs %1$s"
+                .formatted(OwnedPods.name(pod), timeout)
+            : "the check has not started within %d minutes: %s"
+                .formatted(timeout, pods.describeProgress(pod, now));
+    if (isOlderThan(isRunning ? maxAge : REPLACE_WAITING_POD_MINUTES, pod, now)) {
+      pods.delete(pod);
+    }
+    return Optional.of(ConditionValue.ofFalse(Reason.DATA_NOT_RESTORABLE, message));
+  }
+
+  /** Only the result of a pod ends a failure, not the start of a new pod. */
+  private static Optional<ConditionValue> findPreviousFailure(ZookeeperRestore restore) {
+    return Optional.ofNullable(restore.getStatus())
+        .flatMap(status -> Conditions.find(status.conditions(), StatusConditions.READY))
+        .filter(Conditions::isFalse)
+        .filter(ready -> !Reason.RESTORE_RUNNING.text().equals(ready.reason()))
+        .map(ready ->
+            ConditionValue.ofFalse(
+                Reason.DATA_NOT_RESTORABLE,
+                Reason.DATA_NOT_RESTORABLE.text().equals(ready.reason())
+                    ? ready.message()
+                    : "a new check is running; the previous one could not start: "
+                        + ready.message()));
+  }
+
+  private static ConditionValue evaluate(RestoreCheckResult result, boolean isTooOld, int maxAge) {
+    if (result.dataTime() == null) {
+      return ConditionValue.ofFalse(Reason.DATA_NOT_RESTORABLE, result.message());
+    }
+    return isTooOld
+        ? ConditionValue.ofFalse(
+            Reason.DATA_NOT_RESTORABLE,
+            "the newest restorable data is from %s, more than %d minutes ago; check the backup schedule of the source and the replication of the bucket"
+                .formatted(result.dataTime(), maxAge))
+        : ConditionValue.ofTrue(Reason.DATA_RESTORABLE, result.message());
+  }
+
+  private static RestoreCheckResult readResult(Pod pod) {
+    var termination = JobPodStatus.termination(pod).orElseThrow();
+    var status = pod.getStatus();
+    try {
+      var result =
+          TaskJson.read(
+              Objects.requireNonNullElse(termination.getMessage(), ""), RestoreCheckResult.class);
+      return new RestoreCheckResult(result.dataTime(), String.valueOf(result.message()));
+    } catch (IllegalStateException _) {
+      return new RestoreCheckResult(
+          null,
+          status.getReason() != null && status.getReason().equals(termination.getReason())
+              ? "pod %s failed: %s, %s"
+                  .formatted(OwnedPods.name(pod), status.getReason(), status.getMessage())
+              : "pod %s exited with code %d (%s); read its log, and raise spec.check.memoryMebibytes if it ran out of memory"
+                  .formatted(
+                      OwnedPods.name(pod), termination.getExitCode(), termination.getReason()));
+    }
+  }
+
+  /** Returns why the pod cannot be created. */
+  private Optional<ConditionValue> createPod(
+      ZookeeperRestore restore, RestoreCheckSpec check, OwnedPods owned) {
+    var imageBlocker = BackupPodLauncher.findImageBlocker(pods.image());
+    if (imageBlocker.isPresent()) {
+      return imageBlocker;
+    }
+    var source = EnsembleLookup.clusterId(restore, restore.getSpec().clusterRef());
+    var parameters =
+        new RestoreCheckPod.Parameters(
+            BackupStorageRules.toBackupStorage(
+                restore.getSpec().storage(), EnsembleLookup.format(source)),
+            check.backup() == null ? null : check.backup().strip(),
+            Objects.requireNonNullElse(check.memoryMebibytes(), DEFAULT_MEMORY_MEBIBYTES),
+            check.serviceAccountName(),
+            assignsUids.getAsBoolean());
+    var pod =
+        RestoreCheckPod.of(
+            BackupPodLauncher.metadata(
+                restore, owned.nextFreeName(OwnedPods.name(restore) + "-check"), source.getName()),
+            parameters,
+            pods.image().get());
+    try {
+      pods.writer()
+          .createIfAbsent(
+              new BackupPvcPlacement(pods.writer().client()).withPlacement(pod, owned.now()));
+      return Optional.empty();
+    } catch (KubernetesClientException e) {
+      return Optional.of(BackupPodLauncher.podRejected(pod, e));
+    }
+  }
+}

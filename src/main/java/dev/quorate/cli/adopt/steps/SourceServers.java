@@ -1,0 +1,25 @@
+package dev.quorate.cli.adopt.steps;
+
+import dev.quorate.cli.adopt.SourceNameRedirector;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+
+/** Changes the StatefulSet and the Services of the source of a migration. */
+record SourceServers(Steps steps) {
+  SourceNameRedirector redirector(StatefulSet source) {
+    return new SourceNameRedirector(steps.client(), steps.client().resource(source).require());
+  }
+
+  void scale(StatefulSet source, String verb, int ordinal, int replicas) {
+    steps.change(
+        "%s %s by scaling the source to %d".formatted(verb, podName(source, ordinal), replicas),
+        () -> steps.edit(source, live -> live.getSpec().setReplicas(replicas)));
+  }
+
+  static int replicas(StatefulSet source) {
+    return source.getSpec().getReplicas();
+  }
+
+  static String podName(StatefulSet source, int ordinal) {
+    return source.getMetadata().getName() + "-" + ordinal;
+  }
+}

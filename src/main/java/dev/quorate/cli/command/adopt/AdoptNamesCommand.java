@@ -1,0 +1,71 @@
+package dev.quorate.cli.command.adopt;
+
+import dev.quorate.cli.adopt.SourceNameRedirector;
+import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.cluster.ClusterOptions;
+import dev.quorate.cli.cluster.CommandContext;
+import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.text.Lines;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * The {@code adopt redirect} command. During a migration, it routes the source ensemble's Services
+ * and pod DNS names to the new members, so that clients can keep their connect strings.
+ */
+@Command(
+    name = "redirect",
+    aliases = "names",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Redirect the old DNS names to the new members.",
+      "During a migration, routes the client Services of the source"
+          + " StatefulSet, and the DNS names of its stopped pods, to the new"
+          + " members. The commands start, cutover and rollback do this for you."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {"  kubectl zk adopt redirect old --to zk", "  kubectl zk adopt redirect old --undo"})
+final class AdoptNamesCommand implements Callable<Integer> {
+  @Parameters(paramLabel = "NAME", description = "Name of the source StatefulSet.")
+  private String name;
+
+  @Option(
+      names = "--to",
+      paramLabel = "[NAMESPACE/]CLUSTER",
+      description = "The ZookeeperCluster that you migrate to.")
+  private String to;
+
+  @Option(
+      names = {"--undo", "--back"},
+      description = "Route the Services and DNS names to the source StatefulSet again.")
+  private boolean back;
+
+  @Mixin private ClusterOptions options;
+
+  private final CommandContext context;
+
+  AdoptNamesCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    if (back == (to != null)) {
+      throw new CommandException("Specify exactly one of --to CLUSTER and --undo.");
+    }
+    try (var apiConnection = ApiConnection.open(options, context)) {
+      var redirector =
+          new SourceNameRedirector(apiConnection.client(), apiConnection.namespace(), name);
+      var changes = back ? redirector.undoRedirect() : redirector.redirectTo(to);
+      Lines.print(
+          context.out(),
+          changes.isEmpty() ? List.of("No Service or DNS name needs to change.") : changes);
+      return ExitCode.OK;
+    }
+  }
+}

@@ -1,0 +1,95 @@
+package dev.quorate.cli.command.backup;
+
+import dev.quorate.api.ZookeeperBackup;
+import dev.quorate.api.ZookeeperBackupSchedule;
+import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.cluster.ClusterFinder;
+import dev.quorate.cli.cluster.ClusterOptions;
+import dev.quorate.cli.cluster.CommandContext;
+import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.screen.BackupList;
+import dev.quorate.cli.screen.RestorableTimesList;
+import dev.quorate.cli.text.Lines;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/**
+ * The {@code backups} command. Lists the ZookeeperBackups and backup schedules of one
+ * ZookeeperCluster or of the whole namespace.
+ */
+@Command(
+    name = "backups",
+    mixinStandardHelpOptions = true,
+    description = {
+      "List backups and backup schedules.",
+      "Lists the ZookeeperBackups, newest first, and the next run of each"
+          + " ZookeeperBackupSchedule. Without NAME, lists them for all ensembles in the"
+          + " namespace."
+    },
+    footerHeading = "%nExample:%n",
+    footer = "  kubectl zk backups zk")
+public final class BackupsCommand implements Callable<Integer> {
+  @Parameters(arity = "0..1", paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
+  private String name;
+
+  @Mixin private ClusterOptions options;
+
+  private final CommandContext context;
+
+  public BackupsCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    try (var apiConnection = ApiConnection.open(options, context)) {
+      var list =
+          new BackupList(
+              listResources(apiConnection, ZookeeperBackup.class),
+              listResources(apiConnection, ZookeeperBackupSchedule.class));
+      if (name != null) {
+        list = list.forCluster(name);
+      }
+      if (name != null && list.isEmpty()) {
+        new ClusterFinder(apiConnection).require(name); // Throws if no cluster has this name.
+      }
+      Lines.print(
+          context.out(),
+          list.isEmpty()
+              ? List.of(
+                  "No backups found for %s in namespace %s. To schedule backups, see docs/how-to/backup.md."
+                      .formatted(name == null ? "any ensemble" : name, apiConnection.namespace()))
+              : list.lines(context.clock().instant(), options.colorMode(context)));
+      Lines.print(
+          context.out(),
+          new RestorableTimesList(list.schedules()).lines(options.colorMode(context)));
+      return ExitCode.OK;
+    }
+  }
+
+  static <T extends HasMetadata> List<T> listResources(ApiConnection apiConnection, Class<T> type) {
+    try {
+      return apiConnection
+          .client()
+          .resources(type)
+          .inNamespace(apiConnection.namespace())
+          .list()
+          .getItems();
+    } catch (KubernetesClientException e) {
+      if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+        throw new CommandException(
+            ("The %s CRD is not installed in this Kubernetes cluster."
+                    + " Install the CRDs; see docs/install/install.md.")
+                .formatted(HasMetadata.getKind(type)));
+      }
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,144 @@
+package dev.quorate.cli.command.backup;
+
+import dev.quorate.api.RestoreMode;
+import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.cluster.ClusterOptions;
+import dev.quorate.cli.cluster.CommandContext;
+import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.OutputOption;
+import dev.quorate.cli.command.TimeoutOption;
+import dev.quorate.cli.text.Cell;
+import dev.quorate.cli.text.CommandHints;
+import dev.quorate.cli.text.HumanFormat;
+import dev.quorate.cli.text.Table;
+import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.job.ChangeReport;
+import dev.quorate.model.job.TaskJson;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * The {@code changes} command. Lists the archived changes of a subtree, which a pod reads from the
+ * backup storage.
+ */
+@Command(
+    name = "changes",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Show what was created, changed and deleted under a path.",
+      "Groups the changes by session, shows sizes but no data, and suggests a time to restore to. Requires a ZookeeperBackupSchedule with continuous: true."
+    },
+    footerHeading = "%nExample:%n",
+    footer = "  kubectl zk changes zk /shop/orders --since 2h")
+public final class ChangesCommand implements Callable<Integer> {
+  @Parameters(index = "0", paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
+  private String name;
+
+  @Parameters(index = "1", paramLabel = "PATH", description = "Top znode of the subtree.")
+  private String path;
+
+  @Option(
+      names = "--since",
+      required = true,
+      paramLabel = "TIME",
+      description = "Start of the period, such as 2026-12-20T09:00:00Z, or 2h for two hours ago.")
+  private String since;
+
+  @Mixin private OutputOption output;
+  @Mixin private TimeoutOption timeout;
+  @Mixin private ClusterOptions options;
+
+  private final CommandContext context;
+
+  public ChangesCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    var root = SubtreeRequest.parsePath("PATH", path, false);
+    var start = SubtreeRequest.parseTime("--since", since, context.clock().instant());
+    var limit = timeout.parse();
+    try (var apiConnection = ApiConnection.open(options, context)) {
+      var request = new SubtreeRequest(apiConnection, context, name);
+      var restore = request.create(root, start, RestoreMode.REPORT, false);
+      try {
+        var report = readReport(apiConnection, request.await(restore, limit).pod());
+        context
+            .out()
+            .print(output.render(() -> lines(report, apiConnection.namespace()), () -> report));
+        context.out().flush();
+        return ExitCode.OK;
+      } finally {
+        request.delete(restore);
+      }
+    }
+  }
+
+  private static ChangeReport readReport(ApiConnection apiConnection, String pod) {
+    return apiConnection
+        .client()
+        .pods()
+        .inNamespace(apiConnection.namespace())
+        .withName(pod)
+        .inContainer(ResourceKeys.BACKUP_CONTAINER)
+        .getLog()
+        .lines()
+        .filter(line -> line.startsWith(ChangeReport.LOG_PREFIX))
+        .map(line ->
+            TaskJson.read(line.substring(ChangeReport.LOG_PREFIX.length()), ChangeReport.class))
+        .findFirst()
+        .orElseThrow(() ->
+            new CommandException(
+                "The log of pod %s has no change report. Run the command again.".formatted(pod)));
+  }
+
+  private List<String> lines(ChangeReport report, String namespace) {
+    if (report.changes().isEmpty()) {
+      return List.of(
+          "Nothing under %s has changed since %s.".formatted(report.path(), report.since()));
+    }
+    var table = new Table("FROM", "TO", "SESSION", "OPERATION", "COUNT", "SIZE", "PATH");
+    for (var group : report.changes()) {
+      table.addRow(
+          Stream.of(
+                  group.from(),
+                  group.to(),
+                  group.session(),
+                  group.operation(),
+                  Integer.toString(group.count()),
+                  HumanFormat.bytes((double) group.bytes()),
+                  group.path())
+              .map(Cell::of)
+              .toList());
+    }
+    var lines = new ArrayList<>(table.lines(options.colorMode(context)));
+    if (report.omitted() > 0) {
+      lines.add(
+          "%d later rows are not shown. Use a later --since or a deeper path."
+              .formatted(report.omitted()));
+    }
+    var deletion = report.massDeletion();
+    if (deletion != null) {
+      lines.add("");
+      lines.add(
+          "Session %s deleted %d znodes under %s, starting at %s. To preview a restore to the time before:"
+              .formatted(deletion.session(), deletion.count(), deletion.path(), deletion.from()));
+      lines.add(
+          "  %s --path '%s' --until %s"
+              .formatted(
+                  new CommandHints(namespace, name).command("restore"),
+                  (report.path().equals("/") ? deletion.path() : report.path())
+                      .replace("'", "'\\''"),
+                  report.restorePoint()));
+    }
+    return lines;
+  }
+}

@@ -1,0 +1,242 @@
+package dev.quorate.cli.command.backup;
+
+import dev.quorate.backup.Directories;
+import dev.quorate.backup.HistoryEpochs;
+import dev.quorate.backup.MemberCapacityCheck;
+import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.cluster.ClusterFacts;
+import dev.quorate.cli.cluster.ClusterReader;
+import dev.quorate.cli.cluster.CommandContext;
+import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.cluster.MemberScript;
+import dev.quorate.cli.cluster.Poller;
+import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.text.CommandHints;
+import dev.quorate.cli.text.ProgressPrinter;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Restores a local backup file into an ensemble of one member: uploads the backup to the member's
+ * volume, restarts the member, and waits until it serves. The start script installs the backup
+ * while no server is running, and rejects it if the ensemble has gained other members in the
+ * meantime.
+ *
+ * @param member the pod name of the only member
+ */
+record FileRestore(
+    ApiConnection apiConnection, CommandContext context, ClusterFacts facts, String member) {
+  /** Long, because a pod may have to wait for its volume or its image. */
+  private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(10);
+
+  private static final MemberScript READ_ACCEPTED_EPOCH =
+      new MemberScript(
+          """
+          file=$QUORATE_DATA_DIR/version-2/acceptedEpoch
+          if [[ -r $file ]]; then cat "$file"; else echo 0; fi
+          """);
+
+  /**
+   * Stores the backup from stdin on the volume. Arguments: the file size in bytes, the zxid, the
+   * epoch, a unique restore ID, and the fingerprint of the original backup and of the stored data.
+   */
+  private static final MemberScript UPLOAD_BACKUP =
+      new MemberScript(
+          """
+          set -euo pipefail
+          given=$QUORATE_DATA_DIR/to-restore
+          rm -rf "$given" "$given.part"
+          mkdir "$given.part"
+          head -c "$0" | gzip -d >"$given.part/snapshot.$1"
+          echo "$2" | tee "$given.part/acceptedEpoch" >"$given.part/currentEpoch"
+          echo "$3" >"$given.part/restored"
+          echo "$4" >"$given.part/restored-from"
+          sync "$given.part"/*
+          mv "$given.part" "$given"
+          """);
+
+  private static final MemberScript REMOVE_UPLOAD =
+      new MemberScript("rm -rf \"$QUORATE_DATA_DIR\"/to-restore{,.part}");
+
+  /**
+   * Prints the ID of the restore that the data originates from, or nothing if the data was not
+   * restored.
+   */
+  private static final MemberScript READ_RESTORE_ID =
+      new MemberScript(
+          """
+          file=$QUORATE_DATA_DIR/version-2/restored
+          if [[ -r $file ]]; then cat "$file"; fi
+          """);
+
+  /**
+   * Prints the fingerprint of the restored backup file, and the digest of the data that was stored
+   * at that time.
+   */
+  private static final MemberScript READ_RESTORE_ORIGIN =
+      new MemberScript(
+          """
+          file=$QUORATE_DATA_DIR/version-2/restored-from
+          if [[ -r $file ]]; then cat "$file"; fi
+          """);
+
+  /**
+   * Returns whether this file was restored before and the member's data has not changed since. The
+   * member's data is only downloaded if it originates from the same file.
+   */
+  boolean isAlreadyRestored(Path file) throws IOException {
+    var origin = runScript(READ_RESTORE_ORIGIN);
+    return !origin.isEmpty()
+        && origin.startsWith(fingerprint(OfflineDatabase.loadFromBackup(file).summary()) + " ")
+        && origin.endsWith(
+            " " + digest(BackupCommand.downloadDatabase(apiConnection, member).summary()));
+  }
+
+  private static String fingerprint(OfflineDatabase.Summary summary) {
+    return Long.toHexString(summary.zxid()) + "/" + digest(summary);
+  }
+
+  private static String digest(OfflineDatabase.Summary summary) {
+    return Long.toHexString(summary.digest());
+  }
+
+  /** Restores the file and returns the exit code of the command. */
+  int restore(Path file) throws IOException, InterruptedException {
+    var offlineDatabase = OfflineDatabase.loadFromBackup(file);
+    var target = new RestoreTarget(apiConnection, facts.resource());
+    MemberCapacityCheck.check(offlineDatabase, target.limits(), target.supportsTtlZnodes());
+    var fingerprint = fingerprint(offlineDatabase.summary());
+    long backupZxid = offlineDatabase.zxid();
+    long epoch = nextEpoch(offlineDatabase);
+    // The first zxid is higher than every zxid of the previous data. Otherwise a server with some
+    // of the previous data could be mistaken for one that has the backup.
+    long firstZxid = epoch << Integer.SIZE;
+    var restoreId = UUID.randomUUID().toString();
+    var previousPod = pod().get();
+    upload(offlineDatabase.startNewHistory(firstZxid), epoch, restoreId, fingerprint);
+    deletePod();
+    context.out().printf("Uploaded the backup to %s. The member is restarting.%n", member);
+    context.out().flush();
+    int exitCode = awaitRestored(previousPod, restoreId, firstZxid);
+    if (exitCode == ExitCode.OK) {
+      context
+          .out()
+          .printf(
+              "Restore complete: %s serves %d znodes, up to zxid 0x%x. To add"
+                  + " members: kubectl scale zkc/%s -n %s --replicas=3%n",
+              member, offlineDatabase.znodeCount(), backupZxid, facts.name(), facts.namespace());
+    }
+    return exitCode;
+  }
+
+  private MemberScript.Target scriptTarget() {
+    return new MemberScript.Target(apiConnection.client(), apiConnection.namespace(), member);
+  }
+
+  private PodResource pod() {
+    return apiConnection.client().pods().inNamespace(apiConnection.namespace()).withName(member);
+  }
+
+  /** Returns an epoch that is higher than both the backup's and the member's. */
+  private long nextEpoch(OfflineDatabase offlineDatabase) {
+    long memberEpoch = Long.parseLong(runScript(READ_ACCEPTED_EPOCH));
+    return HistoryEpochs.nextEpoch(
+        Math.max(offlineDatabase.epoch(), memberEpoch), context.clock().instant());
+  }
+
+  private String runScript(MemberScript script) {
+    return script.readText(scriptTarget());
+  }
+
+  private void upload(
+      OfflineDatabase offlineDatabase, long epoch, String restoreId, String fingerprint)
+      throws IOException {
+    var folder = Files.createTempDirectory("quorate-restore");
+    try {
+      var file = folder.resolve("snapshot.gz");
+      offlineDatabase.writeGzippedMemberSnapshot(file);
+      try (InputStream backup = Files.newInputStream(file)) {
+        UPLOAD_BACKUP.run(
+            scriptTarget(),
+            backup,
+            InputStream::readAllBytes,
+            Long.toString(Files.size(file)),
+            Long.toHexString(offlineDatabase.zxid()),
+            Long.toString(epoch),
+            restoreId,
+            fingerprint + " " + digest(offlineDatabase.summary()));
+      }
+    } finally {
+      Directories.deleteRecursively(folder);
+    }
+  }
+
+  private void deletePod() {
+    try {
+      pod().delete();
+    } catch (KubernetesClientException e) {
+      REMOVE_UPLOAD.run(scriptTarget(), InputStream::readAllBytes);
+      throw new CommandException(
+          "Nothing was restored because pod %s cannot be deleted. %s"
+              .formatted(member, apiConnection.explain(e)));
+    }
+  }
+
+  /** Waits until the restarted member serves the backup, and returns the exit code. */
+  private int awaitRestored(Pod previousPod, String restoreId, long firstZxid)
+      throws InterruptedException {
+    return new Poller(apiConnection, new ProgressPrinter(context.out()), RESTART_TIMEOUT)
+        .awaitWatching(facts.name(), () -> checkRestored(previousPod, restoreId, firstZxid))
+        .orElseGet(() ->
+            fail(
+                "The backup was uploaded to %s, but the member is not serving it yet. To find the cause: %s"
+                    .formatted(
+                        member, new CommandHints(facts.namespace(), facts.name()).doctor())));
+  }
+
+  private Optional<Integer> checkRestored(Pod previousPod, String restoreId, long firstZxid) {
+    var currentPod = pod().get();
+    if (currentPod == null
+        || hasSameUid(currentPod, previousPod)
+        || !Readiness.isPodReady(currentPod)) {
+      return Optional.empty();
+    }
+    if (runScript(READ_RESTORE_ID).equals(restoreId)) {
+      return Optional.of(ExitCode.OK).filter(_ -> servesFromZxid(firstZxid));
+    }
+    REMOVE_UPLOAD.run(scriptTarget(), InputStream::readAllBytes);
+    return Optional.of(
+        fail(
+            ("Nothing was restored: %s still serves its previous data. To find the cause,"
+                    + " run \"kubectl logs %s -n %s\". If the log does not mention the restore, the"
+                    + " operator is older than this CLI; upgrade the operator.")
+                .formatted(member, member, facts.namespace())));
+  }
+
+  private int fail(String message) {
+    context.err().println(message);
+    return ExitCode.PROBLEMS;
+  }
+
+  private static boolean hasSameUid(Pod one, Pod other) {
+    return one.getMetadata().getUid().equals(other.getMetadata().getUid());
+  }
+
+  private boolean servesFromZxid(long firstZxid) {
+    return new ClusterReader(apiConnection, context)
+        .readWithMembers(facts.resource())
+        .liveMember(member)
+        .filter(live -> Long.compareUnsigned(live.zxid(), firstZxid) >= 0)
+        .isPresent();
+  }
+}

@@ -1,0 +1,137 @@
+package dev.quorate.cli.command.change;
+
+import dev.quorate.cli.cluster.AnnotationWriter;
+import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.cluster.ClusterOptions;
+import dev.quorate.cli.cluster.ClusterReader;
+import dev.quorate.cli.cluster.CommandContext;
+import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.command.ChangeWaiter;
+import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.ImpactPrinter;
+import dev.quorate.cli.command.RequestGuard;
+import dev.quorate.cli.command.TimeoutOption;
+import dev.quorate.cli.screen.DisruptionPreview;
+import dev.quorate.cli.screen.ExpectedImpact;
+import dev.quorate.cli.screen.MemberResolver;
+import dev.quorate.cli.text.CommandHints;
+import dev.quorate.cli.text.Lines;
+import dev.quorate.model.CancelCommands;
+import dev.quorate.model.Labels;
+import dev.quorate.model.MemberMount;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * The {@code replace} command. Shows what replacing a member and its volumes involves and, with
+ * {@code --yes}, asks the operator to do it.
+ */
+@Command(
+    name = "replace",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Replace a member and its volumes.",
+      "Deletes the PVCs of the member, which then copies the data from the"
+          + " leader. Use it, for example, to move a member to a different zone or"
+          + " StorageClass. The operator starts as soon as that is safe."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  kubectl zk replace zk --member zk-2         # preview; changes nothing",
+      "  kubectl zk replace zk --member zk-2 --yes"
+    })
+public final class ReplaceCommand implements Callable<Integer> {
+  @Parameters(paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
+  private String name;
+
+  @Option(
+      names = "--member",
+      required = true,
+      paramLabel = "POD",
+      description = "Member to replace: a pod name such as zk-2, or a voter's ordinal such as 2.")
+  private String member;
+
+  @Option(
+      names = "--yes",
+      description = "Request the replacement. Without --yes, the command only shows a preview.")
+  private boolean sure;
+
+  @Option(names = "--wait", description = "With --yes: wait until the replacement is finished.")
+  private boolean wait;
+
+  @Mixin private TimeoutOption timeout;
+
+  @Mixin private ClusterOptions options;
+
+  private final CommandContext context;
+
+  public ReplaceCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    var limit = timeout.parse();
+    try (var apiConnection = ApiConnection.open(options, context)) {
+      var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
+      var pod = new MemberResolver(facts).resolvePod(member);
+      var commandHints = new CommandHints(facts.namespace(), name);
+      Lines.print(
+          context.out(),
+          new DisruptionPreview(facts, options.colorMode(context)).describeReplacement(pod));
+      var printer = new ImpactPrinter(context, apiConnection, facts);
+      ExpectedImpact.ofReplacement(facts, pod)
+          .ifPresent(impact -> printer.print("The replacement", impact));
+      if (!sure) {
+        throw new CommandException(
+            "Nothing was changed. To replace the member: %s --member %s --yes"
+                .formatted(commandHints.command("replace"), pod));
+      }
+      var waiter =
+          wait
+              ? Optional.of(
+                  new ChangeWaiter(apiConnection, context, name).expectingNewPodAndVolume(pod))
+              : Optional.<ChangeWaiter>empty();
+      var cancel = CancelCommands.keepMember(facts.namespace(), pod);
+      try (var guard = new RequestGuard(context, () -> withdraw(apiConnection, pod), cancel)) {
+        guard.send(
+            () -> new AnnotationWriter(apiConnection).annotatePod(pod, Labels.REPLACE, "true"));
+        if (waiter.isPresent()) {
+          return guard.keepIfOk(waiter.get().await(limit));
+        }
+        Lines.print(
+            context.out(), List.of(commandHints.requestedMessage(), "To cancel it: " + cancel));
+        return guard.keepIfOk(ExitCode.OK);
+      }
+    }
+  }
+
+  /**
+   * A member that has left and still has its PVCs simply rejoins. One that has lost them needs its
+   * new pod, so that request must stay.
+   */
+  private String withdraw(ApiConnection apiConnection, String pod) {
+    var pvc =
+        apiConnection
+            .client()
+            .persistentVolumeClaims()
+            .inNamespace(apiConnection.namespace())
+            .withName(MemberMount.DATA.volume() + "-" + pod)
+            .get();
+    if (pvc != null && pvc.isMarkedForDeletion()) {
+      return "The PVCs of %s are being deleted, so the replacement continues.".formatted(pod);
+    }
+    if (pvc == null
+        && apiConnection.client().pods().inNamespace(apiConnection.namespace()).withName(pod).get()
+            == null) {
+      return "%s has neither a pod nor a PVC, so there is no request to withdraw.".formatted(pod);
+    }
+    new AnnotationWriter(apiConnection).annotatePod(pod, Labels.REPLACE, "false");
+    return "The request was withdrawn, so no further PVC of %s will be deleted.".formatted(pod);
+  }
+}

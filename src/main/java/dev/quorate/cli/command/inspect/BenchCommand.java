@@ -1,0 +1,132 @@
+package dev.quorate.cli.command.inspect;
+
+import dev.quorate.cli.bench.BenchHealthGuard;
+import dev.quorate.cli.bench.BenchOptions;
+import dev.quorate.cli.bench.BenchRun;
+import dev.quorate.cli.bench.BenchScreen;
+import dev.quorate.cli.bench.DiskSpaceGate;
+import dev.quorate.cli.bench.InterruptHandler;
+import dev.quorate.cli.bench.Workload;
+import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.cluster.ClusterFacts;
+import dev.quorate.cli.cluster.ClusterFinder;
+import dev.quorate.cli.cluster.ClusterOptions;
+import dev.quorate.cli.cluster.ClusterReader;
+import dev.quorate.cli.cluster.CommandContext;
+import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.cluster.LiveMemberReader;
+import dev.quorate.cli.cluster.RouteCache;
+import dev.quorate.cli.cluster.SessionAccess;
+import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.LeaseOptions;
+import dev.quorate.cli.command.OutputOption;
+import dev.quorate.cli.text.CommandHints;
+import dev.quorate.cli.text.Lines;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/**
+ * The {@code bench} command. Measures the throughput and latency of an ensemble with a bounded
+ * load, and runs only while the ensemble is healthy.
+ */
+@Command(
+    name = "bench",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Benchmark throughput and latency.",
+      "Reads and writes temporary znodes below /quorate-bench, and deletes"
+          + " them afterwards. Runs only while the ensemble is healthy."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  kubectl zk bench zk",
+      "  kubectl zk bench zk --duration 2m --rate 500 --clients 16"
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:the benchmark finished, and its znodes were deleted",
+      "1:the benchmark stopped early, or its znodes could not be deleted",
+      "2:the benchmark did not start: invalid usage, ensemble unhealthy or not"
+          + " found, permission denied, or Kubernetes API unreachable"
+    })
+public final class BenchCommand implements Callable<Integer> {
+  private static final int ID_LENGTH = 8;
+
+  @Parameters(paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
+  private String name;
+
+  @Mixin private BenchOptions load;
+
+  @Mixin private LeaseOptions lease;
+
+  @Mixin private OutputOption output;
+
+  @Mixin private ClusterOptions options;
+
+  private final CommandContext context;
+
+  public BenchCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    var workload = load.toWorkload();
+    try (var apiConnection = ApiConnection.open(options, context);
+        var routes = new RouteCache(context.routes(), apiConnection)) {
+      var reader = new ClusterReader(apiConnection, context);
+      var facts = reader.readWithMembers(new ClusterFinder(apiConnection).require(name));
+      var members =
+          new LiveMemberReader(context.routes(), apiConnection, apiConnection.namespace());
+      var guard = new BenchHealthGuard(name, reader, lease.watch(reader), members, routes);
+      requireSafeToRun(facts, workload, guard.findBlockers());
+      var access = SessionAccess.of(apiConnection, facts);
+      try (var sessions = new RouteCache(context.routes(), apiConnection, access.port())) {
+        return run(
+            new BenchRun(facts, workload, sessions, access.login(), guard, newRunId()), workload);
+      }
+    }
+  }
+
+  private static String newRunId() {
+    return UUID.randomUUID().toString().substring(0, ID_LENGTH);
+  }
+
+  private static void requireSafeToRun(
+      ClusterFacts facts, Workload workload, List<String> healthProblems) {
+    if (!healthProblems.isEmpty()) {
+      throw new CommandException(
+          BenchScreen.formatBlockers(
+              new CommandHints(facts.namespace(), facts.name()), healthProblems));
+    }
+    List<String> workloadProblems = new ArrayList<>(DiskSpaceGate.findBlockers(facts, workload));
+    var config = facts.resource().getSpec().config();
+    workload
+        .checkFitsMaxBuffer(config == null ? null : config.get("jute.maxbuffer"))
+        .ifPresent(workloadProblems::add);
+    if (!workloadProblems.isEmpty()) {
+      throw new CommandException(String.join("\n", workloadProblems));
+    }
+  }
+
+  private int run(BenchRun benchRun, Workload workload) {
+    if (!output.isMachineReadable()) {
+      Lines.print(context.out(), BenchScreen.formatStartMessage(workload, benchRun.path()));
+    }
+    try (var interruptHandler = new InterruptHandler(benchRun::interrupt)) {
+      var report = interruptHandler.runToCompletion(benchRun::run);
+      context
+          .out()
+          .print(
+              output.render(
+                  () -> BenchScreen.of(report, options.colorMode(context)), () -> report));
+      context.out().flush();
+      return report.isWhole() ? ExitCode.OK : ExitCode.PROBLEMS;
+    }
+  }
+}

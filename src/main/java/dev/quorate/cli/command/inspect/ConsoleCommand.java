@@ -1,0 +1,75 @@
+package dev.quorate.cli.command.inspect;
+
+import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.cluster.ClusterOptions;
+import dev.quorate.cli.cluster.ClusterReader;
+import dev.quorate.cli.cluster.CommandContext;
+import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.cluster.OperatorHealth;
+import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.LeaseOptions;
+import dev.quorate.cli.console.ConsolePages;
+import dev.quorate.cli.console.ConsoleServer;
+import dev.quorate.cli.screen.ClusterCheckup;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * The {@code console} command. Serves a read-only web view of a namespace's ZookeeperClusters on a
+ * local port.
+ */
+@Command(
+    name = "console",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Start a read-only web console.",
+      "Shows the members, problems, load and znodes of the ensembles in the namespace. The"
+          + " console is reachable only from your machine, and runs until you press Ctrl-C."
+    },
+    footerHeading = "%nExample:%n",
+    footer = "  kubectl zk console --port 8080")
+public final class ConsoleCommand implements Callable<Integer> {
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      defaultValue = "0",
+      description = "Local port to listen on (default: any free port).")
+  private int port;
+
+  @Mixin private LeaseOptions lease;
+
+  @Mixin private ClusterOptions options;
+
+  private final CommandContext context;
+
+  public ConsoleCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    try (var apiConnection = ApiConnection.open(options, context)) {
+      var leaseWatch = lease.watch(new ClusterReader(apiConnection, context));
+      try (var pages =
+              new ConsolePages(
+                  context,
+                  apiConnection,
+                  facts ->
+                      ClusterCheckup.of(facts, OperatorHealth.of(facts, leaseWatch.observe())));
+          var server = ConsoleServer.start(port, pages)) {
+        context.out().printf("Open %s%nPress Ctrl-C to stop the console.%n", server.address());
+        context.out().flush();
+        new CountDownLatch(1).await();
+      } catch (IOException e) {
+        throw new CommandException(
+            "Cannot listen on local port %d: %s. Choose a different port with --port."
+                .formatted(port, e.getMessage()));
+      }
+    }
+    return ExitCode.OK;
+  }
+}

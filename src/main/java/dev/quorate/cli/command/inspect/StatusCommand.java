@@ -1,0 +1,168 @@
+package dev.quorate.cli.command.inspect;
+
+import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.cluster.ClusterChangeWatch;
+import dev.quorate.cli.cluster.ClusterFinder;
+import dev.quorate.cli.cluster.ClusterOptions;
+import dev.quorate.cli.cluster.ClusterReader;
+import dev.quorate.cli.cluster.CommandContext;
+import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.OutputOption;
+import dev.quorate.cli.screen.ClusterList;
+import dev.quorate.cli.screen.ClusterScreen;
+import dev.quorate.cli.screen.StatusReport;
+import dev.quorate.cli.text.TerminalSanitizer;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * The {@code status} command. Shows the state of one ZookeeperCluster, or a table of all
+ * ZookeeperClusters if no name is given.
+ */
+@Command(
+    name = "status",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Show the status of an ensemble.",
+      "Shows the quorum, members and problems, and why the operator is"
+          + " waiting. Without NAME, lists the ensembles in the namespace."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  kubectl zk status",
+      "  kubectl zk status zk --watch",
+      "  kubectl zk status zk -o json"
+    })
+public final class StatusCommand implements Callable<Integer> {
+  private static final String CLEAR_SCREEN =
+      TerminalSanitizer.escapeSequence("H") + TerminalSanitizer.escapeSequence("2J");
+
+  @Parameters(arity = "0..1", paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
+  private String name;
+
+  @Option(
+      names = {"-A", "--all-namespaces"},
+      description = "List the ensembles in all namespaces.")
+  private boolean allNamespaces;
+
+  @Option(
+      names = {"-w", "--watch"},
+      description = "Refresh the output on every change, until you press Ctrl-C.")
+  private boolean watch;
+
+  @Option(
+      names = "--interval",
+      paramLabel = "SECONDS",
+      defaultValue = "2",
+      description =
+          "With --watch: maximum time between two queries to the members (default: ${DEFAULT-VALUE}).")
+  private int interval;
+
+  @Mixin private OutputOption output;
+
+  @Mixin private ClusterOptions options;
+
+  private final CommandContext context;
+
+  public StatusCommand(CommandContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    validateOptions();
+    try (var apiConnection = ApiConnection.open(options, context)) {
+      if (name == null) {
+        printClusterList(apiConnection);
+      } else if (watch) {
+        watch(apiConnection);
+      } else {
+        context.out().print(renderStatus(apiConnection));
+      }
+      context.out().flush();
+      return ExitCode.OK;
+    }
+  }
+
+  private void validateOptions() {
+    if (name == null && watch) {
+      throw new CommandException("--watch requires the NAME of a ZookeeperCluster.");
+    }
+    if (name != null && allNamespaces) {
+      throw new CommandException("Use either NAME or -A, not both.");
+    }
+    if (watch && output.isMachineReadable()) {
+      throw new CommandException(
+          "--watch cannot be combined with -o. To watch from a script: kubectl get zkc NAME --watch -o json");
+    }
+    if (interval < 1) {
+      throw new CommandException("--interval must be at least 1 second.");
+    }
+  }
+
+  private void printClusterList(ApiConnection apiConnection) {
+    var clusterFinder = new ClusterFinder(apiConnection);
+    var items =
+        allNamespaces ? clusterFinder.listInAllNamespaces() : clusterFinder.listInNamespace();
+    context
+        .out()
+        .print(
+            output.render(() -> formatClusterList(items, apiConnection.namespace()), () -> items));
+  }
+
+  private List<String> formatClusterList(List<ZookeeperCluster> items, String namespace) {
+    if (!items.isEmpty()) {
+      var now = context.clock().instant();
+      return ClusterList.of(items, allNamespaces, now, options.colorMode(context));
+    }
+    return List.of(
+        allNamespaces
+            ? "There is no ZookeeperCluster in any namespace."
+            : "There is no ZookeeperCluster in namespace %s.".formatted(namespace));
+  }
+
+  private String renderStatus(ApiConnection apiConnection) {
+    var resource = new ClusterFinder(apiConnection).require(name);
+    var facts = new ClusterReader(apiConnection, context).readWithMembers(resource);
+    return output.render(
+        () -> ClusterScreen.of(facts, options.colorMode(context)), () -> StatusReport.of(facts));
+  }
+
+  private void watch(ApiConnection apiConnection) {
+    // The watch is opened before the first read, so that no change is missed between the two.
+    try (var clusterChangeWatch = new ClusterChangeWatch(apiConnection, name)) {
+      draw(renderStatus(apiConnection));
+      while (!Thread.currentThread().isInterrupted()) {
+        clusterChangeWatch.awaitChange(Duration.ofSeconds(interval));
+        draw(renderStatusOrError(apiConnection));
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * If the API server is temporarily unavailable, returns the error as text, so that the watch
+   * continues.
+   */
+  private String renderStatusOrError(ApiConnection apiConnection) {
+    try {
+      return renderStatus(apiConnection);
+    } catch (KubernetesClientException e) {
+      return apiConnection.explain(e) + "\n";
+    }
+  }
+
+  private void draw(String text) {
+    context.out().print(context.terminal() ? CLEAR_SCREEN + text : text + "\n");
+    context.out().flush();
+  }
+}

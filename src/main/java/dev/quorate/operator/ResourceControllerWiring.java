@@ -1,0 +1,112 @@
+package dev.quorate.operator;
+
+import dev.quorate.application.UserAndZnodeControllers;
+import dev.quorate.backup.controller.BackupControllers;
+import dev.quorate.backup.controller.JobLogReader;
+import dev.quorate.ensemble.lookup.CachedEnsemble;
+import dev.quorate.ensemble.reconcile.ClusterReconciler;
+import dev.quorate.ensemble.validation.context.ValidationTables;
+import dev.quorate.pravega.PravegaCluster;
+import dev.quorate.pravega.PravegaReconciler;
+import dev.quorate.runtime.resource.ControllerGroup;
+import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
+import dev.quorate.zookeeper.LogUploadRequest;
+import dev.quorate.zookeeper.Login;
+import dev.quorate.zookeeper.RequestFailedException;
+import dev.quorate.zookeeper.SaslRevisionProbe;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Clock;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates the dependencies of the controllers for users, znodes, backups and pravega's API. */
+final class ResourceControllerWiring {
+  private static final Logger LOG = LoggerFactory.getLogger(ResourceControllerWiring.class);
+
+  private ResourceControllerWiring() {}
+
+  static UserAndZnodeControllers.Dependencies applicationDependencies(
+      SharedDependencies dependencies) {
+    var admin = new CuratorZooKeeperAdmin(MemberAccess.ADMIN_TIMEOUTS);
+    return new UserAndZnodeControllers.Dependencies(
+        resourceLoopSettings(dependencies),
+        dependencies.installation(),
+        ensemble -> {
+          var session =
+              admin.openTreeSession(
+                  ensemble.connectAddresses(),
+                  MemberAccess.superuser(dependencies.client(), ensemble.ensemble().names())
+                      .orElseGet(Login.Anonymous::new));
+          ensemble.ensemble().auth().sasl().ifPresent(_ -> session.keepScheme("sasl"));
+          return session;
+        },
+        new SaslRevisionProbe(dependencies.config().probeTimeout())::read,
+        MemberAccess.passwordGenerator(),
+        dependencies.eventSink(),
+        Clock.systemUTC());
+  }
+
+  static BackupControllers.Dependencies backupDependencies(
+      SharedDependencies dependencies,
+      BackupImageResolver image,
+      OpenShiftDetector openShiftDetector) {
+    return new BackupControllers.Dependencies(
+        resourceLoopSettings(dependencies),
+        dependencies.installation(),
+        image,
+        () -> openShiftDetector.get().orElse(false),
+        ensemble -> requestLogUpload(dependencies.client(), ensemble),
+        dependencies.config().diagnosis().readMemberLogs()
+            ? new JobLogReader(dependencies.client())
+            : _ -> List.of(),
+        dependencies.meters().backups(),
+        dependencies.eventSink(),
+        Clock.systemUTC());
+  }
+
+  /** The group is empty unless the operator serves pravega's API. */
+  static ControllerGroup pravegaControllers(
+      SharedDependencies dependencies,
+      ClusterReconciler.Settings settings,
+      ValidationTables tables) {
+    var group =
+        new ControllerGroup(resourceLoopSettings(dependencies), PravegaReconciler.CRD_REMEDY);
+    if (dependencies.config().servesPravegaApi()) {
+      var reconciler =
+          new PravegaReconciler(
+              new PravegaReconciler.Dependencies(
+                  dependencies.client(),
+                  settings.defaults(),
+                  tables,
+                  new CuratorZooKeeperAdmin(MemberAccess.ADMIN_TIMEOUTS),
+                  Clock.systemUTC()));
+      group.add(PravegaCluster.class, reconciler, (_, _) -> {});
+    }
+    return group;
+  }
+
+  private static void requestLogUpload(KubernetesClient client, CachedEnsemble ensemble) {
+    var names = ensemble.ensemble().names();
+    var login = MemberAccess.superuser(client, names).orElseGet(Login.Anonymous::new);
+    try (var session =
+        new CuratorZooKeeperAdmin(MemberAccess.ADMIN_TIMEOUTS)
+            .openTreeSession(ensemble.connectAddresses(), login)) {
+      LogUploadRequest.send(session);
+    } catch (RequestFailedException e) {
+      LOG.info(
+          "cannot request a log upload from {}, will retry: {}",
+          names.qualifiedName(),
+          e.getMessage());
+    }
+  }
+
+  private static ControllerGroup.SharedContext resourceLoopSettings(
+      SharedDependencies dependencies) {
+    return new ControllerGroup.SharedContext(
+        dependencies.client(),
+        OperatorProcess.loopSettings(dependencies.config()),
+        dependencies.operatorMeters(),
+        dependencies.onInformerStopped());
+  }
+}
