@@ -28,7 +28,7 @@ public enum CampaignStep {
   STALE_CACHE(Kind.OVERLAPS, _ -> true, 0),
   LOSE_STATUS(Kind.OVERLAPS, _ -> true, 0),
   RECREATE_ORPHANED(Kind.ALONE, _ -> true, 0),
-  RECREATE_FROM_PVCS(Kind.FAULT, CampaignSpec::isPersistent, 0),
+  RECREATE_FROM_PVCS(Kind.ALONE, CampaignSpec::isPersistent, 0),
   KILL_LEADER(Kind.OVERLAPPING_FAULT, _ -> true, 0),
   FREEZE_MEMBER(Kind.FAULT, CampaignSpec::isRedundant, 0),
   LOSE_MEMBER_DATA(Kind.FAULT, CampaignSpec::isRedundant, 0),
