@@ -266,11 +266,15 @@ record SimStateCollector(
         samePod ? server(resourceNames, ordinal) : Probed.unknown("nobody has its address"));
   }
 
-  /** Time is considered to pass when no member can win the election. */
+  /**
+   * Time is considered to pass when no member can win the election. A partitioned leader steps down
+   * within syncLimit, long before that time is over.
+   */
   private boolean isElectingTooLong(int ordinal) {
     var looking = servers.inMode(Mode.LOOKING).or(servers.inMode(Mode.JOINING));
     return looking.contains(ordinal)
         && servers.leader().isEmpty()
+        && servers.inMode(Mode.DEPOSED).isEmpty()
         && ZabModel.possibleWinners(servers, ZabModel.reachableGroup(servers, ordinal)).isEmpty();
   }
 
