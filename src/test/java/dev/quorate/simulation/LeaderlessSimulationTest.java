@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,5 +33,19 @@ class LeaderlessSimulationTest {
         new StateSpaceSearch(simOperator, transitions, List.of(), EnumSet.allOf(Invariant.class))
             .run(leaderless.withTemplate(0), faultBudget, STATES);
     assertThat(result.counterexample()).isEmpty();
+  }
+
+  @Test
+  void onlyRecordedVoterKeepsRunningWhileAMemberThatWasJustPromotedHasNoPod() {
+    var simOperator = new SimOperator(Set.of());
+    var promoted =
+        new FaultFreeRun(simOperator, new Transitions(simOperator, false))
+            .path(SimState.serving(1, 3).withDesiredVoters(3)).stream()
+                .filter(state -> state.committed().voters().count() == 2)
+                .findFirst()
+                .orElseThrow();
+    var leaderless = PodLifecycle.removePod(promoted, 1).withOtherTemplate();
+
+    assertThat(simOperator.reconcile(leaderless).simState().member(0).pod()).isPresent();
   }
 }

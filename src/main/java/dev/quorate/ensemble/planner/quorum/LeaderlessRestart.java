@@ -14,6 +14,7 @@ import dev.quorate.model.ServerLine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Selects a running member to restart with a corrected template while there is no leader. With some
@@ -56,14 +57,21 @@ final class LeaderlessRestart {
     var absence = LeaderAbsence.of(input.state(), voters.stream().map(ObservedMember::id).toList());
     return absence.reason() == Reason.NO_LEADER
         && absence.mayServe() == 0
-        && voters.stream()
+        && possibleVoters(input)
             .allMatch(member -> member.pod().filter(pod -> !pod.terminating()).isPresent())
         && voters.stream()
             .filter(LeaderlessRestart::isElecting)
             .allMatch(member -> isElectingTooLong(input, member))
-        && voters.stream()
+        && possibleVoters(input)
             .filter(member -> runsDesiredRevision(input, member))
             .allMatch(LeaderlessRestart::isElecting);
+  }
+
+  /** A member that is recorded as joining may have got its vote just before the leader was lost. */
+  private static Stream<ObservedMember> possibleVoters(PlanInput input) {
+    return input.topology().servers().stream()
+        .filter(server -> server.role() == Role.VOTER || server.id().isInRangeOf(Role.VOTER))
+        .map(server -> input.state().member(server.id()));
   }
 
   private static boolean runsDesiredRevision(PlanInput input, ObservedMember member) {
