@@ -1,7 +1,5 @@
 package dev.quorate.operator;
 
-import dev.quorate.application.UserAndZnodeControllers;
-import dev.quorate.backup.controller.BackupControllers;
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.execute.ClusterWriterFactory;
@@ -40,14 +38,12 @@ import dev.quorate.zookeeper.WriteCheck;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Creates the {@link ClusterReconciler}, and assembles it with the other controllers. This is the
@@ -117,15 +113,9 @@ public final class OperatorWiring {
     var settings = settings(config, defaults, image, openShiftDetector);
     var reconciler =
         new ClusterReconciler(parts, settings, context(dependencies, performance, ensembles));
-    var applications =
-        new UserAndZnodeControllers(
-            ResourceControllerWiring.applicationDependencies(dependencies), ensembles);
-    var backups =
-        new BackupControllers(
-            ResourceControllerWiring.backupDependencies(dependencies, image, openShiftDetector),
-            ensembles);
-    var pravega =
-        ResourceControllerWiring.pravegaControllers(dependencies, settings, validationTables);
+    var resources =
+        ResourceControllers.of(
+            dependencies, ensembles, image, openShiftDetector, settings, validationTables);
     BiConsumer<String, String> onDeleted = applier::forgetCluster;
     return new OperatorProcess.Controllers(
         reconciler,
@@ -138,18 +128,10 @@ public final class OperatorWiring {
         new WarmUp(parts, defaults, client.getKubernetesSerialization())::run,
         reconciler::slotsTaken,
         reconciler::countOwnedElsewhere,
-        Stream.of(applications.health(), backups.health(), pravega.health())
-            .flatMap(List::stream)
-            .toList(),
+        resources.health(),
+        resources::start,
         () -> {
-          applications.start();
-          backups.start();
-          pravega.startWhenCrdsExist(() -> {});
-        },
-        () -> {
-          pravega.close();
-          backups.close();
-          applications.close();
+          resources.close();
           performance.close();
         });
   }

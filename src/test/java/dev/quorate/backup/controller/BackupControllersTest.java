@@ -33,8 +33,6 @@ import dev.quorate.testing.Kstatus;
 import dev.quorate.testing.ObservedStates;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -74,6 +72,7 @@ class BackupControllersTest {
       ", \"dataTime\": \"2025-12-31T23:59:58.250Z\", \"lastZxid\": \"10000002a\"";
   private final ApiServer server = ApiServer.start();
   private final KubernetesClient client = server.client();
+  private final FakeKubelet kubelet = new FakeKubelet(client);
   private final EnsembleCache ensembles = new EnsembleCache();
   private final ClusterMeters meters = new ClusterMeters();
   private volatile Optional<String> imageFailure = Optional.empty();
@@ -157,49 +156,6 @@ class BackupControllersTest {
         .create();
   }
 
-  private Pod awaitPod(String name) {
-    Eventually.passes(() -> assertThat(pod(name)).isNotNull());
-    var pod = pod(name);
-    client.raw(
-        "/api/v1/namespaces/ns/pods/%s/binding".formatted(name),
-        "POST",
-        Map.of(
-            "apiVersion",
-            "v1",
-            "kind",
-            "Binding",
-            "metadata",
-            Map.of("name", name),
-            "target",
-            Map.of("kind", "Node", "name", "node-1")));
-    return pod;
-  }
-
-  private Pod pod(String name) {
-    return client.pods().inNamespace(NAMESPACE).withName(name).get();
-  }
-
-  /** Sets the status of a pod, as its kubelet would. */
-  private void setPodStatus(String name, String status) {
-    client
-        .pods()
-        .inNamespace(NAMESPACE)
-        .withName(name)
-        .editStatus(pod ->
-            new PodBuilder(pod)
-                .withStatus(
-                    Serialization.unmarshal("status: {%s}".formatted(status), Pod.class)
-                        .getStatus())
-                .build());
-  }
-
-  private void terminatePod(String name, int code, String message) throws Exception {
-    setPodStatus(
-        name,
-        "phase: Running, containerStatuses: [{name: backup, state: {terminated: {exitCode: %d, message: %s}}}]"
-            .formatted(code, new ObjectMapper().writeValueAsString(message)));
-  }
-
   private <R extends CustomResource<?, ?>> void awaitReady(
       Class<R> type, String name, String status, Kstatus expectedKstatus) {
     Eventually.passes(() -> {
@@ -227,14 +183,14 @@ class BackupControllersTest {
   void statusShowsTheLatestStepOfTheBackupPod() {
     EnsembleCacheFixture.reconcile(ensembles, Ensembles.of(3).build(), ObservedStates.healthy(3));
     create("ZookeeperBackup", "now", "");
-    awaitPod("now-backup");
+    kubelet.awaitPod("now-backup");
     podLog =
         List.of(
             "INFO BackupProgress: " + BackupStep.COPY.toLogMessage("5 znodes so far"),
             "INFO BackupProgress: " + BackupStep.WRITE.toLogMessage("120Mi so far"),
             "WARN Learner: something else");
 
-    setPodStatus(
+    kubelet.setPodStatus(
         "now-backup", "phase: Running, containerStatuses: [{name: backup, state: {running: {}}}]");
 
     Eventually.passes(() ->
@@ -251,12 +207,12 @@ class BackupControllersTest {
     create("ZookeeperBackup", "now", "");
     awaitReady(ZookeeperBackup.class, "now", "False WaitingForCluster", Kstatus.IN_PROGRESS);
     clockOffset = Duration.ofMinutes(6);
-    awaitPod("now-backup");
+    kubelet.awaitPod("now-backup");
     clockOffset = Duration.ofMinutes(8);
     client.pods().inNamespace(NAMESPACE).withName("now-backup").delete();
-    terminatePod("now-backup", 143, "");
-    awaitPod("now-backup-r2");
-    terminatePod(
+    kubelet.terminatePod("now-backup", 143, "");
+    kubelet.awaitPod("now-backup-r2");
+    kubelet.terminatePod(
         "now-backup-r2",
         0,
         """
@@ -271,16 +227,16 @@ class BackupControllersTest {
 
     create("ZookeeperBackup", "never", "");
     clockOffset = Duration.ofMinutes(16);
-    awaitPod("never-backup");
-    terminatePod("never-backup", 1, "{\"failure\": \"no such bucket\"}");
+    kubelet.awaitPod("never-backup");
+    kubelet.terminatePod("never-backup", 1, "{\"failure\": \"no such bucket\"}");
     awaitReady(ZookeeperBackup.class, "never", "False BackupFailed", Kstatus.FAILED);
     // Sidecars would otherwise keep running for hours, and the pod's log is still needed.
-    Eventually.passes(
-        () -> assertThat(pod("never-backup").getSpec().getActiveDeadlineSeconds()).isEqualTo(1));
+    Eventually.passes(() ->
+        assertThat(kubelet.pod("never-backup").getSpec().getActiveDeadlineSeconds()).isEqualTo(1));
   }
 
   private Map<String, Quantity> requests(String pod) {
-    return pod(pod).getSpec().getContainers().getFirst().getResources().getRequests();
+    return kubelet.pod(pod).getSpec().getContainers().getFirst().getResources().getRequests();
   }
 
   /**
@@ -291,15 +247,15 @@ class BackupControllersTest {
   void replacementOfAnEvictedPodRequestsEphemeralStorage() {
     EnsembleCacheFixture.reconcile(ensembles, Ensembles.three(), ObservedStates.healthy(3));
     create("ZookeeperBackup", "now", "");
-    awaitPod("now-backup");
+    kubelet.awaitPod("now-backup");
     assertThat(requests("now-backup")).doesNotContainKey("ephemeral-storage");
 
     clockOffset = Duration.ofMinutes(2);
-    setPodStatus(
+    kubelet.setPodStatus(
         "now-backup",
         "phase: Failed, reason: Evicted, message: 'The node was low on resource: ephemeral-storage.',"
             + " conditions: [{type: DisruptionTarget, status: 'True'}]");
-    awaitPod("now-backup-r2");
+    kubelet.awaitPod("now-backup-r2");
     assertThat(requests("now-backup-r2"))
         .containsEntry("ephemeral-storage", new Quantity("134217728"));
   }
@@ -310,13 +266,13 @@ class BackupControllersTest {
     awaitReady(
         ZookeeperBackupSchedule.class, "nightly", "True BackupsAsScheduled", Kstatus.CURRENT);
     awaitLog("False LogNotStored");
-    setPodStatus("nightly-log", podStatus(true));
+    kubelet.setPodStatus("nightly-log", podStatus(true));
     awaitLog("True LogStored");
-    setPodStatus("nightly-log", podStatus(false));
+    kubelet.setPodStatus("nightly-log", podStatus(false));
     awaitLog("False LogNotStored");
 
     clockOffset = Duration.ofMinutes(11);
-    setPodStatus("nightly-log", podStatus(false).strip() + ", message: another look");
+    kubelet.setPodStatus("nightly-log", podStatus(false).strip() + ", message: another look");
     awaitReady(ZookeeperBackupSchedule.class, "nightly", "False LogNotStored", Kstatus.IN_PROGRESS);
   }
 
@@ -330,7 +286,7 @@ class BackupControllersTest {
               from, hour == hours[hours.length - 1] ? null : from.plusSeconds(1800)));
     }
     podLog = List.of(new ArchiveCoverage(now(), ranges, hours.length > 1).toLogMessage());
-    setPodStatus("nightly-log", podStatus(true));
+    kubelet.setPodStatus("nightly-log", podStatus(true));
     Eventually.passes(() ->
         assertThat(Serialization.asJson(scheduleStatus().conditions()))
             .contains("restorable: " + ranges.getFirst().from(), ranges.getLast().from() + " to"));
@@ -351,7 +307,7 @@ class BackupControllersTest {
   private void startContinuousSchedule() {
     EnsembleCacheFixture.reconcile(ensembles, Ensembles.three(), ObservedStates.healthy(3));
     create("ZookeeperBackupSchedule", "nightly", ", schedule: '@daily', continuous: true");
-    awaitPod("nightly-log");
+    kubelet.awaitPod("nightly-log");
   }
 
   private Optional<String> continuity() {
@@ -361,7 +317,7 @@ class BackupControllersTest {
   @Test
   void scheduleWarnsOncePerGapAndKeepsItsRangesWithoutAReport() {
     startContinuousSchedule();
-    setPodStatus("nightly-log", podStatus(true));
+    kubelet.setPodStatus("nightly-log", podStatus(true));
     awaitLog("True LogStored");
     assertThat(continuity()).as("a pod of an older image reports nothing").isEmpty();
     reportRanges(1);
@@ -374,7 +330,7 @@ class BackupControllersTest {
             new TimeRangeStatus("2026-01-01T01:00:00Z", "2026-01-01T01:30:00Z"),
             new TimeRangeStatus("2026-01-01T02:00:00Z", null));
     podLog = List.of();
-    setPodStatus("nightly-log", podStatus(false));
+    kubelet.setPodStatus("nightly-log", podStatus(false));
     awaitLog("False LogNotStored");
     assertThat(continuity()).contains("False LogGap");
     assertThat(Instant.parse(scheduleStatus().restorable().getLast().to())).isBefore(now());
@@ -474,7 +430,7 @@ class BackupControllersTest {
     EnsembleCacheFixture.reconcile(
         ensembles, Ensembles.of(3).paused().build(), ObservedStates.healthy(3));
 
-    awaitPod("now-backup");
+    kubelet.awaitPod("now-backup");
   }
 
   @Test
@@ -485,10 +441,11 @@ class BackupControllersTest {
 
     EnsembleCacheFixture.reconcile(ensembles, stopped, last);
     awaitReady(ZookeeperBackupSchedule.class, "nightly", "True BackupsSuspended", Kstatus.CURRENT);
-    assertThat(pod("nightly-log").isMarkedForDeletion()).isFalse();
+    assertThat(kubelet.pod("nightly-log").isMarkedForDeletion()).isFalse();
 
     EnsembleCacheFixture.reconcile(ensembles, stopped, last.podMissing(3));
-    Eventually.holds("the log pod is deleted", () -> pod("nightly-log").isMarkedForDeletion());
+    Eventually.holds(
+        "the log pod is deleted", () -> kubelet.pod("nightly-log").isMarkedForDeletion());
   }
 
   @Test
@@ -497,12 +454,12 @@ class BackupControllersTest {
         "ZookeeperRestore",
         "drill",
         ", mode: Check, check: {intervalMinutes: 2, maxAgeMinutes: 30}");
-    assertThat(awaitPod("drill-check").getSpec().getSecurityContext().getRunAsUser())
+    assertThat(kubelet.awaitPod("drill-check").getSpec().getSecurityContext().getRunAsUser())
         .as("OpenShift assigns it")
         .isNull();
     var dataTime = now().truncatedTo(ChronoUnit.SECONDS).minus(Duration.ofMinutes(28));
     var result = TaskJson.write(new RestoreCheckResult(dataTime, "loaded"));
-    terminatePod("drill-check", 0, result);
+    kubelet.terminatePod("drill-check", 0, result);
     awaitReady(ZookeeperRestore.class, "drill", "True DataRestorable", Kstatus.CURRENT);
     assertThat(gauge("quorate_restore_check_failing")).containsExactly(0.0);
     assertThat(gauge("quorate_restore_check_data_timestamp_seconds"))
@@ -513,7 +470,7 @@ class BackupControllersTest {
         .resource(resource(ZookeeperRestore.class, "drill"))
         .patch(
             PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"labels\": {\"a\": \"b\"}}}");
-    awaitPod("drill-check-r2");
+    kubelet.awaitPod("drill-check-r2");
     Eventually.passes(() ->
         assertThat(condition(resource(ZookeeperRestore.class, "drill"), "Ready"))
             .contains("False DataNotRestorable"));
@@ -527,7 +484,7 @@ class BackupControllersTest {
   private SubtreeTask startSubtreeRestore() {
     EnsembleCacheFixture.reconcile(ensembles, Ensembles.three(), ObservedStates.healthy(3));
     create("ZookeeperRestore", "shop", ", path: /shop, until: '2026-01-01T00:00:00Z'");
-    return awaitPod("shop-subtree").getSpec().getContainers().getFirst().getEnv().stream()
+    return kubelet.awaitPod("shop-subtree").getSpec().getContainers().getFirst().getEnv().stream()
         .filter(variable -> String.valueOf(variable.getValue()).startsWith("{"))
         .map(variable -> TaskJson.read(variable.getValue(), SubtreeTask.class))
         .findFirst()
@@ -535,7 +492,7 @@ class BackupControllersTest {
   }
 
   private JsonNode finishSubtreeRestore(String moreFields) throws Exception {
-    terminatePod(
+    kubelet.terminatePod(
         "shop-subtree",
         0,
         "{\"succeeded\": true, \"message\": \"done\", \"created\": 1%s}".formatted(moreFields));
@@ -593,8 +550,8 @@ class BackupControllersTest {
     awaitLog("False LogNotStored");
     restoreIntoNewEnsemble("ns/zk", now().minusSeconds(600));
     restoreIntoNewEnsemble("ns/other", now());
-    awaitPod("nightly-log");
-    setPodStatus("nightly-log", podStatus(true));
+    kubelet.awaitPod("nightly-log");
+    kubelet.setPodStatus("nightly-log", podStatus(true));
     awaitLog("True LogStored");
     assertThat(uploadRequests).isEmpty();
 

@@ -4,10 +4,12 @@ import dev.quorate.application.UserAndZnodeControllers;
 import dev.quorate.backup.controller.BackupControllers;
 import dev.quorate.backup.controller.JobLogReader;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
+import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.reconcile.ClusterReconciler;
 import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.pravega.PravegaCluster;
 import dev.quorate.pravega.PravegaReconciler;
+import dev.quorate.runtime.loop.LoopHealth;
 import dev.quorate.runtime.resource.ControllerGroup;
 import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
 import dev.quorate.zookeeper.LogUploadRequest;
@@ -17,16 +19,48 @@ import dev.quorate.zookeeper.SaslRevisionProbe;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.util.List;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates the dependencies of the controllers for users, znodes, backups and pravega's API. */
-final class ResourceControllerWiring {
-  private static final Logger LOG = LoggerFactory.getLogger(ResourceControllerWiring.class);
+/** The controllers for users, znodes, backups and pravega's API, which start and stop together. */
+record ResourceControllers(
+    UserAndZnodeControllers applications, BackupControllers backups, ControllerGroup pravega) {
+  private static final Logger LOG = LoggerFactory.getLogger(ResourceControllers.class);
 
-  private ResourceControllerWiring() {}
+  static ResourceControllers of(
+      SharedDependencies dependencies,
+      EnsembleCache ensembles,
+      BackupImageResolver image,
+      OpenShiftDetector openShiftDetector,
+      ClusterReconciler.Settings settings,
+      ValidationTables tables) {
+    return new ResourceControllers(
+        new UserAndZnodeControllers(applicationDependencies(dependencies), ensembles),
+        new BackupControllers(
+            backupDependencies(dependencies, image, openShiftDetector), ensembles),
+        pravegaControllers(dependencies, settings, tables));
+  }
 
-  static UserAndZnodeControllers.Dependencies applicationDependencies(
+  List<LoopHealth> health() {
+    return Stream.of(applications.health(), backups.health(), pravega.health())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  void start() {
+    applications.start();
+    backups.start();
+    pravega.startWhenCrdsExist(() -> {});
+  }
+
+  void close() {
+    pravega.close();
+    backups.close();
+    applications.close();
+  }
+
+  private static UserAndZnodeControllers.Dependencies applicationDependencies(
       SharedDependencies dependencies) {
     var admin = new CuratorZooKeeperAdmin(MemberAccess.ADMIN_TIMEOUTS);
     return new UserAndZnodeControllers.Dependencies(
@@ -47,7 +81,7 @@ final class ResourceControllerWiring {
         Clock.systemUTC());
   }
 
-  static BackupControllers.Dependencies backupDependencies(
+  private static BackupControllers.Dependencies backupDependencies(
       SharedDependencies dependencies,
       BackupImageResolver image,
       OpenShiftDetector openShiftDetector) {
@@ -66,7 +100,7 @@ final class ResourceControllerWiring {
   }
 
   /** The group is empty unless the operator serves pravega's API. */
-  static ControllerGroup pravegaControllers(
+  private static ControllerGroup pravegaControllers(
       SharedDependencies dependencies,
       ClusterReconciler.Settings settings,
       ValidationTables tables) {
