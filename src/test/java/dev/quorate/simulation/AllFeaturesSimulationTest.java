@@ -36,6 +36,7 @@ class AllFeaturesSimulationTest {
           "AuthRule",
           "UnmanagedServerRule",
           "StorageClassMismatchRule",
+          "warnIfCaLost",
           "warnIfRestoreSkipped");
 
   private final SimOperator simOperator = new SimOperator(Set.of());
