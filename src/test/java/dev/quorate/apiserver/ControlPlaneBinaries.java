@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /**
- * The location of the control plane programs. {@code dev/install/control-plane} builds them and prints
- * their folder.
+ * The location of the control plane programs. {@code dev/install/control-plane} builds them and
+ * prints their folder.
  */
 public record ControlPlaneBinaries(Path folder) {
   private static final Path SCRIPT = Path.of("dev", "install", "control-plane");

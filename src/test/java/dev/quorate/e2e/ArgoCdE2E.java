@@ -71,7 +71,8 @@ class ArgoCdE2E extends GitOpsTestBase {
   }
 
   private void startServers(Path folder) throws IOException {
-    var helm = Path.of(Command.run("dev/install/helm-4").strip().lines().toList().getLast()).getParent();
+    var helm =
+        Path.of(Command.run("dev/install/helm-4").strip().lines().toList().getLast()).getParent();
     var environment =
         Map.of(
             "KUBECONFIG",

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Upgrades from an earlier operator to the current one under client load. The upgrade must restart
- * no member, and the next change must restart each member once. {@code dev/install/released-images} builds
- * the earlier operators.
+ * no member, and the next change must restart each member once. {@code dev/install/released-images}
+ * builds the earlier operators.
  */
 @Tag("node")
 class UpgradeE2E {

@@ -113,8 +113,9 @@ final class SaslApplication {
   }
 
   /**
-   * Returns the command for a JVM with the jars of a program of {@code dev/install/sasl-test-programs}.
-   * Such software takes the SASL settings of {@code client.properties} as system properties.
+   * Returns the command for a JVM with the jars of a program of {@code
+   * dev/install/sasl-test-programs}. Such software takes the SASL settings of {@code
+   * client.properties} as system properties.
    */
   ProcessBuilder javaWith(String jars, String... arguments) throws IOException {
     var process = java(program("java").resolve("lib/jvm"), program(jars));

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Provides programs that a script in {@code dev/install} builds from Go modules or installs. The script
- * prints the folder that contains them.
+ * Provides programs that a script in {@code dev/install} builds from Go modules or installs. The
+ * script prints the folder that contains them.
  */
 public final class GoPrograms {
   private GoPrograms() {}
@@ -22,7 +22,8 @@ public final class GoPrograms {
    * @return the folder that contains the programs
    */
   public static Path ensureBuilt(String script, String... arguments) {
-    var command = new ArrayList<>(List.of(Path.of("dev", "install", script).toAbsolutePath().toString()));
+    var command =
+        new ArrayList<>(List.of(Path.of("dev", "install", script).toAbsolutePath().toString()));
     command.addAll(List.of(arguments));
     try {
       var stderrFile = Files.createTempFile(script, ".log");

@@ -2,7 +2,7 @@ package dev.quorate.ensemble.status;
 
 import dev.quorate.api.Condition;
 import dev.quorate.ensemble.state.health.QuorumSummary;
-import dev.quorate.ensemble.status.DiagnosisCondition.DiagnosisValue;
+import dev.quorate.ensemble.status.DiagnosisCondition.ConditionText;
 import dev.quorate.ensemble.validation.context.SpecWarning;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.ConditionValue;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * of Ready, Reconciling, Stalled and Paused is True at any time.
  */
 final class ClusterConditions {
-  private final Map<ConditionType, DiagnosisValue> values = new EnumMap<>(ConditionType.class);
+  private final Map<ConditionType, ConditionText> values = new EnumMap<>(ConditionType.class);
 
   private ClusterConditions() {}
 
@@ -33,7 +33,7 @@ final class ClusterConditions {
    * @param diagnosis the DiagnosisClear condition, which affects no other condition
    */
   static ClusterConditions of(
-      ConditionInput input, StatusView before, DiagnosisValue diagnosis, RequestReport requests) {
+      ConditionInput input, StatusView before, ConditionText diagnosis, RequestReport requests) {
     var outage = PlannedOutage.evaluate(input, before);
     var quorum = outage.orElseGet(() -> requests.describeQuorum(QuorumCondition.evaluate(input)));
     var membership = MembershipCondition.evaluate(input);
@@ -71,7 +71,7 @@ final class ClusterConditions {
   }
 
   private void put(ConditionType type, ConditionValue result) {
-    values.put(type, DiagnosisValue.of(result));
+    values.put(type, ConditionText.of(result));
   }
 
   private static ConditionValue notReady(ConditionValue ready, ConditionValue stalled) {
@@ -112,7 +112,7 @@ final class ClusterConditions {
 
   private static Condition toCondition(
       ConditionType type,
-      DiagnosisValue value,
+      ConditionText value,
       List<Condition> previous,
       long generation,
       Instant now) {

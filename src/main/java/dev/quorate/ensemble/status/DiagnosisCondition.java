@@ -19,8 +19,8 @@ final class DiagnosisCondition {
   private static final String REASON_NOT_EXAMINED = "NotExamined";
 
   /** The value while no member runs that could be examined. */
-  static final DiagnosisValue STOPPED =
-      new DiagnosisValue(ConditionStatus.UNKNOWN, REASON_NOT_EXAMINED, "spec.stopped is true");
+  static final ConditionText STOPPED =
+      new ConditionText(ConditionStatus.UNKNOWN, REASON_NOT_EXAMINED, "spec.stopped is true");
 
   private DiagnosisCondition() {}
 
@@ -28,25 +28,24 @@ final class DiagnosisCondition {
    * The status, reason and message of a condition. The reason is a string, because it can be the
    * name of a diagnostic rule.
    */
-  record DiagnosisValue(ConditionStatus conditionStatus, String reason, String message) {
-    static DiagnosisValue of(ConditionValue conditionResult) {
-      return new DiagnosisValue(
-          conditionResult.status(), conditionResult.reason().text(), conditionResult.message());
+  record ConditionText(ConditionStatus conditionStatus, String reason, String message) {
+    static ConditionText of(ConditionValue value) {
+      return new ConditionText(value.status(), value.reason().text(), value.message());
     }
   }
 
-  static DiagnosisValue evaluate(
+  static ConditionText evaluate(
       DiagnosisResult diagnosis, List<ProblemStatus> problems, StatusView before) {
     return ProblemStatuses.findRootCause(problems)
         .map(rootCause ->
-            new DiagnosisValue(
+            new ConditionText(
                 ConditionStatus.FALSE, rootCause.rule(), message(rootCause, problems)))
         .or(() -> keepPreviousIfClear(diagnosis, before))
         .orElseGet(() -> withoutProblem(diagnosis.clear()));
   }
 
   /** Keeps a True condition after an operator restart, until there are enough samples to decide. */
-  private static Optional<DiagnosisValue> keepPreviousIfClear(
+  private static Optional<ConditionText> keepPreviousIfClear(
       DiagnosisResult diagnosis, StatusView before) {
     return diagnosis.warmingUp()
         ? before
@@ -56,15 +55,15 @@ final class DiagnosisCondition {
         : Optional.empty();
   }
 
-  private static DiagnosisValue copyOf(Condition condition) {
-    return new DiagnosisValue(ConditionStatus.TRUE, condition.reason(), condition.message());
+  private static ConditionText copyOf(Condition condition) {
+    return new ConditionText(ConditionStatus.TRUE, condition.reason(), condition.message());
   }
 
-  private static DiagnosisValue withoutProblem(Probed<Boolean> clear) {
+  private static ConditionText withoutProblem(Probed<Boolean> clear) {
     return switch (clear) {
-      case Probed.Known<Boolean> _ -> new DiagnosisValue(ConditionStatus.TRUE, REASON_CLEAR, "");
+      case Probed.Known<Boolean> _ -> new ConditionText(ConditionStatus.TRUE, REASON_CLEAR, "");
       case Probed.Unknown<Boolean>(String cause) ->
-          new DiagnosisValue(ConditionStatus.UNKNOWN, REASON_NOT_EXAMINED, cause);
+          new ConditionText(ConditionStatus.UNKNOWN, REASON_NOT_EXAMINED, cause);
     };
   }
 

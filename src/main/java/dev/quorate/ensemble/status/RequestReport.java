@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.status;
 
 import dev.quorate.ensemble.plan.Blocker;
-import dev.quorate.ensemble.status.DiagnosisCondition.DiagnosisValue;
+import dev.quorate.ensemble.status.DiagnosisCondition.ConditionText;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.ConditionValue;
@@ -67,7 +67,7 @@ public record RequestReport(
    * Computes the Restored condition. It outlives the pod that has reported it, and ends when the
    * next restore or recovery stops the members.
    */
-  Optional<DiagnosisValue> restoredCondition(ConditionInput input, StatusView before) {
+  Optional<ConditionText> restoredCondition(ConditionInput input, StatusView before) {
     boolean isStopping =
         input.planned().filter(p -> p.plan().stage().reason() == Reason.RECOVERING).isPresent();
     if (isStopping) {
@@ -76,7 +76,7 @@ public record RequestReport(
     return restored
         .filter(_ -> input.quorum().isAvailable())
         .map(result ->
-            DiagnosisValue.of(
+            ConditionText.of(
                 ConditionValue.ofTrue(
                     result.lacksLog() ? Reason.RESTORED_WITHOUT_LOG : Reason.RESTORE_COMPLETED,
                     result.describe())))
@@ -84,7 +84,7 @@ public record RequestReport(
             before
                 .condition(ConditionType.RESTORED)
                 .map(kept ->
-                    new DiagnosisValue(
+                    new ConditionText(
                         ConditionValue.ConditionStatus.TRUE, kept.reason(), kept.message())));
   }
 
