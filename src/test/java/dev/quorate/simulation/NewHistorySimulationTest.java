@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -66,6 +67,17 @@ class NewHistorySimulationTest {
       if (state.lineage().begun().isEmpty()) {
         edits.forEach(edit -> assertThat(calm.run(reconciled(edit.apply(state)))).isEmpty());
       }
+    }
+  }
+
+  /** Otherwise the previous voters start with their data, beside the member of the new history. */
+  @ParameterizedTest
+  @EnumSource(names = {"RESTORE", "RECOVERY"})
+  @Tag("slow")
+  void resourceMayBeRecreatedAfterAnyWrite(Operation operation) {
+    for (var state : withCrashes(operation.requested())) {
+      assertThat(calm.run(PodLifecycle.deleteCluster(withdrawn(state)).afterTransition()))
+          .isEmpty();
     }
   }
 

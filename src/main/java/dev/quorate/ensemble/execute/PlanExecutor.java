@@ -116,12 +116,7 @@ public final class PlanExecutor {
       case Action.StopMembers stop ->
           withPreconditions(stop, writer, () -> writer.scaleStatefulSet(stop, stop.statefulSet()));
       case Action.BeginHistory begin ->
-          withPreconditions(
-              begin,
-              writer,
-              () ->
-                  asFailure(writer.apply(new Action.Apply(begin.membership())))
-                      .orElseGet(() -> writer.scaleStatefulSet(begin, begin.statefulSet())));
+          withPreconditions(begin, writer, () -> beginHistory(begin, writer));
       case Action.DeleteVolumes delete ->
           asFailure(writer.commitBarrier(delete, delete.contacts()))
               .orElseGet(
@@ -132,6 +127,14 @@ public final class PlanExecutor {
               .orElseGet(
                   () -> withPreconditions(replace, writer, () -> writer.replaceVolumes(replace)));
     };
+  }
+
+  private static WriteResult beginHistory(Action.BeginHistory begin, ClusterWriter writer) {
+    return begin
+        .pvcRecord()
+        .flatMap(record -> asFailure(writer.annotatePvc(record)))
+        .or(() -> asFailure(writer.apply(new Action.Apply(begin.membership()))))
+        .orElseGet(() -> writer.scaleStatefulSet(begin, begin.statefulSet()));
   }
 
   private static WriteResult deleteVolumes(Action.DeleteVolumes delete, ClusterWriter writer) {

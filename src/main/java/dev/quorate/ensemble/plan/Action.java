@@ -280,11 +280,16 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
   /**
    * Starts a new history from the data of a single member, while no other member runs.
    *
+   * @param pvcRecord records on a PVC that this member is the only voter; it is written first
    * @param membership the membership ConfigMap with only that member
    * @param statefulSet the StatefulSet with a pod for that member
    */
   record BeginHistory(
-      MemberId member, ConfigMap membership, StatefulSet statefulSet, String message)
+      MemberId member,
+      Optional<AnnotatePvc> pvcRecord,
+      ConfigMap membership,
+      StatefulSet statefulSet,
+      String message)
       implements Disruptive {}
 
   /**

@@ -170,7 +170,8 @@ class SamplerTest implements ServerProbes {
   void epochsSkippedByARestoreAreNotCountedAsElections() {
     reconcile();
     advanceSeconds(60);
-    var beginHistory = new Action.BeginHistory(new MemberId(1), null, null, "it begins alone");
+    var beginHistory =
+        new Action.BeginHistory(new MemberId(1), Optional.empty(), null, null, "it begins alone");
     var plan = Plans.of(Reason.RECOVERING, Duration.ZERO, List.of(beginHistory));
     memberStates = ObservedStates.healthy(3).epoch(ObservedStates.EPOCH + 100);
     sampler.onReconciled(

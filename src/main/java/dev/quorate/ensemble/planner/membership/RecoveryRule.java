@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
+import dev.quorate.ensemble.planner.volume.PvcRecords;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.StatefulSetFacts;
@@ -181,6 +182,7 @@ public final class RecoveryRule implements PlanningRule {
         stage(message),
         new Action.BeginHistory(
             request.member(),
+            PvcRecords.forNewHistory(input, request.member()),
             singleMemberConfigMap(input, request),
             StatefulSetScaling.withReplicas(Role.VOTER, input, replicas),
             message));

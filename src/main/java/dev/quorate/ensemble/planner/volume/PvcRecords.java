@@ -70,6 +70,25 @@ public final class PvcRecords {
         .toList();
   }
 
+  /**
+   * Records the only voter of a new history before it starts, because it may serve before the
+   * operator sees it. A recreated resource would otherwise start the previous voters beside it. The
+   * record is on the member's PVC, or on any other if the member has none.
+   */
+  public static Optional<Action.AnnotatePvc> forNewHistory(PlanInput input, MemberId member) {
+    var record =
+        Map.of(
+            Labels.FORMED, input.formationState().nextVersion(), Labels.MEMBERS, member.toString());
+    return input
+        .state()
+        .member(member)
+        .pvc()
+        .or(() ->
+            input.state().members().values().stream().flatMap(m -> m.pvc().stream()).findFirst())
+        .filter(_ -> !input.formationState().recordedVoters().equals(Set.of(member)))
+        .map(pvc -> annotate(pvc, record, pvc.repair()));
+  }
+
   /** Returns the PVCs whose recorded replace request or restore source is outdated. */
   private static Stream<DataPvcFacts> pvcsWithChangedRequests(PlanInput input) {
     return input.state().members().values().stream()

@@ -34,6 +34,12 @@ public record FormationState(
 
   private static final Pattern HEX_VERSION = Pattern.compile("[0-9a-f]{1,16}");
 
+  /** Of two records with the same version, the later one also names the next voter. */
+  private static final Comparator<DataPvcFacts> RECORD_ORDER =
+      Comparator.comparing(
+              (DataPvcFacts pvc) -> version(pvc.formedVersion()), Long::compareUnsigned)
+          .thenComparingInt(pvc -> pvc.members().size());
+
   /** Returns the state to plan with, which ignores the records of data that no longer exists. */
   public static FormationState of(Ensemble ensemble, ObservedState state) {
     return EphemeralData.isLost(ensemble, state)
@@ -45,10 +51,7 @@ public record FormationState(
   public static FormationState of(ObservedState state) {
     List<DataPvcFacts> pvcs =
         state.members().values().stream().flatMap(m -> m.pvc().stream()).toList();
-    Optional<DataPvcFacts> newest =
-        pvcs.stream()
-            .filter(DataPvcFacts::hasFormed)
-            .max(Comparator.comparing(c -> version(c.formedVersion()), Long::compareUnsigned));
+    Optional<DataPvcFacts> newest = pvcs.stream().filter(DataPvcFacts::hasFormed).max(RECORD_ORDER);
     boolean recordedOnPvcs =
         newest.isPresent() || pvcs.stream().anyMatch(c -> c.leftVersion().isPresent());
     boolean inMembership =
@@ -97,6 +100,11 @@ public record FormationState(
           Optional.of(config);
       default -> Optional.empty();
     };
+  }
+
+  /** Returns the version (hex) for a record that supersedes all others. */
+  public String nextVersion() {
+    return Long.toHexString(version(version) + 1);
   }
 
   /** Whether the bootstrap is over, because a quorum was recorded earlier or is serving now. */

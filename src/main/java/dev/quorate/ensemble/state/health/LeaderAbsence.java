@@ -100,16 +100,14 @@ public record LeaderAbsence(
   }
 
   /**
-   * Returns advice for the case that too few voters have data to elect a leader. Only the user can
-   * decide that a lost volume will not come back.
+   * Returns advice for the case that the voters cannot elect a leader without help. Only the user
+   * can decide that a lost volume will not come back.
    */
   public Optional<String> findRemedy(ResourceNames resourceNames) {
     String cluster = "%s -n %s".formatted(resourceNames.cluster(), resourceNames.namespace());
-    // The members may have committed a smaller configuration that the operator has not seen.
-    if (reason == Reason.NO_LEADER && withoutData > 0 && isOverdue) {
-      return Optional.of(
-          "the election may depend on a voter that has lost its data. If it does not end, check the recovery options: kubectl zk recover "
-              + cluster);
+    if (reason == Reason.NO_LEADER && isOverdue) {
+      return explainEndlessElection()
+          .map(cause -> cause + " check the recovery options: kubectl zk recover " + cluster);
     }
     if (reason != Reason.QUORUM_LOST || withoutData == 0 || voters - withoutData >= majority()) {
       return Optional.empty();
@@ -121,6 +119,18 @@ public record LeaderAbsence(
     return Optional.of(
         "%d of %d voters have lost their data, so no leader can be elected%s%s"
             .formatted(withoutData, voters, remedy, cluster));
+  }
+
+  private Optional<String> explainEndlessElection() {
+    // The members may have committed a smaller configuration that the operator has not seen.
+    if (withoutData > 0) {
+      return Optional.of(
+          "the election may depend on a voter that has lost its data. If it does not end,");
+    }
+    return voters == 1
+        ? Optional.of(
+            "the only voter may be waiting for the voters from before an interrupted restore or recovery. Request it again, or")
+        : Optional.empty();
   }
 
   /** Describes the numbers that led to the classification. */
