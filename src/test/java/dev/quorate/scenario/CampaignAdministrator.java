@@ -3,9 +3,10 @@ package dev.quorate.scenario;
 import static dev.quorate.scenario.EnsembleTestBase.ZK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.ProblemStatus;
+import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.CliRunner;
 import dev.quorate.cli.CliRunner.Output;
-import dev.quorate.testing.Kubectl;
 import dev.quorate.testing.Manifests;
 import java.util.List;
 import java.util.Optional;
@@ -17,13 +18,14 @@ import java.util.stream.Stream;
 final class CampaignAdministrator {
   private static final Pattern RECOVER_COMMAND =
       Pattern.compile("kubectl zk (recover \\w+(?: -n \\w+)?(?: --from \\S+)?(?: --yes)?)");
-  private static final Pattern SHELL_WORD = Pattern.compile("(?:'[^']*'|\\S)+");
 
   private final CampaignPlatform cluster;
   private final ClusterUser user;
   private final CliRunner cli;
+  private final CampaignRunbooks runbooks;
 
-  CampaignAdministrator(CampaignPlatform cluster) {
+  CampaignAdministrator(CampaignPlatform cluster, CampaignRunbooks runbooks) {
+    this.runbooks = runbooks;
     this.cluster = cluster;
     this.user = new ClusterUser(cluster.client(), cluster::diagnostics);
     this.cli = CliRunner.using(cluster.kubeconfig());
@@ -33,12 +35,22 @@ final class CampaignAdministrator {
   void awaitFinished(CampaignSpec spec) {
     var members = new MemberQueries(cluster.client(), ZK);
     cluster.await(() -> {
+      investigateProblems();
       assertThat(user.isReady(ZK)).as(user.message(ZK, "Ready")).isTrue();
       assertThat(members.pods()).hasSize(spec.members());
       assertThat(members.allServe() && members.areAllVotersSynced() && members.podsAreReady())
           .isTrue();
       succeed("wait", ZK, "--timeout=1s");
     });
+  }
+
+  /** Follows the runbook of each problem in the status, as far as it only reads. */
+  void investigateProblems() {
+    problems().forEach(runbooks::investigate);
+  }
+
+  private List<ProblemStatus> problems() {
+    return user.status(ZK).map(ZookeeperClusterStatus::problems).orElse(List.of());
   }
 
   private Output succeed(String... command) {
@@ -81,14 +93,14 @@ final class CampaignAdministrator {
     var runbook = awaitRunbookCommands();
     int recoveryStep = runbook.indexOf("kubectl zk " + String.join(" ", preview));
     assertThat(recoveryStep).as("the command of the Ready message in %s", runbook).isNotNegative();
-    runbook.subList(0, recoveryStep).forEach(this::runFromRunbook);
+    runbook.subList(0, recoveryStep).forEach(runbooks::run);
     var recovery = findCommand(succeed(preview).out()).orElseThrow();
     var running = CompletableFuture.runAsync(() -> succeed(recovery), Thread::startVirtualThread);
     if (!spec.isPersistent() && !cluster.canKillFromInsidePod()) {
       restartContainers(List.of(recovery).get(List.of(recovery).indexOf("--from") + 1));
     }
     running.join();
-    runbook.subList(recoveryStep + 1, runbook.size()).forEach(this::runFromRunbook);
+    runbook.subList(recoveryStep + 1, runbook.size()).forEach(runbooks::run);
   }
 
   /** Waits until doctor recommends a recovery, and returns the commands of its runbook. */
@@ -97,26 +109,29 @@ final class CampaignAdministrator {
         assertThat(cli.run("doctor", ZK).out().replaceAll("\\s+", " "))
             .contains("NoQuorum")
             .containsPattern(RECOVER_COMMAND));
-    return succeed("explain", "NoQuorum")
-        .out()
-        .lines()
-        .map(String::strip)
-        .filter(line -> line.matches("kubectl .*<name>.*"))
-        .map(line -> line.replace("<name>", ZK).replace("<namespace>", "default"))
-        .toList();
+    return runbooks.commands("NoQuorum", "zk-0");
   }
 
-  private void runFromRunbook(String command) {
-    var words =
-        SHELL_WORD.matcher(command).results().map(word -> word.group().replace("'", "")).toList();
-    if (words.get(1).equals("zk")) {
-      // The exit code 1 of doctor means that it has found a problem.
-      var output = cli.run(words.stream().skip(2).toArray(String[]::new));
-      assertThat(output.exitCode()).as("%s: %s", command, output.err()).isLessThan(2);
-      assertThat(output.out()).as(command).isNotBlank();
+  /**
+   * Follows the runbook for a corrupt only voter up to its last resort: it tries a recovery, and
+   * waits until the member crashes again.
+   */
+  void tryToRepairOnlyVoter() {
+    var members = new MemberQueries(cluster.client(), ZK);
+    cluster.await(() -> assertThat(cli.run("doctor", ZK).out()).contains("CorruptData"));
+    investigateProblems();
+    var runbook = succeed("explain", "CorruptData").out().replaceAll("\\s+", " ");
+    var command = findCommand(runbook.replace("<name>", ZK).replace("<namespace>", "default"));
+    var corruptPods = members.uids();
+    var output = cli.run(command.orElseThrow());
+    if (output.exitCode() == 0) {
+      cluster.await(() -> {
+        assertThat(members.uids()).isNotEmpty().doesNotContainAnyElementsOf(corruptPods);
+        assertThat(user.status(ZK).orElseThrow().members())
+            .anyMatch(member -> member.state().equals("CrashLoop"));
+      });
     } else {
-      new Kubectl(cluster.kubeconfig())
-          .runOrFail("", words.stream().skip(1).toArray(String[]::new));
+      assertThat(output.err()).contains("Restore a backup");
     }
   }
 

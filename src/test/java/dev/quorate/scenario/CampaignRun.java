@@ -19,6 +19,7 @@ final class CampaignRun implements AutoCloseable {
   private final ClusterUser user;
   private final MemberQueries members;
   private final CampaignClients clients;
+  private final CampaignRunbooks runbooks;
   private final CampaignAdministrator administrator;
   private final StatusHistory statuses;
   private CampaignSpec spec;
@@ -33,7 +34,8 @@ final class CampaignRun implements AutoCloseable {
     user = new ClusterUser(cluster.client(), cluster::diagnostics);
     members = new MemberQueries(cluster.client(), ZK);
     clients = new CampaignClients(cluster);
-    administrator = new CampaignAdministrator(cluster);
+    runbooks = new CampaignRunbooks(cluster.kubeconfig());
+    administrator = new CampaignAdministrator(cluster, runbooks);
     statuses = new StatusHistory(user.resource(ZK));
     maxMembers = spec.members();
   }
@@ -58,6 +60,7 @@ final class CampaignRun implements AutoCloseable {
     settle();
     clients.stop();
     clients.assertNoWriteIsLost();
+    runbooks.assertAllCommandsWorked();
     cluster.awaitReconcilesWithoutWrites(2);
     if (!hasFault) {
       assertNoCriticalProblem();
@@ -114,14 +117,15 @@ final class CampaignRun implements AutoCloseable {
       case LOSE_MEMBER_DATA -> loseData(List.of(members.awaitLeader()));
       case LOSE_MAJORITY -> duringOutage(this::loseMajority);
       case LOSE_ALL_DATA -> duringOutage(this::loseAllData);
-      case STALE_CACHE, CORRUPT_DATA, TRUNCATE_LOG, FLIP_BIT, PARTITION_FOLLOWERS ->
-          cluster.inject(step);
+      case CORRUPT_DATA -> corruptLeader();
+      case STALE_CACHE, TRUNCATE_LOG, FLIP_BIT, PARTITION_FOLLOWERS -> cluster.inject(step);
     }
   }
 
   private void applyAndRevert(String manifest, String condition, String value) {
     user.apply(manifest);
     user.awaitCondition(ZK, condition, value);
+    administrator.investigateProblems();
     user.apply(spec.manifest());
   }
 
@@ -181,7 +185,21 @@ final class CampaignRun implements AutoCloseable {
     long epoch = members.epoch();
     try (var _ = cluster.freeze(members.awaitLeader())) {
       cluster.await("another leader", () -> members.hasLeaderAfterEpoch(epoch));
+      administrator.investigateProblems();
     }
+  }
+
+  private void corruptLeader() throws Exception {
+    if (spec.isRedundant()) {
+      cluster.inject(CampaignStep.CORRUPT_DATA);
+      return;
+    }
+    duringOutage(() -> {
+      var backup = administrator.backUp();
+      cluster.inject(CampaignStep.CORRUPT_DATA);
+      administrator.tryToRepairOnlyVoter();
+      administrator.restore(spec, backup);
+    });
   }
 
   private void loseData(List<String> pods) {

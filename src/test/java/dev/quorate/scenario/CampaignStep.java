@@ -32,7 +32,7 @@ public enum CampaignStep {
   KILL_LEADER(Kind.OVERLAPPING_FAULT, _ -> true, 0),
   FREEZE_MEMBER(Kind.FAULT, CampaignSpec::isRedundant, 0),
   LOSE_MEMBER_DATA(Kind.FAULT, CampaignSpec::isRedundant, 0),
-  CORRUPT_DATA(Kind.FAULT, CampaignStep::hasSpareVolume, 0),
+  CORRUPT_DATA(Kind.FAULT, CampaignSpec::isPersistent, 0),
   TRUNCATE_LOG(Kind.FAULT, CampaignStep::hasSpareVolume, 0),
   FLIP_BIT(Kind.FAULT, CampaignStep::hasSpareVolume, 0),
   PARTITION_FOLLOWERS(Kind.FAULT, spec -> spec.voters() == 3, 1),

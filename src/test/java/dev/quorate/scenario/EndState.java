@@ -33,6 +33,10 @@ final class EndState {
       Pattern.compile(
           ".*/(history|restore|repair|restart-at|revision|bootstrap|start-awaited|joined-pod|hostAliases)");
 
+  /** The objects that the operator keeps after TLS, SASL or observers are disabled. */
+  private static final Pattern KEPT_OBJECTS =
+      Pattern.compile("/Secret/[^/]+|/StatefulSet/zk-observer|/Service/zk-observer-client");
+
   private EndState() {}
 
   /** Returns the descriptions by kind and name. */
@@ -78,9 +82,8 @@ final class EndState {
           .filter(key -> one.contains(key) != other.contains(key))
           .flatMap(key -> differences(path + "/" + key, one.contains(key), other.contains(key)));
     }
-    // The operator keeps the Secrets of TLS and SASL after these features are disabled.
-    boolean isKeptSecret = expected == null && path.matches("/Secret/[^/]+");
-    return Objects.equals(expected, actual) || isKeptSecret || PAST.matcher(path).matches()
+    boolean isKept = expected == null && KEPT_OBJECTS.matcher(path).matches();
+    return Objects.equals(expected, actual) || isKept || PAST.matcher(path).matches()
         ? Stream.empty()
         : Stream.of("%s: expected %s, but was %s".formatted(path, expected, actual));
   }
