@@ -74,9 +74,9 @@
     <compile.directory>${project.build.directory}</compile.directory>
     <compile.test.directory>${compile.directory}/test-classes</compile.test.directory>
     <zookeeper.homes>${project.build.directory}/zookeeper</zookeeper.homes>
-    <!-- Options for javac's JVM. Without the checks, javac exits before the optimizing JIT compiler pays off. -->
-    <javac.jvm>-J-XX:+UseParallelGC</javac.jvm>
-    <javac.check>-Xplugin:ErrorProne -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF</javac.check>
+    <!-- The file disables the checks for libraries that this project does not use, such as Android, Guava, Guice, JUnit 4,
+         Mockito and Truth. They can find nothing here, but they take time. -->
+    <javac.check>-Xplugin:ErrorProne -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF @.mvn/unused-library-checks.args</javac.check>
     <javac.exports>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</javac.exports>
     <!-- -Dquorate.refresh=true lets the artifact tests rewrite the generated files instead of comparing them. -->
     <quorate.refresh>false</quorate.refresh>
@@ -516,7 +516,10 @@
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>${javac.check}</arg>
-            <arg>${javac.jvm}</arg>
+            <!-- javac exits before the optimizing JIT compiler pays off. -->
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseParallelGC</arg>
+            <arg>-J-Xms1g</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -842,7 +845,6 @@
       </activation>
       <properties>
         <compile.directory>${project.build.directory}/quick</compile.directory>
-        <javac.jvm>-J-XX:TieredStopAtLevel=1</javac.jvm>
         <javac.check>-g</javac.check>
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
         <maven.compiler.proc>none</maven.compiler.proc>
@@ -894,7 +896,6 @@
         <layer.setup>control-plane</layer.setup>
         <layer.setup.phase>pre-integration-test</layer.setup.phase>
         <quorate.apiserver>true</quorate.apiserver>
-        <it.parallel>false</it.parallel>
         <unit.skip>true</unit.skip>
         <checkstyle.skip>true</checkstyle.skip>
         <linux.check.skip>false</linux.check.skip>
@@ -921,7 +922,6 @@
       <properties>
         <linux.check.skip>false</linux.check.skip>
         <compile.directory>${project.build.directory}/local-build</compile.directory>
-        <javac.jvm>-J-XX:TieredStopAtLevel=1</javac.jvm>
         <javac.check>-g</javac.check>
         <maven.compiler.proc>none</maven.compiler.proc>
         <checkstyle.skip>true</checkstyle.skip>
@@ -1004,7 +1004,6 @@
         <bench.java>${java.home}</bench.java>
         <bench.namespaces>quorate-bench</bench.namespaces>
         <compile.directory>${project.build.directory}/quick</compile.directory>
-        <javac.jvm>-J-XX:TieredStopAtLevel=1</javac.jvm>
         <javac.check>-g</javac.check>
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
         <maven.compiler.proc>none</maven.compiler.proc>

@@ -8,6 +8,9 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
  * first such test and stops after the last.
  */
 public final class SharedControlPlane {
+  /** The JUnit resource lock of those tests. They install different versions of the same CRDs. */
+  public static final String LOCK = "shared control plane";
+
   private SharedControlPlane() {}
 
   /** Returns the control plane of this run, and starts it if necessary. */

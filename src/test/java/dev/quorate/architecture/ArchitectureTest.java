@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -81,6 +82,7 @@ class ArchitectureTest {
 
   /** Users run the local cluster in the quickstart, so it must work without the tests. */
   @Test
+  @Tag("slow")
   void localClusterUsesNoTestCode() {
     var tests = resideInAPackage("dev.quorate..").and(not(isIn("main").or(isIn("local"))));
     noClasses()
@@ -93,6 +95,7 @@ class ArchitectureTest {
 
   /** Only the benchmarks share helpers with the tests. */
   @Test
+  @Tag("slow")
   void generatorsAndTheImageBuilderUseNoTestCode() {
     noClasses()
         .that(isIn("tools"))

@@ -13,10 +13,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the chart annotations from which Artifact Hub shows the CRDs and their examples. */
+@Tag("slow")
 class ArtifactHubTest {
   private static final YAMLMapper YAML = new YAMLMapper();
   private static final JsonNode CHART = read(Path.of("helm/quorate/Chart.yaml"));

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the dashboard ConfigMaps that the operator's chart renders for Grafana's sidecar. */
+@Tag("slow")
 class ChartDashboardsTest {
   /**
    * A ConfigMap is limited to 1 MiB, and so is the Secret that stores the compressed Helm release.

@@ -13,12 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the chart values for GitOps tools, parent charts and the NetworkPolicy. */
+@Tag("slow")
 class ChartValuesTest {
   private static final String SYNC_OPTIONS = "argocd.argoproj.io/sync-options";
   private static final String WHOLE_ENSEMBLE =

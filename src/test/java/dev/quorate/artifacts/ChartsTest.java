@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Lints the charts, and renders them for several sets of values. */
+@Tag("slow")
 class ChartsTest {
   /** The kinds of the Prometheus operator, and kinds that only a real API server supports. */
   private static final Set<String> UNSUPPORTED_KINDS =

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the deletion protection policies that the operator chart and the CRD chart install. */
+@Tag("slow")
 class ProtectionChartsTest {
   @TempDir Path folder;
 

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ import picocli.CommandLine;
  * Compares the {@code --help} output with golden files, and checks that the documentation matches
  * the commands.
  */
+@Tag("slow")
 class CliDocumentationTest {
   private static final Path HELP = Path.of("src/test/resources/help");
   private static final Path README = Path.of("README.md");

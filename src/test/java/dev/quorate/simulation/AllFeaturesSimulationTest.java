@@ -6,6 +6,7 @@ import dev.quorate.model.Reason;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +43,7 @@ class AllFeaturesSimulationTest {
   private final SimOperator simOperator = new SimOperator(Set.of());
 
   @Test
+  @Tag("slow")
   void invariantsHoldAndTheEnsembleConvergesIfTheUserFollowsTheAdvice() {
     var failures =
         LongStream.range(FIRST_SEED, FIRST_SEED + SCHEDULES)

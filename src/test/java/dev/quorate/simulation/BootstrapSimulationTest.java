@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Simulates the first start of an ensemble, and starts on retained volumes. No member may vote with
  * an empty database while another has data (I7), whatever fails and whichever record is lost.
  */
+@Tag("slow")
 class BootstrapSimulationTest {
   private static final int STATES = Integer.getInteger("quorate.states", 600);
   private static final int SCHEDULES = Integer.getInteger("quorate.schedules", 250);

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.simulation.GrayFailure.Kind;
 import java.util.EnumSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tries each gray failure on each member in every state of a rolling restart and of scaling. */
+@Tag("slow")
 class GrayFailureTest {
   private static final SimState RESTART_OF_THREE = SimState.serving(3, 3).withOtherTemplate();
 

@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
  * crashes. The invariants must hold at every step, and the ensemble must converge to the last spec
  * once the faults stop. For more schedules, use {@code -Dquorate.schedules=100000}.
  */
+@Tag("slow")
 class MembershipSimulationTest {
   private static final int SCHEDULES = Integer.getInteger("quorate.schedules", 250);
   private static final long FIRST_SEED = RandomSchedule.FIRST_SEED;
@@ -29,7 +30,6 @@ class MembershipSimulationTest {
   }
 
   @Test
-  @Tag("slow")
   void invariantsHoldAndTheEnsembleConvergesInRandomSchedules() {
     var simOperator = new SimOperator(Set.of());
     long steps = 0;

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * pending, each for a random number of reconciliations. Without an edit, no earlier template may
  * return and no member may restart twice for the same template (I13).
  */
+@Tag("slow")
 class TlsSwitchTest {
   private static final int SCHEDULES = Integer.getInteger("quorate.schedules", 250) / 5;
   private static final int VOTERS = 3;

@@ -4,6 +4,7 @@ import static dev.quorate.local.api.ClusterCrd.CLUSTERS_PATH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.apiserver.SharedControlPlane;
 import dev.quorate.local.api.ApiUnderTest.Response;
 import dev.quorate.local.api.store.Json;
 import dev.quorate.testing.ValidationCorpusFile;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -20,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that the shipped CRD rejects exactly the fields that each file of the validation corpus
  * lists. The expected results come from the validation of Kubernetes 1.34.
  */
+@ResourceLock(SharedControlPlane.LOCK)
 class CrdCorpusConformanceTest {
   /**
    * The API server adds this message when the schema validation fails and CEL rules cannot be

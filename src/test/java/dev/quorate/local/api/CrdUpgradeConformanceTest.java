@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.apiserver.SharedControlPlane;
 import dev.quorate.local.api.store.Json;
 import dev.quorate.testing.Eventually;
 import java.io.IOException;
@@ -13,10 +14,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Tests resources that were stored under an older CRD whose {@code spec} schema was less strict.
  */
+@ResourceLock(SharedControlPlane.LOCK)
 class CrdUpgradeConformanceTest {
   private static final Path CRD_FILE = Path.of("crds/zookeeperclusters.zookeeper.quorate.dev.yaml");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.api.Cost;
+import dev.quorate.apiserver.SharedControlPlane;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.local.api.ApiUnderTest.Response;
 import dev.quorate.testing.FieldCase;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 @Tag("apiserver")
+@ResourceLock(SharedControlPlane.LOCK)
 class FieldChangeConformanceTest {
   @RegisterExtension static final ApiUnderTest api = new ApiUnderTest();
 

@@ -2,6 +2,7 @@ package dev.quorate.local.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.apiserver.SharedControlPlane;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.RequiresPosix;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Tag("apiserver")
 @RequiresPosix
+@ResourceLock(SharedControlPlane.LOCK)
 class RecordedResponseConformanceTest {
   private static final Path RECORDINGS_DIRECTORY = Path.of("src/test/resources/local/answers");
   private static final String RESPONSE_INDENT = "  ";

@@ -2,12 +2,14 @@ package dev.quorate.local.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.apiserver.SharedControlPlane;
 import dev.quorate.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the CRD's validation of {@code spec.schedule}: schedules that a CronJob accepts pass, and
  * mistakes are reported.
  */
+@ResourceLock(SharedControlPlane.LOCK)
 class ScheduleConformanceTest {
   private static final String CRD_NAME = "zookeeperbackupschedules.zookeeper.quorate.dev";
   private static final String SCHEDULES_PATH =

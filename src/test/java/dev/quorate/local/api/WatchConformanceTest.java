@@ -2,6 +2,7 @@ package dev.quorate.local.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.apiserver.SharedControlPlane;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,9 +15,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests the behavior of a watch that a request and its response cannot show. */
 @Tag("apiserver")
+@ResourceLock(SharedControlPlane.LOCK)
 class WatchConformanceTest {
   @RegisterExtension static final ApiUnderTest api = new ApiUnderTest();
 
