@@ -1,11 +1,9 @@
 package dev.quorate.zookeeper;
 
 import dev.quorate.model.HostName;
-import java.io.IOException;
 import java.time.Duration;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.client.ZKClientConfig;
 
 /** Reads from a server that the operator did not configure, in a short session without a login. */
 final class AnonymousSession {
@@ -25,23 +23,19 @@ final class AnonymousSession {
    */
   static <T> ParsedResponse<T> read(
       String host, int port, Duration timeout, String subject, Query<T> query) {
-    var config = new ZKClientConfig();
-    config.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
-    config.setProperty(ZKClientConfig.ZOOKEEPER_REQUEST_TIMEOUT, Long.toString(timeout.toMillis()));
     try {
-      var client =
-          new ZooKeeper(
-              HostName.withPort(host, port), Math.toIntExact(timeout.toMillis()), _ -> {}, config);
-      try {
-        return new ParsedResponse.Report<>(query.run(client));
-      } finally {
-        client.close();
-      }
-    } catch (IOException | KeeperException | IllegalArgumentException e) {
+      return Connection.send(() -> {
+        var server = HostName.withPort(host, port);
+        var client =
+            Connection.openSingleSession(server, new Login.Anonymous(), timeout, timeout, _ -> {});
+        try {
+          return new ParsedResponse.Report<>(query.run(client));
+        } finally {
+          client.close();
+        }
+      });
+    } catch (RequestFailedException e) {
       return unreadable(subject, e.getMessage());
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return unreadable(subject, "interrupted");
     }
   }
 

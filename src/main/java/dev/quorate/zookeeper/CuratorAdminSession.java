@@ -23,17 +23,12 @@ import org.apache.zookeeper.ZooDefs;
  * exceptions of Curator to an {@link AdminResult}.
  */
 final class CuratorAdminSession implements AdminSession {
+  private final Connection connection;
   private final CuratorFramework client;
-  private final Timeouts timeouts;
 
-  CuratorAdminSession(CuratorFramework client, Timeouts timeouts) {
-    this.client = client;
-    this.timeouts = timeouts;
-  }
-
-  @FunctionalInterface
-  private interface Request<T> {
-    AdminResult<T> send() throws Exception;
+  CuratorAdminSession(Connection connection) {
+    this.connection = connection;
+    this.client = connection.curator();
   }
 
   @Override
@@ -98,7 +93,7 @@ final class CuratorAdminSession implements AdminSession {
   AdminResult<Boolean> isSuperuser() {
     return send(() ->
         new Done<>(
-            client.getZookeeperClient().getZooKeeper().whoAmI().stream()
+            connection.zooKeeper().whoAmI().stream()
                 .anyMatch(identity -> identity.getAuthScheme().equals("super"))));
   }
 
@@ -109,30 +104,25 @@ final class CuratorAdminSession implements AdminSession {
         .inBackground((_, event) -> done.complete(event.getResultCode()))
         .forPath(ZooDefs.CONFIG_NODE);
     var code =
-        KeeperException.Code.get(done.get(timeouts.request().toMillis(), TimeUnit.MILLISECONDS));
+        KeeperException.Code.get(
+            done.get(connection.requestTimeout().toMillis(), TimeUnit.MILLISECONDS));
     if (code != KeeperException.Code.OK) {
       throw KeeperException.create(code, ZooDefs.CONFIG_NODE);
     }
   }
 
-  private <T> AdminResult<T> send(Request<T> request) {
-    var sent = false;
+  private <T> AdminResult<T> send(Connection.Request<AdminResult<T>> request) {
     try {
-      int millis = Math.toIntExact(timeouts.connect().toMillis());
-      if (!client.blockUntilConnected(millis, TimeUnit.MILLISECONDS)) {
-        return new Unreachable<>("no server opened a session within " + millis + " ms");
-      }
-      sent = true;
-      return request.send();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return sent ? new OutcomeUnknown<>("interrupted") : new Unreachable<>("interrupted");
-    } catch (KeeperException e) {
-      return toResult(e);
-    } catch (TimeoutException e) {
-      return new OutcomeUnknown<>("no response within " + timeouts.request().toMillis() + " ms");
-    } catch (Exception e) {
-      return new OutcomeUnknown<>(e.toString());
+      return connection.call(request);
+    } catch (RequestFailedException e) {
+      return switch (e.getCause()) {
+        case KeeperException error -> toResult(error);
+        case TimeoutException _ ->
+            new OutcomeUnknown<>(
+                "no response within %d ms".formatted(connection.requestTimeout().toMillis()));
+        case null, default ->
+            e.wasSent() ? new OutcomeUnknown<>(e.getMessage()) : new Unreachable<>(e.getMessage());
+      };
     }
   }
 
@@ -156,6 +146,6 @@ final class CuratorAdminSession implements AdminSession {
 
   @Override
   public void close() {
-    client.close();
+    connection.close();
   }
 }

@@ -24,11 +24,13 @@ public final class LogUploadRequest {
 
   /** Commits the request, and returns the ID of its session. */
   public static long send(TreeSession session) throws RequestFailedException {
-    return session.send(() -> {
-      var client = session.zooKeeper();
-      client.multi(List.of(Op.check(PATH, -1)));
-      return client.getSessionId();
-    });
+    return session
+        .connection()
+        .call(() -> {
+          var client = session.connection().zooKeeper();
+          client.multi(List.of(Op.check(PATH, -1)));
+          return client.getSessionId();
+        });
   }
 
   /** Returns whether a committed transaction is such a request. */

@@ -3,7 +3,6 @@ package dev.quorate.zookeeper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -42,15 +41,11 @@ public final class MeasuringSession implements AutoCloseable {
     this.timeout = timeout;
     try {
       client =
-          new ZooKeeper(
-              server,
-              Math.toIntExact(SESSION_TIMEOUT.toMillis()),
-              this::onStateChange,
-              ClientSettings.of(List.of(server), login, timeout));
+          Connection.openSingleSession(
+              server, login, SESSION_TIMEOUT, timeout, this::onStateChange);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    login.digestCredentials().ifPresent(credentials -> client.addAuthInfo("digest", credentials));
   }
 
   private void onStateChange(WatchedEvent event) {
@@ -77,7 +72,7 @@ public final class MeasuringSession implements AutoCloseable {
 
   /** Waits until the server has opened the session. */
   public Optional<String> connect() {
-    var noSession = Optional.of("could not open a session within " + timeout.toMillis() + " ms");
+    var noSession = Optional.of(RequestFailedException.noSession(timeout).getMessage());
     try {
       return connected.get(timeout.toMillis(), TimeUnit.MILLISECONDS)
           ? Optional.empty()
@@ -139,13 +134,12 @@ public final class MeasuringSession implements AutoCloseable {
 
   private static Optional<String> send(Request request) {
     try {
-      request.send();
-      return Optional.empty();
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return Optional.of("interrupted");
-    } catch (Exception e) {
-      return Optional.of(e.getMessage() == null ? e.toString() : e.getMessage());
+      return Connection.send(() -> {
+        request.send();
+        return Optional.empty();
+      });
+    } catch (RequestFailedException e) {
+      return Optional.of(e.getMessage());
     }
   }
 

@@ -36,7 +36,7 @@ public record SubtreeSession(TreeSession session) implements AutoCloseable {
    * Commits the operations atomically. After a failure, they may or may not have been committed.
    */
   public void commit(List<Op> operations) throws RequestFailedException {
-    session.send(() -> session.zooKeeper().multi(operations));
+    connection().call(() -> connection().zooKeeper().multi(operations));
   }
 
   /**
@@ -44,26 +44,27 @@ public record SubtreeSession(TreeSession session) implements AutoCloseable {
    * fails.
    */
   public boolean accepts(List<ACL> acl) throws RequestFailedException {
-    return session.send(() -> {
-      try {
-        session
-            .zooKeeper()
-            .multi(
-                List.of(
-                    Op.create("/acl-test", null, acl, CreateMode.PERSISTENT_SEQUENTIAL),
-                    FAILING_CHECK));
-      } catch (KeeperException.InvalidACLException _) {
-        return false;
-      } catch (KeeperException.BadVersionException _) {
-        // The create was valid.
-      }
-      return true;
-    });
+    return connection()
+        .call(() -> {
+          try {
+            connection()
+                .zooKeeper()
+                .multi(
+                    List.of(
+                        Op.create("/acl-test", null, acl, CreateMode.PERSISTENT_SEQUENTIAL),
+                        FAILING_CHECK));
+          } catch (KeeperException.InvalidACLException _) {
+            return false;
+          } catch (KeeperException.BadVersionException _) {
+            // The create was valid.
+          }
+          return true;
+        });
   }
 
   /** Replaces the ACL of a znode. */
   public void setAcl(String path, List<ACL> acl) throws RequestFailedException {
-    session.send(() -> session.zooKeeper().setACL(path, acl, -1));
+    connection().call(() -> connection().zooKeeper().setACL(path, acl, -1));
   }
 
   /**
@@ -82,32 +83,35 @@ public record SubtreeSession(TreeSession session) implements AutoCloseable {
    */
   public NavigableMap<String, ZnodeState> read(
       String root, Map<String, ZnodeState> created, int maxBytes) throws RequestFailedException {
-    return session.send(() -> {
-      var client = session.zooKeeper();
-      var synced = new CompletableFuture<Boolean>();
-      client.sync(root, (code, path, _) -> complete(synced, code, path, () -> true), null);
-      synced.get(READ_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-      var batched = readInBatches(client, created, maxBytes);
-      var znodes = new TreeMap<String, ZnodeState>();
-      var paths = new ArrayDeque<>(List.of(root));
-      var pending = new ArrayDeque<PendingRead>();
-      while (!paths.isEmpty() || !pending.isEmpty()) {
-        while (!paths.isEmpty() && pending.size() < MAX_PENDING_READS) {
-          var path = paths.remove();
-          pending.add(batched.containsKey(path) ? batched.get(path) : startRead(client, path));
-        }
-        var read = pending.remove();
-        var data = read.data().get(READ_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        var acl = read.acl().get(READ_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        if (data != null && acl != null) {
-          znodes.put(read.path(), toState(data, acl));
-          if (data.stat().getNumChildren() > 0) {
-            session.children(read.path()).forEach(child -> paths.add(read.path() + "/" + child));
+    return connection()
+        .call(() -> {
+          var client = connection().zooKeeper();
+          var synced = new CompletableFuture<Boolean>();
+          client.sync(root, (code, path, _) -> complete(synced, code, path, () -> true), null);
+          synced.get(READ_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+          var batched = readInBatches(client, created, maxBytes);
+          var znodes = new TreeMap<String, ZnodeState>();
+          var paths = new ArrayDeque<>(List.of(root));
+          var pending = new ArrayDeque<PendingRead>();
+          while (!paths.isEmpty() || !pending.isEmpty()) {
+            while (!paths.isEmpty() && pending.size() < MAX_PENDING_READS) {
+              var path = paths.remove();
+              pending.add(batched.containsKey(path) ? batched.get(path) : startRead(client, path));
+            }
+            var read = pending.remove();
+            var data = read.data().get(READ_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            var acl = read.acl().get(READ_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            if (data != null && acl != null) {
+              znodes.put(read.path(), toState(data, acl));
+              if (data.stat().getNumChildren() > 0) {
+                session
+                    .children(read.path())
+                    .forEach(child -> paths.add(read.path() + "/" + child));
+              }
+            }
           }
-        }
-      }
-      return znodes;
-    });
+          return znodes;
+        });
   }
 
   @SuppressWarnings("ArrayRecordComponent")
@@ -192,6 +196,10 @@ public record SubtreeSession(TreeSession session) implements AutoCloseable {
         stat.getEphemeralOwner() == 0 ? CreateMode.PERSISTENT : CreateMode.EPHEMERAL,
         -1,
         stat.getCzxid());
+  }
+
+  private Connection connection() {
+    return session.connection();
   }
 
   @Override

@@ -21,7 +21,6 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.Watcher;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 
@@ -30,17 +29,13 @@ import org.apache.zookeeper.data.Stat;
  * so it is safe to repeat: it specifies the desired state instead of a change.
  */
 public final class TreeSession implements AutoCloseable {
+  private final Connection connection;
   private final CuratorFramework client;
-  private final Timeouts timeouts;
   private final Set<String> keptSchemes = ConcurrentHashMap.newKeySet();
 
-  TreeSession(CuratorFramework client, Timeouts timeouts) {
-    this.client = client;
-    this.timeouts = timeouts;
-  }
-
-  interface Request<T> {
-    T send() throws Exception;
+  TreeSession(Connection connection) {
+    this.connection = connection;
+    this.client = connection.curator();
   }
 
   /**
@@ -56,7 +51,7 @@ public final class TreeSession implements AutoCloseable {
 
   /** Reads a znode's ACL and stat; empty if the znode does not exist. */
   public Optional<ZnodeWithAcl> readAcl(String path) throws RequestFailedException {
-    return send(() -> {
+    return connection.call(() -> {
       var stat = new Stat();
       try {
         return Optional.of(
@@ -69,12 +64,14 @@ public final class TreeSession implements AutoCloseable {
 
   /** Reads the ACLs and stats of many znodes in one batch. Znodes that do not exist are omitted. */
   public Map<String, ZnodeWithAcl> readAcl(Collection<String> paths) throws RequestFailedException {
-    return send(() -> {
+    return connection.call(() -> {
       var znodes = new ConcurrentHashMap<String, ZnodeWithAcl>();
       var responses =
-          new PendingResponses(paths.size(), timeouts.request(), KeeperException.Code.NONODE);
+          new PendingResponses(
+              paths.size(), connection.requestTimeout(), KeeperException.Code.NONODE);
       for (var path : paths) {
-        zooKeeper()
+        connection
+            .zooKeeper()
             .getACL(
                 path,
                 null,
@@ -98,8 +95,9 @@ public final class TreeSession implements AutoCloseable {
    */
   public void watchCreations(String path, Consumer<String> onCreated, Runnable onWatchLost)
       throws RequestFailedException {
-    send(() -> {
-      zooKeeper()
+    connection.call(() -> {
+      connection
+          .zooKeeper()
           .addWatch(
               path,
               event -> {
@@ -116,7 +114,7 @@ public final class TreeSession implements AutoCloseable {
 
   /** Returns the names of a znode's children; empty if the znode does not exist. */
   public List<String> children(String path) throws RequestFailedException {
-    return send(() -> {
+    return connection.call(() -> {
       try {
         return client.getChildren().forPath(path);
       } catch (KeeperException.NoNodeException _) {
@@ -128,7 +126,7 @@ public final class TreeSession implements AutoCloseable {
   /** Creates a znode, but not its parents. Returns false if it already exists. */
   public boolean create(String path, List<AclEntry> acl, String data)
       throws RequestFailedException {
-    return send(() -> {
+    return connection.call(() -> {
       try {
         client.create().withACL(acls(acl)).forPath(path, data.getBytes(StandardCharsets.UTF_8));
         return true;
@@ -146,9 +144,10 @@ public final class TreeSession implements AutoCloseable {
    */
   public boolean create(SortedMap<String, String> data, List<AclEntry> acl)
       throws RequestFailedException {
-    return send(() -> {
+    return connection.call(() -> {
       try {
-        zooKeeper()
+        connection
+            .zooKeeper()
             .multi(
                 data.entrySet().stream()
                     .map(node -> createOp(node.getKey(), acl, node.getValue()))
@@ -171,9 +170,11 @@ public final class TreeSession implements AutoCloseable {
    */
   public boolean recreate(String path, ZnodeWithAcl expected, List<AclEntry> acl)
       throws RequestFailedException {
-    return send(() -> {
+    return connection.call(() -> {
       try {
-        zooKeeper().multi(List.of(Op.delete(path, expected.version()), createOp(path, acl, "")));
+        connection
+            .zooKeeper()
+            .multi(List.of(Op.delete(path, expected.version()), createOp(path, acl, "")));
         return true;
       } catch (KeeperException.NotEmptyException
           | KeeperException.NoNodeException
@@ -190,7 +191,7 @@ public final class TreeSession implements AutoCloseable {
    */
   public boolean setAcl(String path, ZnodeWithAcl expected, List<AclEntry> acl)
       throws RequestFailedException {
-    return send(() -> {
+    return connection.call(() -> {
       try {
         setAcl(path, expected.aclVersion(), acl);
         return true;
@@ -250,17 +251,18 @@ public final class TreeSession implements AutoCloseable {
   public Set<String> setAcl(Map<String, AclChange> changes) throws RequestFailedException {
     Set<String> changed = ConcurrentHashMap.newKeySet();
     Set<String> rejected = ConcurrentHashMap.newKeySet();
-    send(() -> {
+    connection.call(() -> {
       var responses =
           new PendingResponses(
               changes.size(),
-              timeouts.request(),
+              connection.requestTimeout(),
               KeeperException.Code.NONODE,
               KeeperException.Code.BADVERSION,
               KeeperException.Code.INVALIDACL);
       for (var aclChange : changes.entrySet()) {
         var path = aclChange.getKey();
-        zooKeeper()
+        connection
+            .zooKeeper()
             .setACL(
                 path,
                 acls(aclChange.getValue().acl()),
@@ -289,7 +291,7 @@ public final class TreeSession implements AutoCloseable {
 
   /** Reads a znode's data; empty if the znode does not exist. */
   public Optional<String> read(String path) throws RequestFailedException {
-    return send(() -> {
+    return connection.call(() -> {
       try {
         var data = client.getData().forPath(path);
         return Optional.of(data == null ? "" : new String(data, StandardCharsets.UTF_8));
@@ -301,44 +303,25 @@ public final class TreeSession implements AutoCloseable {
 
   /** Replaces a znode's data. */
   public void write(String path, String data) throws RequestFailedException {
-    send(() -> client.setData().forPath(path, data.getBytes(StandardCharsets.UTF_8)));
+    connection.call(() -> client.setData().forPath(path, data.getBytes(StandardCharsets.UTF_8)));
   }
 
   /** Deletes a znode and its subtree. Also succeeds if the znode does not exist. */
   public void deleteRecursively(String path) throws RequestFailedException {
-    send(() -> client.delete().quietly().deletingChildrenIfNeeded().forPath(path));
+    connection.call(() -> client.delete().quietly().deletingChildrenIfNeeded().forPath(path));
   }
 
-  ZooKeeper zooKeeper() throws Exception {
-    return client.getZookeeperClient().getZooKeeper();
+  Connection connection() {
+    return connection;
   }
 
   private static List<ACL> acls(List<AclEntry> acl) {
     return acl.stream().map(AclEntry::toAcl).toList();
   }
 
-  <T> T send(Request<T> request) throws RequestFailedException {
-    try {
-      int millis = Math.toIntExact(timeouts.connect().toMillis());
-      if (!client.blockUntilConnected(millis, TimeUnit.MILLISECONDS)) {
-        throw new RequestFailedException("no member opened a session within " + millis + " ms");
-      }
-      return request.send();
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      throw new RequestFailedException("interrupted");
-    } catch (RequestFailedException e) {
-      throw e;
-    } catch (KeeperException e) {
-      throw RequestFailedException.of(e);
-    } catch (Exception e) {
-      throw new RequestFailedException(e.getMessage() == null ? e.toString() : e.getMessage());
-    }
-  }
-
   @Override
   public void close() {
-    client.close();
+    connection.close();
   }
 
   /**

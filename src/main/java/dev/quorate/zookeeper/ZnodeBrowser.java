@@ -3,8 +3,6 @@ package dev.quorate.zookeeper;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
-import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.common.PathUtils;
 import org.apache.zookeeper.data.Stat;
@@ -14,12 +12,10 @@ import org.apache.zookeeper.data.Stat;
  * never data. Also has static helpers for znode paths.
  */
 public final class ZnodeBrowser implements AutoCloseable {
-  private final CuratorFramework client;
-  private final Timeouts timeouts;
+  private final Connection connection;
 
-  ZnodeBrowser(CuratorFramework client, Timeouts timeouts) {
-    this.client = client;
-    this.timeouts = timeouts;
+  ZnodeBrowser(Connection connection) {
+    this.connection = connection;
   }
 
   /** Returns why a text is not a valid znode path; empty if it is valid. */
@@ -44,15 +40,8 @@ public final class ZnodeBrowser implements AutoCloseable {
   /** Looks up one znode. The first call waits for the session to open. */
   public ZnodeLookup lookUp(String path) {
     try {
-      int millis = Math.toIntExact(timeouts.connect().toMillis());
-      if (!client.blockUntilConnected(millis, TimeUnit.MILLISECONDS)) {
-        return new ZnodeLookup.Failed("could not open a session within " + millis + " ms");
-      }
-      return readZnode(path);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return new ZnodeLookup.Failed("interrupted");
-    } catch (Exception e) {
+      return connection.call(() -> readZnode(path));
+    } catch (RequestFailedException e) {
       return new ZnodeLookup.Failed(e.getMessage());
     }
   }
@@ -60,7 +49,7 @@ public final class ZnodeBrowser implements AutoCloseable {
   private ZnodeLookup readZnode(String path) throws Exception {
     var stat = new Stat();
     try {
-      var children = client.getChildren().storingStatIn(stat).forPath(path);
+      var children = connection.curator().getChildren().storingStatIn(stat).forPath(path);
       return new ZnodeLookup.Found(ZnodeMetadata.of(stat), children.stream().sorted().toList());
     } catch (KeeperException.NoNodeException _) {
       return new ZnodeLookup.NotFound();
@@ -71,6 +60,6 @@ public final class ZnodeBrowser implements AutoCloseable {
 
   @Override
   public void close() {
-    client.close();
+    connection.close();
   }
 }

@@ -8,10 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.ZooKeeperMain;
 import org.apache.zookeeper.cli.CliCommand;
@@ -34,7 +32,7 @@ public final class ZooKeeperShell implements AutoCloseable {
   private static final Pattern NOTICE =
       Pattern.compile("Created /.*|absolute path is /.*|'.*' has been deprecated\\..*");
 
-  private final CuratorFramework client;
+  private final Connection connection;
   private final LineExecutor executor;
 
   /** Gives access to the protected state of {@link ZooKeeperMain}, which executes command lines. */
@@ -59,20 +57,12 @@ public final class ZooKeeperShell implements AutoCloseable {
    */
   public record CommandResult(boolean hasSucceeded, String stderr) {}
 
-  ZooKeeperShell(CuratorFramework client, Timeouts timeouts) throws IOException {
-    this.client = client;
+  ZooKeeperShell(Connection connection) throws IOException {
+    this.connection = connection;
     try {
-      int millis = Math.toIntExact(timeouts.connect().toMillis());
-      if (!client.blockUntilConnected(millis, TimeUnit.MILLISECONDS)) {
-        throw new IOException("could not open a session within " + millis + " ms");
-      }
-      executor = new LineExecutor(client.getZookeeperClient().getZooKeeper());
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted");
-    } catch (IOException e) {
-      throw e;
-    } catch (Exception e) {
+      executor = connection.call(() -> new LineExecutor(connection.zooKeeper()));
+    } catch (RequestFailedException e) {
+      connection.close();
       throw new IOException(e.getMessage(), e);
     }
   }
@@ -146,18 +136,16 @@ public final class ZooKeeperShell implements AutoCloseable {
 
   private Stream<String> childPaths(String path) {
     try {
-      return client.getChildren().forPath(path.isEmpty() ? "/" : path).stream()
+      var children = connection.curator().getChildren();
+      return Connection.send(() -> children.forPath(path.isEmpty() ? "/" : path)).stream()
           .map(name -> path + "/" + name);
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return Stream.empty();
-    } catch (Exception _) {
+    } catch (RequestFailedException _) {
       return Stream.empty(); // The session may not list the children, or the znode does not exist.
     }
   }
 
   @Override
   public void close() {
-    client.close();
+    connection.close();
   }
 }
