@@ -1,6 +1,6 @@
 package dev.quorate.zookeeper;
 
-import java.util.Arrays;
+import dev.quorate.model.ServerMode;
 
 /**
  * The parsed response to {@code srvr} from a serving member.
@@ -16,7 +16,7 @@ import java.util.Arrays;
  */
 public record SrvrReport(
     String version,
-    Mode mode,
+    ServerMode mode,
     long zxid,
     Latency latency,
     long received,
@@ -27,32 +27,6 @@ public record SrvrReport(
 
   private static final String READ_ONLY_NOTICE =
       "\nREAD-ONLY mode; serving only read-only clients\n";
-
-  /** The server's role. */
-  public enum Mode {
-    LEADER("leader"),
-    /**
-     * Also reported by a server that follows the leader without being in the dynamic configuration.
-     */
-    FOLLOWER("follower"),
-    OBSERVER("observer"),
-    STANDALONE("standalone"),
-    /** Not part of a quorum, and serving reads to clients that accept read-only mode. */
-    READ_ONLY("read-only");
-
-    private final String text;
-
-    Mode(String text) {
-      this.text = text;
-    }
-
-    private static Mode of(String text) throws ResponseParseException {
-      return Arrays.stream(values())
-          .filter(mode -> mode.text.equals(text))
-          .findFirst()
-          .orElseThrow(() -> ResponseParseException.quoting("unknown mode", text));
-    }
-  }
 
   /** Request latencies in milliseconds. */
   public record Latency(double min, double average, double max) {
@@ -83,7 +57,7 @@ public record SrvrReport(
     var responseFields = ResponseFields.parse(text.replace(READ_ONLY_NOTICE, "\n"), ": ");
     return new SrvrReport(
         ServerVersionParser.parse(responseFields.getString("Zookeeper version")),
-        Mode.of(responseFields.getString("Mode")),
+        parseMode(responseFields.getString("Mode")),
         zxid(responseFields.getString("Zxid")),
         Latency.of(responseFields.getString("Latency min/avg/max")),
         responseFields.getLong("Received"),
@@ -98,5 +72,16 @@ public record SrvrReport(
       throw ResponseParseException.quoting("invalid zxid", text);
     }
     return ResponseFields.parseHex("Zxid", text.substring(2));
+  }
+
+  private static ServerMode parseMode(String text) throws ResponseParseException {
+    return switch (text) {
+      case "leader" -> ServerMode.LEADER;
+      case "follower" -> ServerMode.FOLLOWER;
+      case "observer" -> ServerMode.OBSERVER;
+      case "standalone" -> ServerMode.STANDALONE;
+      case "read-only" -> ServerMode.READ_ONLY;
+      default -> throw ResponseParseException.quoting("unknown mode", text);
+    };
   }
 }

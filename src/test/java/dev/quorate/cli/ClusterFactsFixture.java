@@ -14,8 +14,8 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.status.ComputedStatuses;
 import dev.quorate.ensemble.status.ProblemStatusFixtures;
 import dev.quorate.local.api.store.Json;
+import dev.quorate.model.ServerMode;
 import dev.quorate.zookeeper.SrvrReport.Latency;
-import dev.quorate.zookeeper.SrvrReport.Mode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -87,9 +87,9 @@ final class ClusterFactsFixture {
     return withPod("zk-0", 0)
         .withPod("zk-1", 0)
         .withPod("zk-2", 1)
-        .withLiveMember("zk-0", Mode.FOLLOWER, 0x300000a17L, 41)
-        .withLiveMember("zk-1", Mode.LEADER, 0x300000a17L, 52)
-        .withLiveMember("zk-2", Mode.FOLLOWER, 0x300000a15L, 39);
+        .withLiveMember("zk-0", ServerMode.FOLLOWER, 0x300000a17L, 41)
+        .withLiveMember("zk-1", ServerMode.LEADER, 0x300000a17L, 52)
+        .withLiveMember("zk-2", ServerMode.FOLLOWER, 0x300000a15L, 39);
   }
 
   ClusterFactsFixture withCondition(String type, String status, String reason) {
@@ -178,7 +178,7 @@ final class ClusterFactsFixture {
     return this;
   }
 
-  ClusterFactsFixture withLiveMember(String pod, Mode mode, long zxid, long connections) {
+  ClusterFactsFixture withLiveMember(String pod, ServerMode mode, long zxid, long connections) {
     live.put(
         pod,
         Probed.known(

@@ -7,8 +7,8 @@ import dev.quorate.cli.cluster.VolumeSizes;
 import dev.quorate.cli.screen.DiskUsage;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.Tone;
+import dev.quorate.model.ServerMode;
 import dev.quorate.zookeeper.SrvrReport.Latency;
-import dev.quorate.zookeeper.SrvrReport.Mode;
 import java.time.Duration;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class FormattingAndDiskUsageTest {
 
   private static LiveMember member(double data, double log) {
     return new LiveMember(
-        Mode.FOLLOWER,
+        ServerMode.FOLLOWER,
         1,
         new Latency(0, 0, 0),
         0,

@@ -20,8 +20,8 @@ import dev.quorate.cli.text.ColorMode;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.tree.Subtree;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.ServerMode;
 import dev.quorate.zookeeper.ClientConnection;
-import dev.quorate.zookeeper.SrvrReport.Mode;
 import dev.quorate.zookeeper.ZnodeLookup;
 import dev.quorate.zookeeper.ZnodeMetadata;
 import java.time.Duration;
@@ -105,7 +105,7 @@ final class SampleScreens {
         "status-other-epoch",
         ClusterFactsFixture.of("ready")
             .healthy()
-            .withLiveMember("zk-0", Mode.FOLLOWER, 0x200000fffL, 3));
+            .withLiveMember("zk-0", ServerMode.FOLLOWER, 0x200000fffL, 3));
     putStatusScreen(
         screens,
         "status-crash-loop",

@@ -24,6 +24,7 @@ import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Revisions;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.ServerMode;
 import dev.quorate.simulation.Member.Mode;
 import dev.quorate.simulation.SimState.MembershipRecord;
 import dev.quorate.testing.StatefulSetsBuilder;
@@ -213,7 +214,7 @@ record SimStateCollector(
     return serving(
         resourceNames,
         leader,
-        isConfigured ? ServerFacts.Mode.OBSERVER : ServerFacts.Mode.FOLLOWER,
+        isConfigured ? ServerMode.OBSERVER : ServerMode.FOLLOWER,
         new ServerFacts.Sync(
             (isConfigured ? "observing" : "following") + " - broadcast",
             OptionalLong.empty(),
@@ -390,7 +391,7 @@ record SimStateCollector(
           serving(
               resourceNames,
               member,
-              ServerFacts.Mode.FOLLOWER,
+              ServerMode.FOLLOWER,
               new ServerFacts.Sync(
                   "following - broadcast",
                   OptionalLong.empty(),
@@ -418,7 +419,7 @@ record SimStateCollector(
     return serving(
         resourceNames,
         member,
-        ServerFacts.Mode.LEADER,
+        ServerMode.LEADER,
         new ServerFacts.Sync(
             "leading - broadcast",
             OptionalLong.of(followers),
@@ -427,7 +428,7 @@ record SimStateCollector(
   }
 
   private Probed<ServerFacts> serving(
-      ResourceNames resourceNames, Member member, ServerFacts.Mode mode, ServerFacts.Sync sync) {
+      ResourceNames resourceNames, Member member, ServerMode mode, ServerFacts.Sync sync) {
     return Probed.known(
         new ServerFacts.Serving(
             mode,

@@ -12,7 +12,6 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.RepairMark;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.ServerFacts.Load;
-import dev.quorate.ensemble.state.ServerFacts.Mode;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.ensemble.state.ServerFacts.Sync;
 import dev.quorate.ensemble.state.ServerFacts.Totals;
@@ -21,6 +20,7 @@ import dev.quorate.model.AuthStage;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.ServerMode;
 import dev.quorate.model.TlsStage;
 import java.time.Instant;
 import java.util.Collections;
@@ -305,7 +305,7 @@ public final class ObservedMemberBuilder {
       case ELECTING -> Probed.known(new ServerFacts.NotServing());
       case LEADING ->
           serving(
-              Mode.LEADER,
+              ServerMode.LEADER,
               new Sync(
                   "leading - broadcast",
                   OptionalLong.of(synced - 1L + nonVotingFollowers),
@@ -322,12 +322,12 @@ public final class ObservedMemberBuilder {
    * A member that is not in the dynamic configuration is a non-voting follower, whatever its future
    * role is.
    */
-  private Mode followerMode(QuorumConfig config) {
-    return config.observers().contains(id) ? Mode.OBSERVER : Mode.FOLLOWER;
+  private ServerMode followerMode(QuorumConfig config) {
+    return config.observers().contains(id) ? ServerMode.OBSERVER : ServerMode.FOLLOWER;
   }
 
   private Sync followerSync(QuorumConfig config, String phase) {
-    String peerState = followerMode(config) == Mode.OBSERVER ? "observing" : "following";
+    String peerState = followerMode(config) == ServerMode.OBSERVER ? "observing" : "following";
     return new Sync(
         peerState + " - " + phase,
         OptionalLong.empty(),
@@ -335,7 +335,7 @@ public final class ObservedMemberBuilder {
         OptionalLong.empty());
   }
 
-  private Probed<ServerFacts> serving(Mode mode, Sync sync, QuorumConfig config) {
+  private Probed<ServerFacts> serving(ServerMode mode, Sync sync, QuorumConfig config) {
     return Probed.known(
         new Serving(
             mode,

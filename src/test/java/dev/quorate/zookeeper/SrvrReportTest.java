@@ -2,8 +2,8 @@ package dev.quorate.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.model.ServerMode;
 import dev.quorate.zookeeper.SrvrReport.Latency;
-import dev.quorate.zookeeper.SrvrReport.Mode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,7 +30,7 @@ class SrvrReportTest {
             new ParsedResponse.Report<>(
                 new SrvrReport(
                     "3.9.5",
-                    Mode.LEADER,
+                    ServerMode.LEADER,
                     0x3_0000_002aL,
                     new Latency(0, 0.4286, 17),
                     31,

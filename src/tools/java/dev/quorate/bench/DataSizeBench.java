@@ -1,6 +1,7 @@
 package dev.quorate.bench;
 
 import dev.quorate.local.process.ZooKeeperProcess;
+import dev.quorate.model.ServerMode;
 import dev.quorate.zookeeper.FourLetterClient;
 import dev.quorate.zookeeper.MemberProbe;
 import dev.quorate.zookeeper.ParsedResponse;
@@ -106,7 +107,7 @@ final class DataSizeBench implements Benchmark {
       }
       case "crash" -> time(ensemble, "leader crash", () -> crashLeader(ensemble));
       case "replace" -> {
-        var follower = awaitPod(ensemble, SrvrReport.Mode.FOLLOWER);
+        var follower = awaitPod(ensemble, ServerMode.FOLLOWER);
         time(ensemble, "replace a follower", () -> ensemble.replace(follower));
       }
       case "scale" -> {
@@ -152,14 +153,14 @@ final class DataSizeBench implements Benchmark {
   }
 
   private void crashLeader(SizedEnsemble ensemble) {
-    var leader = awaitPod(ensemble, SrvrReport.Mode.LEADER);
+    var leader = awaitPod(ensemble, ServerMode.LEADER);
     cluster.tryKubectl("exec", leader, "-c", "zookeeper", "--", "bash", "-c", KILL_SERVER);
     BenchAwait.until("the leader is gone", () -> modes(ensemble).contains(Optional.empty()));
     BenchAwait.untilWithSlowPolling("all serve", () -> !modes(ensemble).contains(Optional.empty()));
     ensemble.awaitHealthy();
   }
 
-  private String awaitPod(SizedEnsemble ensemble, SrvrReport.Mode mode) {
+  private String awaitPod(SizedEnsemble ensemble, ServerMode mode) {
     return BenchAwait.untilPresent(
         "a " + mode,
         () ->
@@ -170,13 +171,13 @@ final class DataSizeBench implements Benchmark {
   }
 
   /** Returns the mode of each member; empty for one that does not serve. */
-  private List<Optional<SrvrReport.Mode>> modes(SizedEnsemble ensemble) {
+  private List<Optional<ServerMode>> modes(SizedEnsemble ensemble) {
     return ensemble.addresses().stream()
         .map(address ->
             probe.srvr(address, ZooKeeperProcess.CLIENT_PORT, PROBE_TIMEOUT)
                     instanceof ParsedResponse.Report<SrvrReport>(var report)
                 ? Optional.of(report.mode())
-                : Optional.<SrvrReport.Mode>empty())
+                : Optional.<ServerMode>empty())
         .toList();
   }
 }

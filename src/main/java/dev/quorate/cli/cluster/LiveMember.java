@@ -1,7 +1,7 @@
 package dev.quorate.cli.cluster;
 
+import dev.quorate.model.ServerMode;
 import dev.quorate.zookeeper.SrvrReport.Latency;
-import dev.quorate.zookeeper.SrvrReport.Mode;
 import java.util.OptionalDouble;
 
 /**
@@ -12,7 +12,7 @@ import java.util.OptionalDouble;
  * @param log the bytes of the transaction log; equal to {@code data} if both share a directory
  */
 public record LiveMember(
-    Mode mode,
+    ServerMode mode,
     long zxid,
     Latency latency,
     long connections,
@@ -22,7 +22,7 @@ public record LiveMember(
   private static final int COUNTER_BITS = 32;
 
   public boolean isLeader() {
-    return mode == Mode.LEADER || mode == Mode.STANDALONE;
+    return mode == ServerMode.LEADER || mode == ServerMode.STANDALONE;
   }
 
   /** Returns the epoch of the last transaction that the member has processed. */

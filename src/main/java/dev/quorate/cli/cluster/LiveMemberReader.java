@@ -1,5 +1,6 @@
 package dev.quorate.cli.cluster;
 
+import dev.quorate.ensemble.observe.ServerFactsReader;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.zookeeper.AdminServerClient;
 import dev.quorate.zookeeper.ClientConnection;
@@ -29,7 +30,6 @@ import java.util.function.Function;
 public final class LiveMemberReader {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(4);
-  private static final String NOT_SERVING = "is running, but is not part of a quorum";
 
   private final FourLetterClient fourLetterWords = new FourLetterClient(CONNECT_TIMEOUT);
   private final AdminServerClient adminServer = new AdminServerClient();
@@ -142,27 +142,19 @@ public final class LiveMemberReader {
       Function<R, T> mapper,
       FourLetterCommand fourLetterCommand,
       MemberRoutes.Route route) {
-    return switch (parsedResponse) {
-      case ParsedResponse.Report<R>(R report) -> Probed.known(mapper.apply(report));
-      case ParsedResponse.NotServing<R> _ -> Probed.unknown(NOT_SERVING);
-      case ParsedResponse.Unreadable<R>(String reason) -> Probed.unknown(reason);
-      case ParsedResponse.Unanswered<R>(FourLetterResponse.Failed failed) ->
-          Probed.unknown(
-              route.failure().orElseGet(() -> describeFailure(fourLetterCommand, failed)));
-    };
+    return parsedResponse instanceof ParsedResponse.Unanswered<R>(var failed)
+        ? Probed.unknown(describeFailure(route, fourLetterCommand, failed))
+        : ServerFactsReader.toProbed(parsedResponse).map(mapper);
   }
 
   private Probed<List<ClientConnection>> readClientsOf(PodSummary pod) {
     try (var route = routes.open(client, namespace, pod, AdminServerClient.PORT)) {
-      return switch (adminServer.connections(route.host(), route.port(), QUERY_TIMEOUT)) {
-        case ParsedResponse.Report<List<ClientConnection>>(List<ClientConnection> clients) ->
-            Probed.known(clients);
-        case ParsedResponse.Unreadable<List<ClientConnection>>(String reason) ->
-            Probed.unknown(route.failure().orElse(reason));
-        case ParsedResponse.NotServing<List<ClientConnection>> _ -> Probed.unknown(NOT_SERVING);
-        case ParsedResponse.Unanswered<List<ClientConnection>>(FourLetterResponse.Failed failed) ->
-            Probed.unknown(failed.message());
-      };
+      var response = adminServer.connections(route.host(), route.port(), QUERY_TIMEOUT);
+      return route
+          .failure()
+          .filter(_ -> response instanceof ParsedResponse.Unreadable)
+          .<Probed<List<ClientConnection>>>map(Probed::unknown)
+          .orElseGet(() -> ServerFactsReader.toProbed(response));
     }
   }
 
@@ -176,8 +168,7 @@ public final class LiveMemberReader {
             switch (send(pod, route, fourLetterCommand)) {
               case FourLetterResponse.Text(String text) -> text;
               case FourLetterResponse.Failed failed ->
-                  route.failure().orElseGet(() -> describeFailure(fourLetterCommand, failed))
-                      + "\n";
+                  describeFailure(route, fourLetterCommand, failed) + "\n";
             });
       }
     }
@@ -195,11 +186,9 @@ public final class LiveMemberReader {
    * help the user.
    */
   private static String describeFailure(
-      FourLetterCommand fourLetterCommand, FourLetterResponse.Failed failed) {
-    return "no response to %s: %s"
-        .formatted(
-            fourLetterCommand.text(),
-            failed.cause().name().toLowerCase(Locale.ROOT).replace('_', ' '));
+      MemberRoutes.Route route, FourLetterCommand command, FourLetterResponse.Failed failed) {
+    var cause = failed.cause().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    return route.failure().orElse("no response to %s: %s".formatted(command.text(), cause));
   }
 
   private static LiveMember toLiveMember(SrvrReport srvr, ParsedResponse<ConfReport> conf) {

@@ -3,13 +3,13 @@ package dev.quorate.ensemble.observe;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.ServerFacts.Load;
-import dev.quorate.ensemble.state.ServerFacts.Mode;
 import dev.quorate.ensemble.state.ServerFacts.Sync;
 import dev.quorate.ensemble.state.ServerFacts.Timings;
 import dev.quorate.ensemble.state.ServerFacts.Totals;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.ServerMode;
 import dev.quorate.zookeeper.ConfReport;
 import dev.quorate.zookeeper.FourLetterResponse;
 import dev.quorate.zookeeper.MemberReports;
@@ -28,21 +28,16 @@ public final class ServerFactsReader {
 
   /** Reads a server that allows {@code srvr}, {@code mntr} and {@code conf}. */
   public static Probed<ServerFacts> read(MemberReports reports) {
-    return switch (reports.srvr()) {
-      case ParsedResponse.Report<SrvrReport>(SrvrReport srvr) ->
-          Probed.known(serving(srvr, reports));
-      case ParsedResponse.NotServing<SrvrReport> _ -> Probed.known(new ServerFacts.NotServing());
-      case ParsedResponse.Unreadable<SrvrReport>(String reason) ->
-          Probed.unknown("srvr: " + reason);
-      case ParsedResponse.Unanswered<SrvrReport>(var failure) -> Probed.unknown(failure.message());
-    };
+    return reports.srvr() instanceof ParsedResponse.NotServing
+        ? Probed.known(new ServerFacts.NotServing())
+        : toProbed("srvr: ", reports.srvr()).map(srvr -> serving(srvr, reports));
   }
 
   private static ServerFacts.Serving serving(SrvrReport srvr, MemberReports reports) {
-    Probed<MntrReport> mntr = toProbed("mntr", reports.mntr());
-    Probed<ConfReport> conf = toProbed("conf", reports.conf());
+    Probed<MntrReport> mntr = toProbed("mntr: ", reports.mntr());
+    Probed<ConfReport> conf = toProbed("conf: ", reports.conf());
     return new ServerFacts.Serving(
-        mode(srvr.mode()),
+        srvr.mode(),
         srvr.zxid(),
         srvr.version(),
         sync(mntr),
@@ -61,7 +56,7 @@ public final class ServerFactsReader {
     String prefix = "srvr to %s: ".formatted(port.address());
     return switch (parsedResponse) {
       case ParsedResponse.Report<SrvrReport>(SrvrReport srvr) ->
-          Probed.known(srvr.mode() == SrvrReport.Mode.FOLLOWER);
+          Probed.known(srvr.mode() == ServerMode.FOLLOWER);
       case ParsedResponse.NotServing<SrvrReport> _ -> Probed.known(false);
       case ParsedResponse.Unreadable<SrvrReport> _ ->
           Probed.unknown(prefix + "the response is not from a ZooKeeper server");
@@ -92,8 +87,8 @@ public final class ServerFactsReader {
                     isNotWhitelisted(reports.mntr())
                         ? Probed.known(Sync.ASSUMED_FROM_SERVING)
                         : serving.sync(),
-                    isNotWhitelisted(reports.conf()) && serving.mode() == Mode.LEADER
-                        ? toProbed("conf is not in 4lw.commands.whitelist", configZnode.get())
+                    isNotWhitelisted(reports.conf()) && serving.mode() == ServerMode.LEADER
+                        ? toProbed("conf is not in 4lw.commands.whitelist: ", configZnode.get())
                         : serving.config(),
                     serving.load(),
                     serving.totals(),
@@ -122,16 +117,6 @@ public final class ServerFactsReader {
       return Probed.unknown(reason);
     }
     return read(reports);
-  }
-
-  private static Mode mode(SrvrReport.Mode mode) {
-    return switch (mode) {
-      case LEADER -> Mode.LEADER;
-      case FOLLOWER -> Mode.FOLLOWER;
-      case OBSERVER -> Mode.OBSERVER;
-      case STANDALONE -> Mode.STANDALONE;
-      case READ_ONLY -> Mode.READ_ONLY;
-    };
   }
 
   private static Probed<Sync> sync(Probed<MntrReport> mntr) {
@@ -193,12 +178,20 @@ public final class ServerFactsReader {
         mntr.count(MntrGauge.DIGEST_MISMATCHES_COUNT));
   }
 
-  private static <T> Probed<T> toProbed(String command, ParsedResponse<T> parsedResponse) {
-    return switch (parsedResponse) {
+  /** Returns the report in a response, or the reason why there is none. */
+  public static <T> Probed<T> toProbed(ParsedResponse<T> response) {
+    return toProbed("", response);
+  }
+
+  /**
+   * @param prefix names the command; the message of a missing response already does
+   */
+  private static <T> Probed<T> toProbed(String prefix, ParsedResponse<T> response) {
+    return switch (response) {
       case ParsedResponse.Report<T>(T report) -> Probed.known(report);
       case ParsedResponse.NotServing<T> _ ->
-          Probed.unknown(command + ": the server is not serving requests");
-      case ParsedResponse.Unreadable<T>(String reason) -> Probed.unknown(command + ": " + reason);
+          Probed.unknown(prefix + "the server is running, but is not part of a quorum");
+      case ParsedResponse.Unreadable<T>(String reason) -> Probed.unknown(prefix + reason);
       case ParsedResponse.Unanswered<T>(var failure) -> Probed.unknown(failure.message());
     };
   }

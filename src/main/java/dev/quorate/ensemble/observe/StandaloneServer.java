@@ -7,6 +7,7 @@ import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerMode;
 import java.util.List;
 import java.util.Map;
 
@@ -41,12 +42,12 @@ final class StandaloneServer {
 
   private static ServerFacts asLeader(ResourceNames resourceNames, MemberId id, ServerFacts facts) {
     if (!(facts instanceof ServerFacts.Serving serving)
-        || serving.mode() != ServerFacts.Mode.STANDALONE) {
+        || serving.mode() != ServerMode.STANDALONE) {
       return facts;
     }
     var line = resourceNames.serverLine(id, Role.VOTER).withWildcardClientAddress();
     return new ServerFacts.Serving(
-        ServerFacts.Mode.LEADER,
+        ServerMode.LEADER,
         serving.zxid(),
         serving.version(),
         Probed.known(ServerFacts.Sync.ASSUMED_FROM_SERVING),

@@ -1,11 +1,11 @@
 package dev.quorate.ensemble.state;
 
-import dev.quorate.ensemble.state.ServerFacts.Mode;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.ServerMode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -202,7 +202,7 @@ public record QuorumView(
               .formatted(leader.id(), followers, config.voters().size()));
     }
     List<ServerReport> broadcastFollowers =
-        serving.stream().filter(c -> isInBroadcast(c, Mode.FOLLOWER)).toList();
+        serving.stream().filter(c -> isInBroadcast(c, ServerMode.FOLLOWER)).toList();
     List<MemberId> synced = new ArrayList<>(List.of(leader.id()));
     synced.addAll(
         idsIfWithinCount(
@@ -218,7 +218,7 @@ public record QuorumView(
     List<MemberId> observing =
         serving.stream()
             .filter(c -> config.observers().contains(c.id()))
-            .filter(c -> isInBroadcast(c, Mode.OBSERVER))
+            .filter(c -> isInBroadcast(c, ServerMode.OBSERVER))
             .map(ServerReport::id)
             .toList();
     List<MemberId> external = findExternalServers(resourceNames, config, serving);
@@ -251,7 +251,7 @@ public record QuorumView(
 
   private static long countFollowingVoters(QuorumConfig config, List<ServerReport> serving) {
     return serving.stream()
-        .filter(c -> isInBroadcast(c, Mode.FOLLOWER) && config.voters().contains(c.id()))
+        .filter(c -> isInBroadcast(c, ServerMode.FOLLOWER) && config.voters().contains(c.id()))
         .count();
   }
 
@@ -264,7 +264,7 @@ public record QuorumView(
     Set<MemberId> participating =
         serving.stream()
             .filter(c ->
-                Stream.of(Mode.LEADER, Mode.FOLLOWER, Mode.OBSERVER)
+                Stream.of(ServerMode.LEADER, ServerMode.FOLLOWER, ServerMode.OBSERVER)
                     .anyMatch(mode -> isInBroadcast(c, mode)))
             .map(ServerReport::id)
             .collect(Collectors.toSet());
@@ -276,7 +276,7 @@ public record QuorumView(
         .toList();
   }
 
-  private static boolean isInBroadcast(ServerReport report, Mode mode) {
+  private static boolean isInBroadcast(ServerReport report, ServerMode mode) {
     return report.serving().mode() == mode && report.serving().isInBroadcast();
   }
 
@@ -306,7 +306,7 @@ public record QuorumView(
 
   private static Probed<ServerReport> findLeader(List<ServerReport> serving) {
     List<ServerReport> leaders =
-        serving.stream().filter(c -> c.serving().mode() == Mode.LEADER).toList();
+        serving.stream().filter(c -> c.serving().mode() == ServerMode.LEADER).toList();
     return switch (leaders.size()) {
       case 0 -> Probed.unknown("no member reports that it is the leader");
       case 1 ->

@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.state;
 
 import dev.quorate.model.QuorumConfig;
+import dev.quorate.model.ServerMode;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
@@ -46,7 +47,7 @@ public sealed interface ServerFacts {
    * @param totals statistics since the process started, from {@code mntr}
    */
   record Serving(
-      Mode mode,
+      ServerMode mode,
       long zxid,
       String version,
       Probed<Sync> sync,
@@ -59,7 +60,7 @@ public sealed interface ServerFacts {
 
     /** Creates the facts of a server that reports no timings. */
     public Serving(
-        Mode mode,
+        ServerMode mode,
         long zxid,
         String version,
         Probed<Sync> sync,
@@ -84,15 +85,6 @@ public sealed interface ServerFacts {
     public boolean isInBroadcast() {
       return sync.ifKnown().map(Sync::inBroadcast).orElse(false);
     }
-  }
-
-  /** The current mode of a serving member. ZooKeeper decides it, not the spec. */
-  enum Mode {
-    LEADER,
-    FOLLOWER,
-    OBSERVER,
-    STANDALONE,
-    READ_ONLY
   }
 
   /**

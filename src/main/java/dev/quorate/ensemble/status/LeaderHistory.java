@@ -2,10 +2,10 @@ package dev.quorate.ensemble.status;
 
 import dev.quorate.api.LeaderStatus;
 import dev.quorate.api.ZookeeperClusterStatus;
-import dev.quorate.ensemble.state.ServerFacts.Mode;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ServerMode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -138,7 +138,7 @@ public final class LeaderHistory {
     var epoch =
         withSuccessor.stream().map(LeaderStatus::epoch).filter(Objects::nonNull).findFirst();
     return input.state().members().values().stream()
-        .filter(m -> m.serving().filter(s -> s.mode() == Mode.LEADER).isPresent())
+        .filter(m -> m.serving().filter(s -> s.mode() == ServerMode.LEADER).isPresent())
         .flatMap(m -> findTerm(input, m.id()).stream())
         .filter(claim -> epoch.filter(last -> last < claim.epoch()).isPresent())
         .filter(claim -> !claim.leader().equals(withSuccessor.getFirst().to()))

@@ -2,9 +2,9 @@ package dev.quorate.ensemble.status;
 
 import dev.quorate.api.MemberStatus;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.ensemble.state.ServerFacts.Mode;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.ensemble.state.health.MemberHealth;
+import dev.quorate.model.ServerMode;
 import java.util.List;
 
 /**
@@ -37,7 +37,7 @@ final class MemberStatuses {
             .orElse(null));
   }
 
-  private static String role(Mode mode) {
+  private static String role(ServerMode mode) {
     return switch (mode) {
       case LEADER -> "Leader";
       case FOLLOWER -> "Follower";

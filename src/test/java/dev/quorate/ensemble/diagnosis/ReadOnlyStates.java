@@ -5,9 +5,9 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.ensemble.state.ServerFacts;
-import dev.quorate.ensemble.state.ServerFacts.Mode;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.ServerMode;
 import dev.quorate.testing.Ensembles;
 import java.util.TreeMap;
 
@@ -24,7 +24,7 @@ final class ReadOnlyStates {
     Probed<ServerFacts> readOnly =
         Probed.known(
             new Serving(
-                Mode.READ_ONLY,
+                ServerMode.READ_ONLY,
                 serving.zxid(),
                 serving.version(),
                 Probed.unknown("mntr reports no peer state"),

@@ -12,6 +12,7 @@ import dev.quorate.model.EnsembleOrigin;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ServerIdMapping;
+import dev.quorate.model.ServerMode;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ class StandaloneServerTest {
     PodFacts pod = states.build().member(ID).pod().orElseThrow();
     var report =
         new ServerFacts.Serving(
-            ServerFacts.Mode.STANDALONE,
+            ServerMode.STANDALONE,
             42,
             "3.9.5",
             Probed.unknown("no"),

@@ -4,8 +4,8 @@ import dev.quorate.carryover.ServerSettings;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.ServerMode;
 import dev.quorate.zookeeper.AclSample;
-import dev.quorate.zookeeper.SrvrReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,13 +40,13 @@ public record SourceEnsemble(
   }
 
   public boolean isStandalone() {
-    return servingMembers().anyMatch(member -> member.mode() == SrvrReport.Mode.STANDALONE);
+    return servingMembers().anyMatch(member -> member.mode() == ServerMode.STANDALONE);
   }
 
   /** Returns the server list that the leader reports. */
   public Probed<SourceMembership> membership() {
     return servingMembers()
-        .filter(member -> member.mode() == SrvrReport.Mode.LEADER)
+        .filter(member -> member.mode() == ServerMode.LEADER)
         .findFirst()
         .map(SourceServer::membership)
         .orElse(Probed.unknown("no server is the leader; restore the quorum first"));

@@ -4,6 +4,7 @@ import dev.quorate.carryover.ServerSettings;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;
+import dev.quorate.ensemble.observe.ServerFactsReader;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ServerLine;
@@ -116,7 +117,7 @@ public final class SourceEnsembleReader {
                 pod,
                 port,
                 (host, localPort) ->
-                    SourceServer.serving(
+                    ServerFactsReader.toProbed(
                         new DigestMd5Login(login, password)
                             .tryAt(host, localPort, SourceServer.TIMEOUT))));
   }
@@ -187,7 +188,7 @@ public final class SourceEnsembleReader {
   }
 
   private static Probed<AclSample> readAcls(String host, int port) {
-    return SourceServer.serving(AclSample.read(host, port, SourceServer.TIMEOUT));
+    return ServerFactsReader.toProbed(AclSample.read(host, port, SourceServer.TIMEOUT));
   }
 
   private SourceEnsemble build(

@@ -2,7 +2,9 @@ package dev.quorate.cli.adopt.source;
 
 import dev.quorate.cli.cluster.MemberRoutes;
 import dev.quorate.cli.cluster.PodSummaries;
+import dev.quorate.ensemble.observe.ServerFactsReader;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.ServerMode;
 import dev.quorate.zookeeper.FourLetterClient;
 import dev.quorate.zookeeper.MemberProbe;
 import dev.quorate.zookeeper.SrvrReport;
@@ -19,13 +21,13 @@ public record SourcePods(KubernetesClient client, MemberRoutes routes) {
    *
    * @param pod null if the pod does not exist
    */
-  public Probed<SrvrReport.Mode> mode(Pod pod, int port) {
+  public Probed<ServerMode> mode(Pod pod, int port) {
     var probe = new MemberProbe(new FourLetterClient(SourceServer.TIMEOUT));
     return query(
             pod,
             port,
             (host, localPort) ->
-                SourceServer.serving(probe.srvr(host, localPort, SourceServer.TIMEOUT)))
+                ServerFactsReader.toProbed(probe.srvr(host, localPort, SourceServer.TIMEOUT)))
         .map(SrvrReport::mode);
   }
 

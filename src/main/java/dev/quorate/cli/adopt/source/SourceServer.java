@@ -1,7 +1,9 @@
 package dev.quorate.cli.adopt.source;
 
+import dev.quorate.ensemble.observe.ServerFactsReader;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.DataSize;
+import dev.quorate.model.ServerMode;
 import dev.quorate.zookeeper.ConfReport;
 import dev.quorate.zookeeper.ConfigZnodeReader;
 import dev.quorate.zookeeper.FourLetterClient;
@@ -24,7 +26,7 @@ import java.util.TreeMap;
  */
 public record SourceServer(
     String version,
-    SrvrReport.Mode mode,
+    ServerMode mode,
     Probed<SourceMembership> membership,
     boolean answersConfAndMntr,
     Map<String, String> settings,
@@ -44,7 +46,7 @@ public record SourceServer(
   /** Queries a server; unknown, with the reason, unless it is serving. */
   static Probed<SourceServer> probe(String host, int port) {
     var reports = new MemberProbe(new FourLetterClient(TIMEOUT)).probe(host, port, TIMEOUT);
-    return serving(reports.srvr())
+    return ServerFactsReader.toProbed(reports.srvr())
         .map(srvr ->
             new SourceServer(
                 srvr.version(),
@@ -55,7 +57,7 @@ public record SourceServer(
                 reportedSettings(reports),
                 new DataSize(
                     srvr.nodeCount(),
-                    serving(reports.mntr())
+                    ServerFactsReader.toProbed(reports.mntr())
                         .ifKnown()
                         .map(m -> m.count(MntrGauge.APPROXIMATE_DATA_SIZE).orElse(0))
                         .orElse(0L),
@@ -64,21 +66,26 @@ public record SourceServer(
 
   private static Map<String, String> reportedSettings(MemberReports reports) {
     var settings =
-        new TreeMap<>(serving(reports.conf()).ifKnown().map(ConfReport::settings).orElse(Map.of()));
+        new TreeMap<>(
+            ServerFactsReader.toProbed(reports.conf())
+                .ifKnown()
+                .map(ConfReport::settings)
+                .orElse(Map.of()));
     settings.keySet().removeIf(key -> !key.matches(REPORTED_SETTINGS));
     return settings;
   }
 
   private static Probed<SourceMembership> readMembership(
       MemberReports reports, SrvrReport srvr, String host, int port) {
-    var reported = serving(reports.conf()).ifKnown().flatMap(ConfReport::membership);
+    var reported =
+        ServerFactsReader.toProbed(reports.conf()).ifKnown().flatMap(ConfReport::membership);
     if (reported.isPresent()) {
       return Probed.known(new SourceMembership(reported.get(), Map.of()));
     }
-    if (srvr.mode() != SrvrReport.Mode.LEADER) {
+    if (srvr.mode() != ServerMode.LEADER) {
       return Probed.unknown("the server does not report its server list");
     }
-    return switch (serving(ConfigZnodeReader.readText(host, port, TIMEOUT))
+    return switch (ServerFactsReader.toProbed(ConfigZnodeReader.readText(host, port, TIMEOUT))
         .map(SourceMembership::parse)) {
       case Probed.Unknown<Optional<SourceMembership>>(String reason) -> Probed.unknown(reason);
       case Probed.Known<Optional<SourceMembership>>(var parsed) ->
@@ -87,16 +94,6 @@ public record SourceServer(
               .orElse(
                   Probed.unknown(
                       "/zookeeper/config has a line that Quorate does not support, such as a server with several addresses or an ID above 254"));
-    };
-  }
-
-  static <T> Probed<T> serving(ParsedResponse<T> response) {
-    return switch (response) {
-      case ParsedResponse.Report<T>(T report) -> Probed.known(report);
-      case ParsedResponse.NotServing<T> _ ->
-          Probed.unknown("it is running, but is not part of a quorum");
-      case ParsedResponse.Unreadable<T>(String reason) -> Probed.unknown(reason);
-      case ParsedResponse.Unanswered<T>(var failure) -> Probed.unknown(failure.message());
     };
   }
 }

@@ -1,7 +1,7 @@
 package dev.quorate.cli.adopt.steps;
 
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.zookeeper.SrvrReport.Mode;
+import dev.quorate.model.ServerMode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -18,9 +18,10 @@ record RestartOrder(List<Server> servers) {
    * @param mode unknown, with the reason, unless the server is serving and its pod is ready
    * @param dominant whether its weight makes it a quorum on its own
    */
-  record Server(String pod, boolean outdated, Probed<Mode> mode, boolean dominant) {
+  record Server(String pod, boolean outdated, Probed<ServerMode> mode, boolean dominant) {
     boolean leads() {
-      return mode.equals(Probed.known(Mode.LEADER)) || mode.equals(Probed.known(Mode.STANDALONE));
+      return mode.equals(Probed.known(ServerMode.LEADER))
+          || mode.equals(Probed.known(ServerMode.STANDALONE));
     }
   }
 
@@ -44,7 +45,7 @@ record RestartOrder(List<Server> servers) {
     var next = remaining().stream().findFirst();
     for (var server : servers) {
       if (!next.equals(Optional.of(server))
-          && server.mode() instanceof Probed.Unknown<Mode>(String reason)) {
+          && server.mode() instanceof Probed.Unknown<ServerMode>(String reason)) {
         return Optional.of("%s is not serving: %s".formatted(server.pod(), reason));
       }
     }

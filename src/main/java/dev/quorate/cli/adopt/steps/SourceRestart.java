@@ -5,7 +5,7 @@ import dev.quorate.cli.adopt.source.StatefulSetSettings;
 import dev.quorate.cli.cluster.PodSummaries;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Labels;
-import dev.quorate.zookeeper.SrvrReport.Mode;
+import dev.quorate.model.ServerMode;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -190,9 +190,9 @@ final class SourceRestart {
   /**
    * Services route clients only to a ready pod, so a server counts only if its pod is ready too.
    */
-  private Probed<Mode> mode(Pod pod) {
+  private Probed<ServerMode> mode(Pod pod) {
     var mode = steps.servers().mode(pod, clientPort);
-    if (mode.equals(Probed.known(Mode.READ_ONLY))) {
+    if (mode.equals(Probed.known(ServerMode.READ_ONLY))) {
       return Probed.unknown("it is read-only");
     }
     return mode.ifKnown().isPresent() && !Readiness.isPodReady(pod)

@@ -8,6 +8,7 @@ import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
+import dev.quorate.model.ServerMode;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -110,7 +111,7 @@ final class GrayFailures {
     long serving =
         now.members().values().stream()
             .flatMap(member -> member.serving().stream())
-            .filter(server -> server.mode() == ServerFacts.Mode.FOLLOWER)
+            .filter(server -> server.mode() == ServerMode.FOLLOWER)
             .count();
     return now.leader()
         .flatMap(MemberSample::serving)

@@ -11,10 +11,10 @@ import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
-import dev.quorate.ensemble.state.ServerFacts.Mode;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
+import dev.quorate.model.ServerMode;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -207,7 +207,7 @@ public final class QuorumRules {
    */
   private static boolean isDown(MemberSample member) {
     return switch (member.observed().server()) {
-      case Probed.Known<ServerFacts>(Serving serving) -> serving.mode() == Mode.READ_ONLY;
+      case Probed.Known<ServerFacts>(Serving serving) -> serving.mode() == ServerMode.READ_ONLY;
       case Probed.Known<ServerFacts> _ -> true;
       case Probed.Unknown<ServerFacts> _ -> !member.mayBeRunning() || member.isStarting();
     };
@@ -221,7 +221,7 @@ public final class QuorumRules {
     }
     var leaders =
         serving.stream()
-            .filter(m -> m.serving().orElseThrow().mode() == Mode.LEADER)
+            .filter(m -> m.serving().orElseThrow().mode() == ServerMode.LEADER)
             .map(MemberSample::pod)
             .toList();
     if (leaders.size() > 1) {
@@ -350,7 +350,7 @@ public final class QuorumRules {
     }
     return switch (member.observed().server()) {
       case Probed.Unknown<ServerFacts> _ -> Evaluation.unknown();
-      case Probed.Known<ServerFacts>(Serving serving) when serving.mode() == Mode.READ_ONLY ->
+      case Probed.Known<ServerFacts>(Serving serving) when serving.mode() == ServerMode.READ_ONLY ->
           Evaluation.match(Severity.CRITICAL, "the server reports read-only mode");
       case Probed.Known<ServerFacts> _ -> Evaluation.noMatch();
     };

@@ -7,7 +7,6 @@ import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.RecordedMembership;
-import dev.quorate.ensemble.state.ServerFacts.Mode;
 import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.Adoption;
 import dev.quorate.model.Ensemble;
@@ -17,6 +16,7 @@ import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.ServerMode;
 import dev.quorate.model.ZooKeeperVersion;
 import java.util.List;
 import java.util.Optional;
@@ -171,7 +171,7 @@ final class AdoptionChecks {
     return state
             .expectedMembers()
             .flatMap(member -> member.serving().stream())
-            .anyMatch(serving -> serving.mode() == Mode.STANDALONE)
+            .anyMatch(serving -> serving.mode() == ServerMode.STANDALONE)
         ? blocked(
             "a server runs in standalone mode, so the pods do not share their data; scale the"
                 + " StatefulSet to 1, or import the data of one pod with kubectl zk adopt import")

@@ -7,6 +7,7 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
+import dev.quorate.model.ServerMode;
 import dev.quorate.model.TlsStage;
 import java.time.Instant;
 import java.util.Optional;
@@ -141,7 +142,7 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
         pvc,
         Probed.known(
             new ServerFacts.Serving(
-                ServerFacts.Mode.FOLLOWER,
+                ServerMode.FOLLOWER,
                 0,
                 version,
                 Probed.unknown("imagined"),

@@ -4,11 +4,11 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
-import dev.quorate.ensemble.state.ServerFacts.Mode;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerMode;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
@@ -76,7 +76,7 @@ public record LeaderAbsence(
       return !isElecting(state, id);
     }
     var member = state.member(id);
-    return member.serving().filter(serving -> serving.mode() != Mode.READ_ONLY).isPresent()
+    return member.serving().filter(serving -> serving.mode() != ServerMode.READ_ONLY).isPresent()
         || (member.server() instanceof Probed.Unknown<ServerFacts>
             && member.pod().map(PodFacts::ready).orElse(false));
   }
@@ -89,7 +89,7 @@ public record LeaderAbsence(
     return switch (serverState(state, id)) {
       case Probed.Known<ServerFacts>(ServerFacts.NotServing _) -> true;
       case Probed.Known<ServerFacts>(ServerFacts.Serving serving) ->
-          serving.mode() == Mode.READ_ONLY;
+          serving.mode() == ServerMode.READ_ONLY;
       case Probed.Unknown<ServerFacts> _ -> false;
     };
   }

@@ -5,10 +5,10 @@ import dev.quorate.cli.adopt.AdoptionCheck;
 import dev.quorate.cli.adopt.manifest.AdoptionMode;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.DataSize;
+import dev.quorate.model.ServerMode;
 import dev.quorate.testing.SourceKind;
 import dev.quorate.testing.Yaml;
 import dev.quorate.zookeeper.AclSample;
-import dev.quorate.zookeeper.SrvrReport.Mode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -218,13 +218,13 @@ public final class Sources {
     int replicas = statefulSet().getSpec().getReplicas();
     Map<String, Probed<SourceServer>> members = new TreeMap<>();
     for (int n = 0; n < replicas; n++) {
-      var mode = n == 0 ? Mode.LEADER : Mode.FOLLOWER;
+      var mode = n == 0 ? ServerMode.LEADER : ServerMode.FOLLOWER;
       members.put(
           "zk-" + n,
           Probed.known(
               new SourceServer(
                   version,
-                  kind == SourceKind.STANDALONE ? Mode.STANDALONE : mode,
+                  kind == SourceKind.STANDALONE ? ServerMode.STANDALONE : mode,
                   hasUnsupportedServerLine
                       ? Probed.unknown("unsupported line")
                       : Probed.known(membership(replicas)),

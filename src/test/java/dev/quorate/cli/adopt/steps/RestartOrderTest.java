@@ -3,7 +3,7 @@ package dev.quorate.cli.adopt.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.zookeeper.SrvrReport.Mode;
+import dev.quorate.model.ServerMode;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,11 +53,11 @@ class RestartOrderTest {
     assertThat(decision.replace(": syncing", "")).isEqualTo(expected);
   }
 
-  private static Probed<Mode> mode(String word) {
+  private static Probed<ServerMode> mode(String word) {
     return switch (word.replaceAll("\\W", "")) {
-      case "L" -> Probed.known(Mode.LEADER);
-      case "F" -> Probed.known(Mode.FOLLOWER);
-      case "S" -> Probed.known(Mode.STANDALONE);
+      case "L" -> Probed.known(ServerMode.LEADER);
+      case "F" -> Probed.known(ServerMode.FOLLOWER);
+      case "S" -> Probed.known(ServerMode.STANDALONE);
       default -> Probed.unknown("syncing");
     };
   }

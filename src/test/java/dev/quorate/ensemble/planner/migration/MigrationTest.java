@@ -11,7 +11,6 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.ServerFacts;
-import dev.quorate.ensemble.state.ServerFacts.Mode;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.ensemble.state.SourceEnsembleFacts;
 import dev.quorate.ensemble.state.health.MembershipDrift;
@@ -24,6 +23,7 @@ import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.ServerMode;
 import dev.quorate.model.SourceRequest;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
@@ -94,7 +94,7 @@ class MigrationTest {
           new MemberId(id),
           Probed.known(
               new Serving(
-                  id == 1 ? Mode.LEADER : Mode.FOLLOWER,
+                  id == 1 ? ServerMode.LEADER : ServerMode.FOLLOWER,
                   ObservedStates.EPOCH << 32,
                   "3.8.5",
                   Probed.known(sync),
