@@ -1,7 +1,5 @@
 package dev.quorate.backup.controller;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.quorate.backup.job.BackupResult;
 import dev.quorate.ensemble.observe.JobPodStatus;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -14,8 +12,6 @@ import java.util.Optional;
  * exit code.
  */
 final class BackupPodResults {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
-
   private BackupPodResults() {}
 
   /**
@@ -23,22 +19,13 @@ final class BackupPodResults {
    * retry.
    */
   static Optional<BackupResult> read(Pod pod) {
-    return JobPodStatus.termination(pod)
-        .flatMap(terminated ->
-            parseResult(terminated)
-                .or(() -> wasInterrupted(pod) ? Optional.empty() : failureFromExitCode(pod)));
+    return reportedResult(pod)
+        .or(() -> wasInterrupted(pod) ? Optional.empty() : failureFromExitCode(pod));
   }
 
-  private static Optional<BackupResult> parseResult(ContainerStateTerminated terminated) {
-    if (!terminationMessage(terminated).startsWith("{")) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(JSON.readValue(terminationMessage(terminated), BackupResult.class))
-          .filter(result -> result.manifest() != null || result.failure() != null);
-    } catch (JsonProcessingException _) {
-      return Optional.empty();
-    }
+  private static Optional<BackupResult> reportedResult(Pod pod) {
+    return JobPodStatus.result(pod, BackupResult.class)
+        .filter(result -> result.manifest() != null || result.failure() != null);
   }
 
   private static String terminationMessage(ContainerStateTerminated terminated) {
@@ -51,9 +38,8 @@ final class BackupPodResults {
    * as a DisruptionTarget.
    */
   static boolean wasInterrupted(Pod pod) {
-    return JobPodStatus.termination(pod)
-            .filter(terminated -> parseResult(terminated).isEmpty())
-            .isPresent()
+    return JobPodStatus.termination(pod).isPresent()
+        && reportedResult(pod).isEmpty()
         && (OwnedPods.isTerminating(pod)
             || OwnedPods.hasCondition(pod, "DisruptionTarget", "True")
             || wasRejectedByKubelet(pod));

@@ -11,7 +11,6 @@ import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
 import dev.quorate.model.job.RestoreCheckResult;
-import dev.quorate.model.job.TaskJson;
 import dev.quorate.runtime.metrics.BackupMeters;
 import dev.quorate.runtime.resource.StatusConditions;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -163,23 +162,19 @@ record RestoreCheckScheduler(
   }
 
   private static RestoreCheckResult readResult(Pod pod) {
+    return JobPodStatus.result(pod, RestoreCheckResult.class)
+        .map(result -> new RestoreCheckResult(result.dataTime(), String.valueOf(result.message())))
+        .orElseGet(() -> new RestoreCheckResult(null, describeCrash(pod)));
+  }
+
+  private static String describeCrash(Pod pod) {
     var termination = JobPodStatus.termination(pod).orElseThrow();
     var status = pod.getStatus();
-    try {
-      var result =
-          TaskJson.read(
-              Objects.requireNonNullElse(termination.getMessage(), ""), RestoreCheckResult.class);
-      return new RestoreCheckResult(result.dataTime(), String.valueOf(result.message()));
-    } catch (IllegalStateException _) {
-      return new RestoreCheckResult(
-          null,
-          status.getReason() != null && status.getReason().equals(termination.getReason())
-              ? "pod %s failed: %s, %s"
-                  .formatted(OwnedPods.name(pod), status.getReason(), status.getMessage())
-              : "pod %s exited with code %d (%s); read its log, and raise spec.check.memoryMebibytes if it ran out of memory"
-                  .formatted(
-                      OwnedPods.name(pod), termination.getExitCode(), termination.getReason()));
-    }
+    return status.getReason() != null && status.getReason().equals(termination.getReason())
+        ? "pod %s failed: %s, %s"
+            .formatted(OwnedPods.name(pod), status.getReason(), status.getMessage())
+        : "pod %s exited with code %d (%s); read its log, and raise spec.check.memoryMebibytes if it ran out of memory"
+            .formatted(OwnedPods.name(pod), termination.getExitCode(), termination.getReason());
   }
 
   /** Returns why the pod cannot be created. */

@@ -21,11 +21,9 @@ import dev.quorate.model.Reason;
 import dev.quorate.model.RequestExpiry;
 import dev.quorate.model.job.SubtreeResult;
 import dev.quorate.model.job.SubtreeTask;
-import dev.quorate.model.job.TaskJson;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
 import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.runtime.resource.StatusReporter;
-import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -233,17 +231,7 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
   }
 
   private static Optional<SubtreeResult> readResult(Pod pod) {
-    try {
-      return Optional.of(pod)
-          .filter(started -> started.getStatus() != null)
-          .flatMap(JobPodStatus::termination)
-          .map(ContainerStateTerminated::getMessage)
-          .filter(message -> message.startsWith("{"))
-          .map(message -> TaskJson.read(message, SubtreeResult.class))
-          .filter(result -> result.message() != null);
-    } catch (IllegalStateException _) {
-      return Optional.empty();
-    }
+    return JobPodStatus.result(pod, SubtreeResult.class).filter(result -> result.message() != null);
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.quorate.ensemble.state.RestoreTrialFacts;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.RestoreTrialResult;
+import dev.quorate.model.job.TaskJson;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminatedBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -51,6 +52,21 @@ public final class JobPodStatus {
                         .withMessage(pod.getStatus().getMessage())
                         .build())
                 : Optional.empty());
+  }
+
+  /**
+   * The result that the job wrote as its termination message; empty while the job runs, and if it
+   * ended without one.
+   */
+  public static <T extends Record> Optional<T> result(Pod pod, Class<T> type) {
+    try {
+      return termination(pod)
+          .map(terminated -> NullSafe.text(terminated.getMessage()).strip())
+          .filter(message -> message.startsWith("{"))
+          .map(message -> TaskJson.read(message, type));
+    } catch (IllegalStateException _) {
+      return Optional.empty(); // The message is the end of a log, or it was truncated.
+    }
   }
 
   private static Stream<ContainerStatus> jobContainers(Pod pod) {

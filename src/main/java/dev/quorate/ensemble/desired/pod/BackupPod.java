@@ -22,7 +22,6 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -84,12 +83,8 @@ public final class BackupPod {
       Topology topology,
       Parameters parameters,
       JobImage image) {
-    return pod(metadata, ensemble, topology, parameters, new Program(image, "backup"))
-        .editSpec()
-        .withRestartPolicy("Never")
-        .withActiveDeadlineSeconds(DEADLINE_SECONDS)
-        .endSpec()
-        .build();
+    var pod = pod(metadata, ensemble, topology, parameters, new Program(image, "backup"));
+    return JobPod.runOnce(pod, DEADLINE_SECONDS);
   }
 
   /** Adds a request for ephemeral storage, unless the ensemble's resources already specify it. */
@@ -207,15 +202,14 @@ public final class BackupPod {
       Topology topology,
       Parameters parameters,
       Program program) {
-    var member =
-        new PodTemplateSpecBuilder().withSpec(JobPodSpec.of(ensemble, program.image())).build();
     var volumes = new ArrayList<>(volumes(ensemble, topology));
     volumes.addAll(BackupStorageAccess.volumes(parameters.storage()));
     var pod =
-        BackupContainer.standalonePod(
+        JobPod.standalonePod(
             container(ensemble, topology, parameters, program),
             metadata,
-            HostAliasesTemplate.applyTo(member, ensemble.names(), topology.addresses()).getSpec(),
+            HostAliasesTemplate.applyTo(
+                JobPodSpec.of(ensemble, program.image()), ensemble, topology),
             volumes);
     return findMemberUsingPvc(ensemble, parameters.storage())
         .map(name ->
@@ -246,7 +240,7 @@ public final class BackupPod {
     if (AuthTemplate.usesPreviousCredentials(topology)) {
       mounts.add(AuthTemplate.credentialsMount());
     }
-    return new ContainerBuilder(BackupContainer.of(program.image(), program.task()))
+    return new ContainerBuilder(JobPod.container(program.image(), program.task()))
         .withName(ResourceKeys.BACKUP_CONTAINER)
         .withEnv(environment(ensemble, topology, parameters))
         .withResources(ensemble.pod().resources())

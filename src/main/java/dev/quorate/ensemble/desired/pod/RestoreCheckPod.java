@@ -2,17 +2,13 @@ package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.JobImage;
-import dev.quorate.model.MemberMount;
 import dev.quorate.model.PodSecurityDefaults;
-import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.RestoreSource;
 import dev.quorate.model.job.RestoreParameters;
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -40,24 +36,17 @@ public final class RestoreCheckPod {
   /** Builds a pod that runs once. */
   public static Pod of(ObjectMeta metadata, Parameters parameters, JobImage image) {
     var storage = parameters.storage();
-    var mounts = new ArrayList<>(BackupStorageAccess.mounts(storage));
-    var volumes = new ArrayList<>(BackupStorageAccess.volumes(storage));
-    mounts.add(MemberMount.TMP.toVolumeMount());
-    volumes.add(MemberVolumes.emptyDir(MemberMount.TMP));
     var task =
         new RestoreParameters(
             BackupStorageAccess.location(storage), parameters.backup(), RestoreSource.LATEST, true);
     var memory = new Quantity(parameters.memoryMebibytes() + "Mi");
     var container =
-        new ContainerBuilder(BackupContainer.of(image, "check"))
-            .withName(ResourceKeys.BACKUP_CONTAINER)
-            .withEnv(BackupStorageAccess.environment(task, storage))
+        JobPod.storageReader(image, "check", task, storage)
             .withNewResources()
             .addToRequests("memory", memory)
             .addToRequests("cpu", new Quantity("100m"))
             .addToLimits("memory", memory)
             .endResources()
-            .withVolumeMounts(mounts)
             .build();
     var spec =
         new PodSpecBuilder()
@@ -66,9 +55,9 @@ public final class RestoreCheckPod {
             .withSecurityContext(PodSecurityDefaults.restrictedContext(parameters.hasAssignedUid()))
             .withServiceAccountName(parameters.serviceAccount())
             .withImagePullSecrets(image.mergePullSecrets(List.of()))
-            .withRestartPolicy("Never")
-            .withActiveDeadlineSeconds(DEADLINE_SECONDS)
             .build();
-    return BackupContainer.standalonePod(container, metadata, spec, volumes).build();
+    var volumes = JobPod.storageReaderVolumes(storage);
+    return JobPod.runOnce(
+        JobPod.standalonePod(container, metadata, spec, volumes), DEADLINE_SECONDS);
   }
 }

@@ -76,7 +76,7 @@ final class RestoreTemplate {
             (hasLog ? MemberMount.DATALOG : MemberMount.DATA).path(),
             MemberMount.MEMBERSHIP.path(),
             history.orElse(null));
-    return new ContainerBuilder(BackupContainer.of(restoreSource.image(), "restore"))
+    return new ContainerBuilder(JobPod.container(restoreSource.image(), "restore"))
         .withName(ResourceKeys.RESTORE_CONTAINER)
         .withEnv(BackupStorageAccess.environment(task, restoreSource.storage()))
         .withResources(ensemble.pod().resources())

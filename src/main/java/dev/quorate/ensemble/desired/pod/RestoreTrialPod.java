@@ -4,15 +4,10 @@ import dev.quorate.ensemble.desired.object.Fingerprint;
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
-import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.RestoreSource;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeMount;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -25,16 +20,14 @@ public final class RestoreTrialPod {
 
   /** Builds the pod. */
   public static Pod of(Ensemble ensemble, RestoreSource restoreSource) {
-    var volumes = new ArrayList<Volume>(BackupStorageAccess.volumes(restoreSource.storage()));
-    volumes.add(MemberVolumes.emptyDir(MemberMount.TMP));
+    var volumes = JobPod.storageReaderVolumes(restoreSource.storage());
     var metadata =
         ObjectMetadata.builder(ensemble, ensemble.names().restoreTrialPod())
             .addToLabels(Labels.COMPONENT, "backup")
             .addToAnnotations(Labels.REVISION, revision(ensemble, restoreSource))
             .build();
     var memberSpec = JobPodSpec.of(ensemble, restoreSource.image());
-    return BackupContainer.standalonePod(
-            container(ensemble, restoreSource), metadata, memberSpec, volumes)
+    return JobPod.standalonePod(container(ensemble, restoreSource), metadata, memberSpec, volumes)
         .editSpec()
         .withRestartPolicy("OnFailure")
         .endSpec()
@@ -50,16 +43,10 @@ public final class RestoreTrialPod {
   }
 
   private static Container container(Ensemble ensemble, RestoreSource restoreSource) {
-    var mounts = new ArrayList<VolumeMount>(BackupStorageAccess.mounts(restoreSource.storage()));
-    mounts.add(MemberMount.TMP.toVolumeMount());
-    return new ContainerBuilder(BackupContainer.of(restoreSource.image(), "try"))
+    var task = RestoreTemplate.restoreParameters(ensemble, restoreSource);
+    return JobPod.storageReader(restoreSource.image(), "try", task, restoreSource.storage())
         .withName(ResourceKeys.RESTORE_TRIAL_CONTAINER)
-        .withEnv(
-            BackupStorageAccess.environment(
-                RestoreTemplate.restoreParameters(ensemble, restoreSource),
-                restoreSource.storage()))
         .withResources(ensemble.pod().resources())
-        .withVolumeMounts(mounts)
         .build();
   }
 }

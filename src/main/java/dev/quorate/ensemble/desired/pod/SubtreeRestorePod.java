@@ -4,17 +4,14 @@ import dev.quorate.ensemble.desired.config.ZooCfg;
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;
-import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.Topology;
 import dev.quorate.model.job.MemberLimits;
 import dev.quorate.model.job.SubtreeTask;
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -56,11 +53,8 @@ public final class SubtreeRestorePod {
       Parameters parameters,
       JobImage image) {
     var storage = parameters.storage();
-    var mounts = new ArrayList<>(BackupStorageAccess.mounts(storage));
-    var volumes = new ArrayList<>(BackupStorageAccess.volumes(storage));
-    mounts.add(MemberMount.TMP.toVolumeMount());
-    volumes.add(MemberVolumes.emptyDir(MemberMount.TMP));
-    mounts.add(mount(SUPERUSER));
+    var mounts = new ArrayList<>(List.of(mount(SUPERUSER)));
+    var volumes = new ArrayList<>(JobPod.storageReaderVolumes(storage));
     volumes.add(volume(SUPERUSER, ensemble.names().superuserSecret(), ResourceKeys.PASSWORD));
     boolean hasTls = topology.tls().servesTls();
     if (hasTls) {
@@ -88,21 +82,13 @@ public final class SubtreeRestorePod {
             target,
             parameters.expiry().orElse(null));
     var container =
-        new ContainerBuilder(BackupContainer.of(image, "subtree"))
-            .withName(ResourceKeys.BACKUP_CONTAINER)
-            .withEnv(BackupStorageAccess.environment(task, storage))
+        JobPod.storageReader(image, "subtree", task, storage)
             .withResources(ensemble.pod().resources())
-            .withVolumeMounts(mounts)
+            .addAllToVolumeMounts(mounts)
             .build();
-    var member = new PodTemplateSpecBuilder().withSpec(JobPodSpec.of(ensemble, image)).build();
-    var spec =
-        HostAliasesTemplate.applyTo(member, ensemble.names(), topology.addresses()).getSpec();
-    return BackupContainer.standalonePod(container, metadata, spec, volumes)
-        .editSpec()
-        .withRestartPolicy("Never")
-        .withActiveDeadlineSeconds(DEADLINE_SECONDS)
-        .endSpec()
-        .build();
+    var spec = HostAliasesTemplate.applyTo(JobPodSpec.of(ensemble, image), ensemble, topology);
+    return JobPod.runOnce(
+        JobPod.standalonePod(container, metadata, spec, volumes), DEADLINE_SECONDS);
   }
 
   /**

@@ -1,36 +1,41 @@
 package dev.quorate.ensemble.desired.pod;
 
+import dev.quorate.model.BackupStorage;
 import dev.quorate.model.JobImage;
 import dev.quorate.model.Labels;
+import dev.quorate.model.MemberMount;
+import dev.quorate.model.ResourceKeys;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Builds a container that runs the backup program from the operator's image, to take, check or
- * restore a backup.
+ * Builds the common parts of the pods and containers that run the backup program from the
+ * operator's image, to take, check or restore a backup.
  */
-public final class BackupContainer {
+public final class JobPod {
   /**
    * Higher than any {@code jute.maxbuffer} that an ensemble can have, so that all of its data can
    * be read.
    */
   private static final int MAX_ZNODE_BYTES = 0x3fffffff;
 
-  private BackupContainer() {}
+  private JobPod() {}
 
   /**
    * Builds the container without the environment and mounts that specify the data.
    *
    * @param command the subcommand of the backup program
    */
-  public static Container of(JobImage image, String command) {
+  public static Container container(JobImage image, String command) {
     return new ContainerBuilder()
         .withImage(image.name())
         .withCommand(
@@ -46,6 +51,33 @@ public final class BackupContainer {
         .withSecurityContext(ServerContainer.restrictedSecurityContext())
         // The last log lines explain a failure, and this policy copies them to the pod's status.
         .withTerminationMessagePolicy("FallbackToLogsOnError")
+        .build();
+  }
+
+  /** Builds the container of a job that reads the backup storage and has a temporary folder. */
+  static ContainerBuilder storageReader(
+      JobImage image, String command, Record task, BackupStorage storage) {
+    return new ContainerBuilder(container(image, command))
+        .withName(ResourceKeys.BACKUP_CONTAINER)
+        .withEnv(BackupStorageAccess.environment(task, storage))
+        .withVolumeMounts(BackupStorageAccess.mounts(storage))
+        .addToVolumeMounts(MemberMount.TMP.toVolumeMount());
+  }
+
+  /** Returns the volumes that a {@link #storageReader} mounts. */
+  static List<Volume> storageReaderVolumes(BackupStorage storage) {
+    return Stream.concat(
+            BackupStorageAccess.volumes(storage).stream(),
+            Stream.of(MemberVolumes.emptyDir(MemberMount.TMP)))
+        .toList();
+  }
+
+  /** Completes a pod that is not restarted, and that Kubernetes stops at a deadline. */
+  static Pod runOnce(PodBuilder pod, long deadlineSeconds) {
+    return pod.editSpec()
+        .withRestartPolicy("Never")
+        .withActiveDeadlineSeconds(deadlineSeconds)
+        .endSpec()
         .build();
   }
 
