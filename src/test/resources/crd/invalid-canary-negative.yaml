@@ -1,5 +1,5 @@
 # api server: spec.rollout.canarySoakSeconds: spec.rollout.canarySoakSeconds in body should be greater than or equal to 0
-# operator: spec.rollout.canarySoakSeconds: -1 is not between 0 and 86400; use a number of seconds in this range
+# operator: spec.rollout.canarySoakSeconds: -1 is not between 0 and 86400; use a value in this range
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster
 metadata:

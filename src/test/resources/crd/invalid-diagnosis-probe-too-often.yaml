@@ -1,5 +1,5 @@
 # api server: spec.diagnosis.performanceProbe.intervalSeconds: spec.diagnosis.performanceProbe.intervalSeconds in body should be greater than or equal to 5
-# operator: spec.diagnosis.performanceProbe.intervalSeconds: 1 is not between 5 and 3600; use a number of seconds in this range
+# operator: spec.diagnosis.performanceProbe.intervalSeconds: 1 is not between 5 and 3600; use a value in this range
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster
 metadata:

@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The validated settings for the members' pods. The components besides the spec replace its fields
- * of the same name, because they also depend on other fields or on the Kubernetes cluster.
+ * The validated settings for the members' pods. Read the resources, the security context and the
+ * annotations from this record, not from its spec: their final values also depend on other fields
+ * or on the Kubernetes cluster.
  *
  * @param spec the pod section with its defaults; an optional field without a default is null
  */

@@ -9,6 +9,8 @@ import dev.quorate.cli.text.ColorMode;
 import dev.quorate.cli.text.ConditionTone;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.Table;
+import dev.quorate.model.ConditionType;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -67,11 +69,8 @@ public record BackupList(List<ZookeeperBackup> backups, List<ZookeeperBackupSche
 
   private static Optional<String> progress(ZookeeperBackup backup) {
     return Optional.ofNullable(backup.getStatus())
-        .map(ZookeeperBackupStatus::conditions)
-        .orElse(List.of())
-        .stream()
+        .flatMap(status -> Conditions.find(status.conditions(), ConditionType.READY))
         .filter(condition -> Reason.BACKUP_RUNNING.text().equals(condition.reason()))
-        .findFirst()
         .map(condition -> backup.getMetadata().getName() + ": " + condition.message());
   }
 

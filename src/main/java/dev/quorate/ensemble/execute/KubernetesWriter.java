@@ -515,16 +515,16 @@ final class KubernetesWriter implements ClusterWriter {
           Reason.EVICTION_REFUSED,
           "%s: %s".formatted(ActionDescription.of(action), ApiRejection.message(e)));
     }
-    boolean findExpiredObservation =
+    boolean hasObjectChanged =
         e.getCode() == HttpURLConnection.HTTP_CONFLICT
             || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
             || ApiRejection.isNamespaceTerminating(e);
     return new WriteResult.Failed(
-        findExpiredObservation ? Reason.SITUATION_CHANGED : Reason.API_REFUSED,
+        hasObjectChanged ? Reason.SITUATION_CHANGED : Reason.API_REFUSED,
         "%s: %s%s%s"
             .formatted(
                 ActionDescription.of(action),
-                findExpiredObservation
+                hasObjectChanged
                     ? "the object changed concurrently, so the operator will plan again; "
                     : "",
                 ApiRejection.message(e),

@@ -73,9 +73,7 @@ record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
 
   private static Instant notReadySince(ZookeeperCluster cluster, ObservedState state) {
     return Optional.ofNullable(cluster.getStatus())
-        .flatMap(status ->
-            new StatusConditions(status.conditions(), 0, state.now())
-                .findPrevious(StatusConditions.READY))
+        .flatMap(status -> Conditions.find(status.conditions(), StatusConditions.READY))
         .filter(ready -> !Conditions.isTrue(ready))
         .map(Condition::lastTransitionTime)
         .map(Instant::parse)

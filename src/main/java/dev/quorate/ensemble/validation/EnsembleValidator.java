@@ -20,10 +20,10 @@ import dev.quorate.ensemble.validation.rule.MaintenanceWindowRules;
 import dev.quorate.ensemble.validation.rule.MemoryRules;
 import dev.quorate.ensemble.validation.rule.MetadataRules;
 import dev.quorate.ensemble.validation.rule.NameRules;
+import dev.quorate.ensemble.validation.rule.NumberRangeRule;
 import dev.quorate.ensemble.validation.rule.OfficialImageRules;
 import dev.quorate.ensemble.validation.rule.OriginRules;
 import dev.quorate.ensemble.validation.rule.PerMemberServiceRules;
-import dev.quorate.ensemble.validation.rule.PerformanceProbeSpecRules;
 import dev.quorate.ensemble.validation.rule.PlacementRules;
 import dev.quorate.ensemble.validation.rule.PodRules;
 import dev.quorate.ensemble.validation.rule.RecoveryRules;
@@ -62,9 +62,8 @@ public final class EnsembleValidator {
           ImageRules::checkSyntax,
           ImageRules::checkPinned,
           ImageRules::checkTagMatchesVersion,
+          NumberRangeRule::check,
           ReplicaRules::checkVoterCount,
-          ReplicaRules::checkObserverCount,
-          OriginRules::checkFirstServerId,
           OriginRules::checkAdoption,
           OriginRules::checkSourceServers,
           OriginRules::checkMigrationConflicts,
@@ -136,7 +135,6 @@ public final class EnsembleValidator {
           MetadataRules::checkServiceMetadata,
           PerMemberServiceRules::check,
           MetadataRules::checkPodMetadata,
-          PodRules::checkGracePeriod,
           PodRules::checkTolerationEffects,
           PodRules::checkListSizes,
           PodRules::checkObjectNames,
@@ -145,8 +143,6 @@ public final class EnsembleValidator {
           PlacementRules::checkSelectorsMatchMembers,
           OfficialImageRules::checkConfigFileMounts,
           ThresholdRules::check,
-          PerformanceProbeSpecRules::checkInterval,
-          RolloutRules::checkDurations,
           RolloutRules::checkRestartAnnotation,
           RolloutRules::checkPlanAnnotation,
           RecoveryRules::checkRecoverFromAnnotation,

@@ -157,7 +157,8 @@ public final class RecoveryRule implements PlanningRule {
   }
 
   /**
-   * The member of the earlier recovery may start to serve at any time, with the list that it has.
+   * Refuses a second recovery while the first is unfinished. The member of the first already has
+   * its membership list, so it may start to serve at any time.
    */
   private static RuleResult finishEarlierRecoveryFirst(PlanInput input, String marker) {
     var names = input.ensemble().names();

@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /**
  * Checks that the JVM heap size and the pods' resource requests and limits are valid quantities and
@@ -46,88 +45,80 @@ public final class MemoryRules {
   }
 
   public static void checkResourceQuantities(ValidationInput input, ValidationReport report) {
-    forEachPod(
-        input,
-        (field, pod) -> {
-          checkQuantities(field + ".resources.limits", pod.resources().getLimits(), report);
-          checkQuantities(field + ".resources.requests", pod.resources().getRequests(), report);
-        });
+    input.forEachPod((field, pod) -> {
+      checkQuantities(field + ".resources.limits", pod.resources().getLimits(), report);
+      checkQuantities(field + ".resources.requests", pod.resources().getRequests(), report);
+    });
   }
 
   public static void checkMinimumLimits(ValidationInput input, ValidationReport report) {
-    forEachPod(
-        input,
-        (field, pod) -> {
-          limit(pod, "memory")
-              .filter(limit -> limit.compareTo(MIN_MEMORY_LIMIT) < 0)
-              .ifPresent(_ ->
-                  report.reject(
-                      field + ".resources.limits.memory",
-                      "is less than 128Mi, which is too little for ZooKeeper to start",
-                      "use a value such as 1Gi"));
-          limit(pod, "memory")
-              .filter(limit ->
-                  limit.compareTo(MIN_MEMORY_LIMIT) >= 0 && limit.compareTo(LOW_MEMORY_LIMIT) < 0)
-              .ifPresent(_ ->
-                  report.warn(
-                      field + ".resources.limits.memory",
-                      "is less than 256Mi, so members may be OOMKilled even with little data; use a"
-                          + " value such as 1Gi"));
-          limit(pod, "cpu")
-              .filter(limit -> limit.compareTo(LOW_CPU_LIMIT) < 0)
-              .ifPresent(_ ->
-                  report.warn(
-                      field + ".resources.limits.cpu",
-                      "is less than 50m, so members may not answer heartbeats in time; raise or"
-                          + " remove the CPU limit"));
-        });
+    input.forEachPod((field, pod) -> {
+      limit(pod, "memory")
+          .filter(limit -> limit.compareTo(MIN_MEMORY_LIMIT) < 0)
+          .ifPresent(_ ->
+              report.reject(
+                  field + ".resources.limits.memory",
+                  "is less than 128Mi, which is too little for ZooKeeper to start",
+                  "use a value such as 1Gi"));
+      limit(pod, "memory")
+          .filter(limit ->
+              limit.compareTo(MIN_MEMORY_LIMIT) >= 0 && limit.compareTo(LOW_MEMORY_LIMIT) < 0)
+          .ifPresent(_ ->
+              report.warn(
+                  field + ".resources.limits.memory",
+                  "is less than 256Mi, so members may be OOMKilled even with little data; use a"
+                      + " value such as 1Gi"));
+      limit(pod, "cpu")
+          .filter(limit -> limit.compareTo(LOW_CPU_LIMIT) < 0)
+          .ifPresent(_ ->
+              report.warn(
+                  field + ".resources.limits.cpu",
+                  "is less than 50m, so members may not answer heartbeats in time; raise or"
+                      + " remove the CPU limit"));
+    });
   }
 
   public static void checkHeapFitsLimit(ValidationInput input, ValidationReport report) {
     Optional<BigDecimal> heap = QuantityParser.parse(input.spec().jvm().heap());
-    forEachPod(
-        input,
-        (field, pod) -> {
-          Optional<BigDecimal> limit = limit(pod, "memory");
-          if (heap.isEmpty() || limit.isEmpty()) {
-            return;
-          }
-          if (heap.get().compareTo(limit.get()) >= 0) {
-            report.reject(
-                "spec.jvm.heap",
-                MessageValues.quote(input.spec().jvm().heap())
-                    + " does not fit into the memory limit in "
-                    + field
-                    + ".resources",
-                "use at most 60% of the limit, or raise the limit");
-          } else if (heap.get().compareTo(limit.get().multiply(HIGH_HEAP_RATIO)) > 0) {
-            report.warn(
-                "spec.jvm.heap",
-                "is more than 80% of the memory limit in "
-                    + field
-                    + ".resources, so members may be OOMKilled; use at most 60% of the limit, or"
-                    + " raise the limit");
-          }
-        });
+    input.forEachPod((field, pod) -> {
+      Optional<BigDecimal> limit = limit(pod, "memory");
+      if (heap.isEmpty() || limit.isEmpty()) {
+        return;
+      }
+      if (heap.get().compareTo(limit.get()) >= 0) {
+        report.reject(
+            "spec.jvm.heap",
+            MessageValues.quote(input.spec().jvm().heap())
+                + " does not fit into the memory limit in "
+                + field
+                + ".resources",
+            "use at most 60% of the limit, or raise the limit");
+      } else if (heap.get().compareTo(limit.get().multiply(HIGH_HEAP_RATIO)) > 0) {
+        report.warn(
+            "spec.jvm.heap",
+            "is more than 80% of the memory limit in "
+                + field
+                + ".resources, so members may be OOMKilled; use at most 60% of the limit, or"
+                + " raise the limit");
+      }
+    });
   }
 
   public static void checkRequestsFitLimits(ValidationInput input, ValidationReport report) {
-    forEachPod(
-        input,
-        (field, pod) ->
-            SpecValues.sortedMapOrEmpty(pod.resources().getRequests())
-                .forEach((resource, request) -> {
-                  var limit = limit(pod, resource);
-                  var requested = QuantityParser.parse(request);
-                  if (limit.isPresent()
-                      && requested.isPresent()
-                      && requested.get().compareTo(limit.get()) > 0) {
-                    report.reject(
-                        field + ".resources.requests." + MessageValues.pathSegment(resource),
-                        MessageValues.quote(request) + " exceeds the limit",
-                        "lower the request or raise the limit");
-                  }
-                }));
+    input.forEachPod((field, pod) ->
+        SpecValues.sortedMapOrEmpty(pod.resources().getRequests())
+            .forEach((resource, request) -> {
+              var limit = limit(pod, resource);
+              var requested = QuantityParser.parse(request);
+              if (limit.isPresent()
+                  && requested.isPresent()
+                  && requested.get().compareTo(limit.get()) > 0) {
+                report.reject(
+                    field + ".resources.requests." + MessageValues.pathSegment(resource),
+                    MessageValues.quote(request) + " exceeds the limit",
+                    "lower the request or raise the limit");
+              }
+            }));
   }
 
   static Optional<BigDecimal> limit(PodSettingsSpec pod, String resource) {
@@ -146,12 +137,5 @@ public final class MemoryRules {
                 "use a value such as 500m for cpu or 1Gi for memory");
           }
         });
-  }
-
-  private static void forEachPod(ValidationInput input, BiConsumer<String, PodSettingsSpec> check) {
-    check.accept("spec.pod", input.spec().pod());
-    if (input.spec().observers().pod() != null) {
-      check.accept("spec.observers.pod", input.spec().observers().pod());
-    }
   }
 }

@@ -24,8 +24,7 @@ import java.util.stream.Stream;
 public final class OriginRules {
   private static final String SERVERS = "spec.migrateFrom.servers";
   private static final String FIRST_ID = "spec.firstServerId";
-  private static final String RUN_ADOPT_CHECK =
-      "run kubectl zk adopt check to get the correct value";
+  static final String RUN_ADOPT_CHECK = "run kubectl zk adopt check to get the correct value";
   private static final String SET_AFTER_MIGRATION =
       "remove this field until the migration has finished and you have removed spec.migrateFrom";
   private static final Pattern SERVICE_NAME = Pattern.compile("[a-z]([-a-z0-9]{0,61}[a-z0-9])?");
@@ -66,16 +65,6 @@ public final class OriginRules {
   /** Returns the server lines of the source and skips invalid ones. */
   public static List<ServerLine> parseServers(MigrationSpec spec) {
     return strippedValues(spec.servers()).flatMap(line -> ServerLine.parse(line).stream()).toList();
-  }
-
-  public static void checkFirstServerId(ValidationInput input, ValidationReport report) {
-    Integer first = input.spec().firstServerId();
-    if (first != null && first != serverIdMapping(input.spec()).firstVoter()) {
-      report.reject(
-          FIRST_ID,
-          first + " is not between 0 and " + ServerIdMapping.MAX_FIRST_VOTER_ID,
-          RUN_ADOPT_CHECK);
-    }
   }
 
   public static void checkAdoption(ValidationInput input, ValidationReport report) {

@@ -17,22 +17,8 @@ public final class PodRules {
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
   private static final int MAX_TOLERATIONS = 50;
   private static final int MAX_LIST_SIZE = 20;
-  private static final int MIN_GRACE_PERIOD_SECONDS = 10;
-  private static final int MAX_GRACE_PERIOD_SECONDS = 3600;
 
   private PodRules() {}
-
-  public static void checkGracePeriod(ValidationInput input, ValidationReport report) {
-    input.forEachPod((field, pod) -> {
-      int seconds = pod.terminationGracePeriodSeconds();
-      if (seconds < MIN_GRACE_PERIOD_SECONDS || seconds > MAX_GRACE_PERIOD_SECONDS) {
-        report.reject(
-            field + ".terminationGracePeriodSeconds",
-            seconds + " is not between 10 and 3600",
-            "use a value in this range, such as 60");
-      }
-    });
-  }
 
   public static void checkTolerationEffects(ValidationInput input, ValidationReport report) {
     input.forEachPod((field, pod) ->

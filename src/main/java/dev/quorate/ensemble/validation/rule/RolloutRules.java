@@ -6,26 +6,11 @@ import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.model.Labels;
 
-/**
- * Validates the durations in {@code spec.rollout} and the {@code restart-at} and {@code plan}
- * annotations.
- */
+/** Validates the {@code restart-at} and {@code plan} annotations. */
 public final class RolloutRules {
-  private static final int DAY_SECONDS = 86_400;
-  private static final int MINUTE_SECONDS = 60;
   private static final int MAX_ANNOTATION_LENGTH = 64;
 
   private RolloutRules() {}
-
-  public static void checkDurations(ValidationInput input, ValidationReport report) {
-    var rollout = input.spec().rollout();
-    checkRange("spec.rollout.canarySoakSeconds", rollout.canarySoakSeconds(), 0, report);
-    checkRange(
-        "spec.rollout.progressDeadlineSeconds",
-        rollout.progressDeadlineSeconds(),
-        MINUTE_SECONDS,
-        report);
-  }
 
   /**
    * The value is only compared, not parsed as a time. It is restricted because it is copied to the
@@ -56,15 +41,6 @@ public final class RolloutRules {
           MessageValues.quote(annotation) + " is not \"true\" or \"false\"",
           "use \"true\" to review and approve changes before they are applied, or remove"
               + " the annotation");
-    }
-  }
-
-  private static void checkRange(String field, int value, int min, ValidationReport report) {
-    if (value < min || value > DAY_SECONDS) {
-      report.reject(
-          field,
-          value + " is not between " + min + " and " + DAY_SECONDS,
-          "use a number of seconds in this range");
     }
   }
 }

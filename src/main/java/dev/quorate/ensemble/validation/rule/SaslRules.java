@@ -24,6 +24,7 @@ public final class SaslRules {
   private static final ZooKeeperVersion FIRST_SAFE_FOR_DIGEST = new ZooKeeperVersion(3, 9, 3);
   private static final ZooKeeperVersion FIRST_SAFE_FOR_KERBEROS = new ZooKeeperVersion(3, 9, 7);
   private static final String MEMBERS = "spec.adopt.members";
+  static final String TLS_PORT_REMEDY = "use the secureClientPort of the previous servers";
   private static final String TLS_PORT = "spec.adopt.tlsClientPort";
 
   private SaslRules() {}
@@ -189,11 +190,9 @@ public final class SaslRules {
   }
 
   private static void checkTlsPort(ValidationInput input, int port, ValidationReport report) {
-    if (port < 1024 || port > 65_535 || ReservedPodSettings.PORTS.contains(port)) {
+    if (ReservedPodSettings.PORTS.contains(port)) {
       report.reject(
-          TLS_PORT,
-          port + " is not between 1024 and 65535, or members use it for a different purpose",
-          "use the secureClientPort of the previous servers");
+          TLS_PORT, "members use port " + port + " for a different purpose", TLS_PORT_REMEDY);
     }
     if (input.spec().tls() == null) {
       report.reject(TLS_PORT, "requires spec.tls", "set spec.tls, or remove this field");
