@@ -119,14 +119,27 @@ final class RoutineActions {
             names.saslUsersSecret(),
             names.credentialsSecret(),
             names.rollbackSecret());
-    String currentConfig = input.desired().configuration().getMetadata().getName();
+    var services =
+        names.serverIdMapping().idsOfOrdinalRange(Role.VOTER, 0, Ensemble.MAX_VOTERS).stream()
+            .flatMap(id -> Stream.of(names.memberService(id), names.externalService(id)))
+            .toList();
     return input.state().objects().stream()
         .filter(o -> o.managed() && o.controllerUid().isEmpty() && !o.terminating())
         .filter(o ->
-            o.kind().equals("Secret")
-                ? secrets.contains(o.name())
-                : isRevisionConfigMap(input, o) && !o.name().equals(currentConfig))
+            switch (o.kind()) {
+              case "Secret" -> secrets.contains(o.name());
+              case "Service" -> services.contains(o.name()) && !isDesired(input, o);
+              case "NetworkPolicy" ->
+                  o.name().equals(names.networkPolicy()) && !isDesired(input, o);
+              default -> isRevisionConfigMap(input, o) && !isDesired(input, o);
+            })
         .map(o -> new Action.AdoptObject(o.kind(), o.name(), o.uid(), Map.of(), Set.of()));
+  }
+
+  private static boolean isDesired(PlanInput input, LiveObject object) {
+    return input.desired().inApplyOrder().stream()
+        .anyMatch(o ->
+            o.getKind().equals(object.kind()) && o.getMetadata().getName().equals(object.name()));
   }
 
   private static boolean isRevisionConfigMap(PlanInput input, LiveObject object) {
@@ -235,14 +248,9 @@ final class RoutineActions {
             .map(PodFacts::configMap)
             .flatMap(Optional::stream)
             .collect(Collectors.toSet());
-    Set<String> desired =
-        input.desired().inApplyOrder().stream()
-            .map(o -> o.getMetadata().getName())
-            .collect(Collectors.toSet());
     return input.state().objects().stream()
         .filter(o -> isRevisionConfigMap(input, o))
-        .filter(o ->
-            isOwnedByCluster(input, o) && !used.contains(o.name()) && !desired.contains(o.name()))
+        .filter(o -> isOwnedByCluster(input, o) && !used.contains(o.name()) && !isDesired(input, o))
         .map(o -> new Action.Prune(o.kind(), o.name(), o.uid()));
   }
 

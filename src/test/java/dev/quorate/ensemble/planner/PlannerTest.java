@@ -393,6 +393,22 @@ class PlannerTest {
     assertThat(describeActions(planThree(busy))).doesNotContain("prune zk-config-old");
   }
 
+  /** The objects are from a larger or more restricted ensemble, before an orphaning deletion. */
+  @Test
+  void adoptsOwnerlessObjectsThatAreNoLongerApplied() {
+    var state =
+        ObservedStates.healthy(3)
+            .object(object("Service", "zk-member-1", true))
+            .object(object("Service", "zk-member-6", true))
+            .object(object("Service", "zk-member-7", false))
+            .object(object("Service", "zk-outside-0", true))
+            .object(object("NetworkPolicy", "zk-members", true));
+    assertThat(planThree(state).actions())
+        .filteredOn(Action.AdoptObject.class::isInstance)
+        .extracting(action -> ((Action.AdoptObject) action).name())
+        .containsExactlyInAnyOrder("zk-member-6", "zk-outside-0", "zk-members");
+  }
+
   @Test
   void requeuesSoonerWhileWaiting() {
     assertThat(planThree(ObservedStates.healthy(3)).requeueDelay()).hasSeconds(10);

@@ -9,6 +9,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -17,8 +19,8 @@ import java.util.TreeMap;
 
 /**
  * Makes an existing object a part of the ensemble. A pod or PVC of a different operator or a Helm
- * chart ({@code spec.adopt}) gets this operator's labels. A Secret or ConfigMap that has lost its
- * owner gets the {@code ZookeeperCluster} as its owner.
+ * chart ({@code spec.adopt}) gets this operator's labels. Any other object has lost its owner, and
+ * gets the {@code ZookeeperCluster} as its owner.
  */
 public record ObjectAdopter(KubernetesClient client, Ensemble ensemble) {
 
@@ -30,13 +32,15 @@ public record ObjectAdopter(KubernetesClient client, Ensemble ensemble) {
           case "PersistentVolumeClaim" -> new PersistentVolumeClaim();
           case "Secret" -> new Secret();
           case "ConfigMap" -> new ConfigMap();
+          case "Service" -> new Service();
+          case "NetworkPolicy" -> new NetworkPolicy();
           default -> throw new IllegalArgumentException(action.kind());
         };
     target.setMetadata(ObjectMetadata.builder(ensemble, action.name()).build());
     var labels = new TreeMap<String, String>(action.labels());
     action.obsoleteLabels().forEach(label -> labels.put(label, null));
     var metadata = new TreeMap<String, Object>(Map.of("uid", action.uid(), "labels", labels));
-    if (target instanceof Secret || target instanceof ConfigMap) {
+    if (!(target instanceof Pod || target instanceof PersistentVolumeClaim)) {
       metadata.put("ownerReferences", target.getMetadata().getOwnerReferences());
     }
     // With only a name, the client would first read the object, for which the operator has no
