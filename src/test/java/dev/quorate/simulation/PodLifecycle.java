@@ -28,9 +28,18 @@ final class PodLifecycle {
     MemberBitSet present = simState.membersWhere(m -> m.pod().isPresent());
     MemberBitSet terminatingPvcs =
         simState.membersWhere(m -> m.pvc().map(Member.Pvc::terminating).orElse(false));
+    // After a stop, a member may still be listed although its removal has committed. It has not
+    // left yet, and starts again as it would after a crash.
+    MemberBitSet stopped =
+        simState
+            .membership()
+            .filter(_ -> set.replicas() == 0)
+            .map(MembershipRecord::all)
+            .orElse(MemberBitSet.NONE);
     return simState
+        .change(present.and(stopped).minus(terminating(simState)), Member::evicted)
         .change(
-            present.minus(desired),
+            present.minus(desired).minus(stopped),
             m -> m.scaledDown(deletePvcs && !simState.lineage().isOutageWanted()))
         .change(
             desired.minus(present).minus(terminatingPvcs),
