@@ -1,6 +1,7 @@
 package dev.quorate.backup;
 
 import dev.quorate.backup.SourceLoader.Origin;
+import dev.quorate.model.job.MemberLimits;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -58,7 +59,7 @@ public final class DataImport {
     try {
       // A separate method holds the data, so that only one copy is in memory during verification.
       var result = write(files, target, allowsSnapshotOnly);
-      OfflineDatabase.verifyBackup(target, result.summary());
+      BackupFile.verify(target, result.summary());
       keepsTarget = true;
       return result;
     } catch (FileAlreadyExistsException _) {
@@ -108,7 +109,7 @@ public final class DataImport {
           "Ignored files that ZooKeeper does not name this way: %s."
               .formatted(SourceFiles.join(files.ignored())));
     }
-    warnings.addAll(MemberCapacityCheck.describeRequiredConfig(tree));
+    warnings.addAll(database.measure(MemberLimits.UNKNOWN).describeRequiredConfig());
     warnings.addAll(describeUnsupportedSchemes(tree));
     if (!database.hasApplicationData()) {
       warnings.add(

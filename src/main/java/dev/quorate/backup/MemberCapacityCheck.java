@@ -4,12 +4,12 @@ import dev.quorate.model.RecordLimit;
 import dev.quorate.model.job.MemberLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.server.DataNode;
-import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.EphemeralType;
 
 /**
@@ -25,16 +25,35 @@ public final class MemberCapacityCheck {
 
   private static final int MAX_QUOTED_PATH_LENGTH = 200;
 
-  private final DataTree tree;
   private final MemberLimits limits;
   private final HeapEstimate heap;
+  private final SortedSet<String> ttlZnodes = new TreeSet<>();
   private long largestField;
   private String largestFieldPath = "";
 
-  private MemberCapacityCheck(DataTree tree, MemberLimits limits) {
-    this.tree = tree;
+  public MemberCapacityCheck(MemberLimits limits) {
     this.limits = limits;
     this.heap = new HeapEstimate(limits);
+  }
+
+  void add(String storedPath, DataNode node, List<ACL> acl) {
+    if (BackupFile.isEphemeral(node)) {
+      return;
+    }
+    var path = storedPath.isEmpty() ? "/" : storedPath;
+    int data = node.getData() == null ? 0 : node.getData().length;
+    heap.add(path, data);
+    long field = Math.max(data, length(path));
+    for (var entry : acl) {
+      field = Math.max(field, length(entry.getId().getId()));
+    }
+    if (field > largestField) {
+      largestField = field;
+      largestFieldPath = path;
+    }
+    if (EphemeralType.get(node.stat.getEphemeralOwner()) == EphemeralType.TTL) {
+      ttlZnodes.add(path);
+    }
   }
 
   /**
@@ -42,56 +61,7 @@ public final class MemberCapacityCheck {
    *
    * @throws IOException with every setting that has to change, and its new value
    */
-  public static void check(
-      OfflineDatabase offlineDatabase, MemberLimits limits, boolean supportsTtlZnodes)
-      throws IOException {
-    var problems = new MemberCapacityCheck(offlineDatabase.tree(), limits).findProblems();
-    var ttlZnodes = offlineDatabase.tree().getTtls();
-    if (!ttlZnodes.isEmpty() && !supportsTtlZnodes) {
-      problems.add(
-          "the data has %d TTL znodes, for example %s, which the members would delete; set extendedTypesEnabled: \"true\" in spec.config"
-              .formatted(ttlZnodes.size(), abbreviate(Collections.min(ttlZnodes))));
-    }
-    if (!problems.isEmpty()) {
-      throw new IOException(String.join(". Also, ", problems));
-    }
-  }
-
-  /** Describes the keys of {@code spec.config} whose defaults do not suit the data. */
-  static List<String> describeRequiredConfig(DataTree tree) {
-    var check = new MemberCapacityCheck(tree, MemberLimits.UNKNOWN);
-    check.measureAll();
-    List<String> settings = new ArrayList<>();
-    if (check.largestField + REQUEST_OVERHEAD > RecordLimit.DEFAULT_REQUEST) {
-      settings.add(
-          ("The znode %s has %d bytes. Set jute.maxbuffer: \"%d\" or more in spec.config, and the"
-                  + " same value in the clients, so that they can read and write it.")
-              .formatted(
-                  abbreviate(check.largestFieldPath), check.largestField, check.neededBuffer()));
-    }
-    if (!tree.getTtls().isEmpty()) {
-      settings.add(
-          ("The data has TTL znodes, for example %s. Set extendedTypesEnabled: \"true\" in"
-                  + " spec.config before you restore.")
-              .formatted(abbreviate(Collections.min(tree.getTtls()))));
-    }
-    return settings;
-  }
-
-  private void measureAll() {
-    var paths = new ArrayDeque<>(List.of(""));
-    while (!paths.isEmpty()) {
-      var path = paths.pop();
-      var node = tree.getNode(path);
-      if (EphemeralType.get(node.stat.getEphemeralOwner()) != EphemeralType.NORMAL) {
-        measure(path.isEmpty() ? "/" : path, node);
-        node.getChildren().forEach(child -> paths.push(path + "/" + child));
-      }
-    }
-  }
-
-  private List<String> findProblems() {
-    measureAll();
+  public void check(boolean supportsTtlZnodes) throws IOException {
     List<String> problems = new ArrayList<>();
     if (largestField > limits.maxFieldBytes()) {
       problems.add(
@@ -103,20 +73,32 @@ public final class MemberCapacityCheck {
                   neededBuffer()));
     }
     heap.findShortage().ifPresent(problems::add);
-    return problems;
+    if (!ttlZnodes.isEmpty() && !supportsTtlZnodes) {
+      problems.add(
+          "the data has %d TTL znodes, for example %s, which the members would delete; set extendedTypesEnabled: \"true\" in spec.config"
+              .formatted(ttlZnodes.size(), abbreviate(ttlZnodes.first())));
+    }
+    if (!problems.isEmpty()) {
+      throw new IOException(String.join(". Also, ", problems));
+    }
   }
 
-  private void measure(String path, DataNode node) {
-    int data = node.getData() == null ? 0 : node.getData().length;
-    heap.add(path, data);
-    long field = Math.max(data, length(path));
-    for (var entry : tree.getACL(node)) {
-      field = Math.max(field, length(entry.getId().getId()));
+  /** Describes the keys of {@code spec.config} whose defaults do not suit the data. */
+  List<String> describeRequiredConfig() {
+    List<String> settings = new ArrayList<>();
+    if (largestField + REQUEST_OVERHEAD > RecordLimit.DEFAULT_REQUEST) {
+      settings.add(
+          ("The znode %s has %d bytes. Set jute.maxbuffer: \"%d\" or more in spec.config, and the"
+                  + " same value in the clients, so that they can read and write it.")
+              .formatted(abbreviate(largestFieldPath), largestField, neededBuffer()));
     }
-    if (field > largestField) {
-      largestField = field;
-      largestFieldPath = path;
+    if (!ttlZnodes.isEmpty()) {
+      settings.add(
+          ("The data has TTL znodes, for example %s. Set extendedTypesEnabled: \"true\" in"
+                  + " spec.config before you restore.")
+              .formatted(abbreviate(ttlZnodes.first())));
     }
+    return settings;
   }
 
   /**

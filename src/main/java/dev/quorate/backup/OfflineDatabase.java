@@ -1,15 +1,9 @@
 package dev.quorate.backup;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
-
-import java.io.BufferedOutputStream;
+import dev.quorate.model.job.MemberLimits;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,17 +11,9 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.zip.Adler32;
-import java.util.zip.CheckedOutputStream;
-import java.util.zip.GZIPOutputStream;
-import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.server.DataTree;
-import org.apache.zookeeper.server.persistence.FileHeader;
-import org.apache.zookeeper.server.persistence.FileSnap;
-import org.apache.zookeeper.server.persistence.SnapStream;
-import org.apache.zookeeper.server.util.SerializeUtils;
 import org.apache.zookeeper.txn.TxnHeader;
 
 /**
@@ -37,10 +23,7 @@ import org.apache.zookeeper.txn.TxnHeader;
  */
 public final class OfflineDatabase {
   /** With the default buffer size, one gigabyte needs two million system calls. */
-  private static final int BUFFER_SIZE = 1 << 16;
-
-  private static final int SNAPSHOT_VERSION = 2;
-  private static final long DEFAULT_DB_ID = -1;
+  static final int BUFFER_SIZE = 1 << 16;
 
   private final ReplayedDataTree tree;
   private final long currentEpoch;
@@ -83,14 +66,7 @@ public final class OfflineDatabase {
    */
   public static OfflineDatabase loadFromBackup(Path file) throws IOException {
     var tree = new ReplayedDataTree();
-    tree.read(SourceSnapshot.open(file));
-    // Reject a fuzzy snapshot, which a member wrote while it was serving.
-    var digest = tree.recordedDigest();
-    if (digest == null || digest.getTreeDigest() != tree.getTreeDigest()) {
-      throw new IOException(
-          "the file is not a consistent snapshot of one point in time; use a file that a"
-              + " Quorate backup created");
-    }
+    tree.readBackup(file);
     return new OfflineDatabase(tree, 0);
   }
 
@@ -132,65 +108,40 @@ public final class OfflineDatabase {
   }
 
   /** The values that distinguish one state of the data from another. */
-  public record Summary(long zxid, int znodeCount, long digest) {}
+  public record Summary(long zxid, int znodeCount, long digest) {
+    static Summary of(DataTree tree) {
+      return new Summary(tree.lastProcessedZxid, tree.getNodeCount(), tree.getTreeDigest());
+    }
+  }
 
   public Summary summary() {
-    return new Summary(zxid(), znodeCount(), tree.getTreeDigest());
+    return Summary.of(tree);
   }
 
   /**
-   * Writes a backup file. Verify it with {@link #verifyBackup}, which does not need this database
-   * in memory.
+   * Writes a backup file. Verify it with {@link BackupFile#verify}.
    *
    * @param file must not exist
    * @return the summary to verify the file against
    */
   public Summary writeBackup(Path file) throws IOException {
-    writeGzipped(file, true);
+    writer().writeGzipped(file, Optional.of(summary()));
     return summary();
   }
 
   /** Writes the snapshot of {@link #writeMemberFiles} into a new gzip file. */
   public void writeGzippedMemberSnapshot(Path file) throws IOException {
-    writeGzipped(file, false);
+    writer().writeGzipped(file, Optional.empty());
   }
 
-  private void writeGzipped(Path file, boolean isBackup) throws IOException {
-    // A backup file contains all application data, so only its owner may read it.
-    try (var out = OwnerOnlyFiles.create(file);
-        var gzip = new GZIPOutputStream(Channels.newOutputStream(out), BUFFER_SIZE)) {
-      writeSnapshot(gzip, isBackup);
-      gzip.finish();
-      out.force(true);
-    }
-  }
-
-  /**
-   * Writes the format of {@link FileSnap}. A backup ends with the digest and the last zxid. A
-   * member's snapshot has neither: a server fails on a section that its settings do not expect, but
-   * every server accepts that both are missing.
-   */
-  private void writeSnapshot(OutputStream out, boolean isBackup) throws IOException {
-    var buffer = new BufferedOutputStream(out, BUFFER_SIZE);
-    var stream = new CheckedOutputStream(buffer, new Adler32());
-    var archive = BinaryOutputArchive.getArchive(stream);
-    new FileHeader(FileSnap.SNAP_MAGIC, SNAPSHOT_VERSION, DEFAULT_DB_ID)
-        .serialize(archive, "fileheader");
-    SerializeUtils.serializeSnapshot(tree, archive, tree.sessionTimeouts());
-    SnapStream.sealStream(stream, archive);
-    if (isBackup && tree.serializeZxidDigest(archive)) {
-      SnapStream.sealStream(stream, archive);
-    }
-    if (isBackup && tree.serializeLastProcessedZxid(archive)) {
-      SnapStream.sealStream(stream, archive);
-    }
-    buffer.flush();
+  private SnapshotWriter writer() {
+    return SnapshotWriter.of(tree, tree.sessionTimeouts());
   }
 
   /** Returns the size in bytes of the snapshot that a member would store. */
   public long snapshotSize() throws IOException {
     var countingOutputStream = new CountingOutputStream();
-    writeSnapshot(countingOutputStream, false);
+    writer().write(countingOutputStream, Optional.empty());
     return countingOutputStream.bytes;
   }
 
@@ -206,19 +157,6 @@ public final class OfflineDatabase {
     @Override
     public void write(byte[] buffer, int offset, int length) {
       bytes += length;
-    }
-  }
-
-  /**
-   * Reads a backup file back and compares it with the summary.
-   *
-   * @throws IOException if they differ; the file is then deleted
-   */
-  public static void verifyBackup(Path file, Summary written) throws IOException {
-    if (!loadFromBackup(file).summary().equals(written)) {
-      Files.delete(file);
-      throw new IOException(
-          "verification failed: the backup file differs from the data that was written to it");
     }
   }
 
@@ -257,13 +195,19 @@ public final class OfflineDatabase {
    * @param epoch the epoch of its last leader
    */
   public void writeMemberFiles(Path directory, long epoch) throws IOException {
-    var snapshot = directory.resolve("snapshot." + Long.toHexString(zxid()));
-    try (var out = FileChannel.open(snapshot, CREATE, TRUNCATE_EXISTING, WRITE)) {
-      writeSnapshot(Channels.newOutputStream(out), false);
-      out.force(true);
-    }
-    Files.writeString(directory.resolve("acceptedEpoch"), Long.toString(epoch));
-    Files.writeString(directory.resolve("currentEpoch"), Long.toString(epoch));
+    writer().writeMemberFiles(directory, zxid(), epoch);
+  }
+
+  /** Writes the member files of a {@linkplain #startNewHistory new history} with this epoch. */
+  public void writeNewHistory(Path directory, long epoch) throws IOException {
+    startNewHistory(epoch << Integer.SIZE).writeMemberFiles(directory, epoch);
+  }
+
+  /** Compares the data with the limits of a member. */
+  public MemberCapacityCheck measure(MemberLimits limits) {
+    var capacity = new MemberCapacityCheck(limits);
+    tree.forEachZnode((path, node) -> capacity.add(path, node, tree.getACL(node)));
+    return capacity;
   }
 
   /** Returns the data tree, which the caller must not change. */

@@ -3,13 +3,14 @@ package dev.quorate.backup;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.Adler32;
 import java.util.zip.CheckedInputStream;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.InputArchive;
-import org.apache.jute.OutputArchive;
+import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.FileSnap;
 import org.apache.zookeeper.server.persistence.SnapStream;
@@ -51,6 +52,29 @@ class PortableDataTree extends DataTree {
     }
   }
 
+  /**
+   * Reads a backup file.
+   *
+   * @throws IOException if the file is damaged or is not a backup
+   */
+  void readBackup(Path file) throws IOException {
+    read(SourceSnapshot.open(file));
+    // Reject a fuzzy snapshot, which a member wrote while it was serving.
+    if (recordedDigest == null || recordedDigest.getTreeDigest() != getTreeDigest()) {
+      throw new IOException(
+          "the file is not a consistent snapshot of one point in time; use a file that a"
+              + " Quorate backup created");
+    }
+  }
+
+  static boolean hasKnownAcl(DataTree tree, DataNode node) {
+    try {
+      return tree.getACL(node) != null;
+    } catch (RuntimeException _) {
+      return false;
+    }
+  }
+
   private boolean readDigest(InputArchive archive) throws IOException {
     try {
       long zxid = archive.readLong("zxid");
@@ -78,17 +102,5 @@ class PortableDataTree extends DataTree {
   /** Returns the digest of the data after that transaction; null if unknown. */
   TxnDigest recordedDigest() {
     return recordedDigest;
-  }
-
-  /**
-   * Writes the digest of the current data. A server writes the digest of the last transaction that
-   * it has processed, and none if it has only loaded files.
-   */
-  @Override
-  public boolean serializeZxidDigest(OutputArchive archive) throws IOException {
-    archive.writeLong(lastProcessedZxid, "zxid");
-    archive.writeInt(DIGEST_VERSION, "digestVersion");
-    archive.writeLong(getTreeDigest(), "digest");
-    return true;
   }
 }

@@ -55,7 +55,7 @@ final class ReplayedDataTree extends PortableDataTree {
     });
   }
 
-  private void forEachZnode(BiConsumer<String, DataNode> visitor) {
+  void forEachZnode(BiConsumer<String, DataNode> visitor) {
     var paths = new ArrayDeque<>(List.of(""));
     while (!paths.isEmpty()) {
       var path = paths.pop();
@@ -80,21 +80,13 @@ final class ReplayedDataTree extends PortableDataTree {
     snapshotEndZxid = endZxid;
     compare(recordedZxid() == lastProcessedZxid ? recordedDigest() : null, false);
     forEachZnode((path, node) -> {
-      if (!hasKnownAcl(node)) {
+      if (!hasKnownAcl(this, node)) {
         pathsWithUnknownAcl.add(path);
       }
     });
     // All unknown numbers must be released before the placeholder is assigned one of them.
     replaceUnknownAcls(null);
     replaceUnknownAcls(UNKNOWN_ACL);
-  }
-
-  private boolean hasKnownAcl(DataNode node) {
-    try {
-      return getACL(node) != null;
-    } catch (RuntimeException _) {
-      return false;
-    }
   }
 
   private void replaceUnknownAcls(List<ACL> acl) throws IOException {

@@ -1,5 +1,7 @@
 package dev.quorate.backup;
 
+import static dev.quorate.backup.OfflineDatabase.BUFFER_SIZE;
+
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,12 +52,14 @@ final class SourceSnapshot {
     if (file.toString().endsWith(".snappy")) {
       return new BufferedInputStream(SnapStream.getInputStream(file.toFile()));
     }
-    var plain = new BufferedInputStream(Files.newInputStream(file));
+    var plain = new BufferedInputStream(Files.newInputStream(file), BUFFER_SIZE);
     try {
       plain.mark(2);
       boolean isGzipped = plain.read() == 0x1f && plain.read() == 0x8b;
       plain.reset();
-      return isGzipped ? new BufferedInputStream(new GZIPInputStream(plain)) : plain;
+      return isGzipped
+          ? new BufferedInputStream(new GZIPInputStream(plain, BUFFER_SIZE), BUFFER_SIZE)
+          : plain;
     } catch (IOException e) {
       plain.close();
       throw e;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import dev.quorate.model.job.MemberLimits;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.FilePadding;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +36,7 @@ import org.slf4j.LoggerFactory;
 class FuzzySnapshotTest {
   private static final long SEED = Long.getLong("quorate.seed", 1);
   private static final int SNAPSHOTS = Integer.getInteger("quorate.snapshots", 300);
+  private static final long EPOCH = 9;
   private static final String FORCE_SYNC = "zookeeper.forceSync";
 
   @TempDir Path dataDir;
@@ -43,6 +46,8 @@ class FuzzySnapshotTest {
   private final Logger logger = (Logger) LoggerFactory.getLogger("org.apache.zookeeper");
   private final Level level = logger.getLevel();
   private final Map<String, String> failures = new TreeMap<>();
+
+  private int exactTrees;
 
   @BeforeEach
   void writeSmallLogsQuietlyWithoutFsync() {
@@ -74,6 +79,8 @@ class FuzzySnapshotTest {
 
         check("import " + i, expected, this::importFiles);
         check("backup " + i, expected, this::backUp);
+        check("observer " + i, expected, this::backUpFromMemory);
+        check("restore " + i, restoredFromTree(), this::restoreWithoutTree);
         check(
             "replay " + i,
             expected,
@@ -84,6 +91,7 @@ class FuzzySnapshotTest {
       }
     }
     assertThat(failures).as("%d failures with seed %d", failures.size(), SEED).isEmpty();
+    assertThat(exactTrees).as("backups from the observer's memory").isBetween(1, SNAPSHOTS - 1);
   }
 
   /** Does what {@code adopt import} does. */
@@ -96,8 +104,39 @@ class FuzzySnapshotTest {
   /** Does what {@code backup --file} does with the files that it has received. */
   private OfflineDatabase backUp() throws IOException {
     var file = newFile();
-    OfflineDatabase.verifyBackup(file, OfflineDatabase.loadFromMember(dataDir).writeBackup(file));
+    BackupFile.verify(file, OfflineDatabase.loadFromMember(dataDir).writeBackup(file));
     return OfflineDatabase.loadFromBackup(file);
+  }
+
+  /** Does what a backup pod does with the tree that ZooKeeper's own replay has built. */
+  private OfflineDatabase backUpFromMemory() throws IOException {
+    var observed = new ObservedDatabase(new FileTxnSnapLog(dataDir.toFile(), dataDir.toFile()));
+    try {
+      observed.loadDataBase();
+    } catch (RuntimeException e) {
+      // ZooKeeper cannot replay some transactions on a znode whose ACL the snapshot lacks.
+      assertThat(observed.isExact()).as("the tree after %s", e).isFalse();
+    }
+    observed.close();
+    if (!observed.isExact()) {
+      return backUp();
+    }
+    exactTrees++;
+    var file = newFile();
+    BackupFile.verify(file, observed.writeBackup(file));
+    return OfflineDatabase.loadFromBackup(file);
+  }
+
+  private Map<String, String> restoredFromTree() throws IOException {
+    return Znodes.of(backUp().startNewHistory(EPOCH << Integer.SIZE).tree());
+  }
+
+  private OfflineDatabase restoreWithoutTree() throws IOException {
+    BackupFile.open(output.resolve("backup.gz"), new MemberCapacityCheck(MemberLimits.UNKNOWN))
+        .writeNewHistory(Files.createDirectories(output.resolve("version-2")), EPOCH);
+    var restored = OfflineDatabase.loadFromMember(output);
+    assertThat(restored.tree().getEphemeralsCount()).isZero();
+    return restored;
   }
 
   /** Returns the state of an idle server, as a base backup has it. */

@@ -75,7 +75,7 @@ class OfflineDatabaseTest {
     var offlineDatabase = OfflineDatabase.loadFromMember(createMemberData());
     var backup = folder.resolve("backup.gz");
     offlineDatabase.writeBackup(backup);
-    OfflineDatabase.verifyBackup(backup, offlineDatabase.summary());
+    BackupFile.verify(backup, offlineDatabase.summary());
 
     var read = OfflineDatabase.loadFromBackup(backup);
     assertThat(read.znodeCount()).isEqualTo(offlineDatabase.znodeCount()).isGreaterThan(NODES);
@@ -108,7 +108,7 @@ class OfflineDatabaseTest {
     var offlineDatabase = OfflineDatabase.loadFromMember(data);
     var backup = folder.resolve("backup.gz");
     offlineDatabase.writeBackup(backup);
-    OfflineDatabase.verifyBackup(backup, offlineDatabase.summary());
+    BackupFile.verify(backup, offlineDatabase.summary());
   }
 
   /** A member's snapshot alone is not a consistent state. */
@@ -128,7 +128,7 @@ class OfflineDatabaseTest {
   @Test
   void flippedBitIsDetected() throws Exception {
     var backup = folder.resolve("backup.gz");
-    OfflineDatabase.loadFromMember(createMemberData()).writeBackup(backup);
+    var written = OfflineDatabase.loadFromMember(createMemberData()).writeBackup(backup);
     try (var file = new RandomAccessFile(backup.toFile(), "rw")) {
       file.seek(file.length() / 2);
       int original = file.read();
@@ -138,6 +138,7 @@ class OfflineDatabaseTest {
 
     assertThatThrownBy(() -> OfflineDatabase.loadFromBackup(backup))
         .isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> BackupFile.verify(backup, written)).isInstanceOf(IOException.class);
   }
 
   @Test

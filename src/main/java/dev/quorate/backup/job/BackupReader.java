@@ -1,5 +1,6 @@
 package dev.quorate.backup.job;
 
+import dev.quorate.backup.BackupFile;
 import dev.quorate.backup.MemberCapacityCheck;
 import dev.quorate.backup.OfflineDatabase;
 import dev.quorate.backup.storage.BackupKey;
@@ -84,17 +85,60 @@ public record BackupReader(
   public LoadedBackup read(Path work) throws IOException {
     try (var store = BackupStorageFactory.open(request.place())) {
       var backupRepository = new BackupRepository(store, key, work);
-      var selector = new BackupSelector(request.backup(), request.place().path());
+      var selector = selector();
       var loaded =
           request.until() == null
               ? read(backupRepository, selector.selectNewest(backupRepository))
               : request.until().equals(RestoreSource.LATEST)
                   ? readLatest(backupRepository, selector)
                   : readAtTargetTime(backupRepository, selector);
-      MemberCapacityCheck.check(
-          loaded.offlineDatabase(), request.limits(), request.keepsTimedNodes());
+      loaded.offlineDatabase().measure(request.limits()).check(request.keepsTimedNodes());
       return loaded;
     }
+  }
+
+  /**
+   * The requested data, ready to be written to a member's volume.
+   *
+   * @param snapshotSize the bytes that it needs there
+   */
+  record Restorable(RestoreResult result, int znodeCount, long snapshotSize, Writer writer) {
+    /** See {@link OfflineDatabase#writeNewHistory}. */
+    interface Writer {
+      void writeNewHistory(Path directory, long epoch) throws IOException;
+    }
+  }
+
+  /**
+   * Like {@link #read}, but builds no tree unless transactions are replayed, because the ensemble
+   * is down meanwhile. The result may need the files in {@code work}.
+   */
+  Restorable prepare(Path work) throws IOException {
+    if (request.until() != null) {
+      var loaded = read(work);
+      var database = loaded.offlineDatabase();
+      return new Restorable(
+          loaded.toResult(),
+          database.znodeCount(),
+          database.snapshotSize(),
+          database::writeNewHistory);
+    }
+    try (var store = BackupStorageFactory.open(request.place())) {
+      var backupRepository = new BackupRepository(store, key, work);
+      var backup = selector().selectNewest(backupRepository);
+      var capacity = new MemberCapacityCheck(request.limits());
+      var file = BackupFile.open(download(backupRepository, backup), capacity);
+      capacity.check(request.keepsTimedNodes());
+      return new Restorable(
+          new RestoreResult(backup.name(), backup.takenAt(), file.summary().zxid(), null, false),
+          file.summary().znodeCount(),
+          file.snapshotSize(),
+          file::writeNewHistory);
+    }
+  }
+
+  private BackupSelector selector() {
+    return new BackupSelector(request.backup(), request.place().path());
   }
 
   /**
@@ -124,12 +168,18 @@ public record BackupReader(
 
   private LoadedBackup read(BackupRepository backupRepository, StoredBackup backup)
       throws IOException {
-    var plain = backupRepository.work().resolve("backup");
-    Files.deleteIfExists(plain);
-    backupRepository.read(backup, plain);
+    var plain = download(backupRepository, backup);
     var offlineDatabase = OfflineDatabase.loadFromBackup(plain);
     Files.delete(plain);
     return new LoadedBackup(backup, offlineDatabase, false);
+  }
+
+  private static Path download(BackupRepository backupRepository, StoredBackup backup)
+      throws IOException {
+    var plain = backupRepository.work().resolve("backup");
+    Files.deleteIfExists(plain);
+    backupRepository.read(backup, plain);
+    return plain;
   }
 
   /** The log archive does not reach the target time. */

@@ -1,7 +1,10 @@
 package dev.quorate.backup.job;
 
+import dev.quorate.backup.BackupFile;
 import dev.quorate.backup.Directories;
+import dev.quorate.backup.ObservedDatabase;
 import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.OfflineDatabase.Summary;
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.BackupManifest;
 import dev.quorate.backup.storage.BackupRepository;
@@ -48,16 +51,10 @@ record EnsembleCopier(
   StoredBackup copyAndStore(
       BackupRepository backupRepository, String name, Path dataDir, Boolean isLogBase)
       throws IOException, InterruptedException {
-    int znodes = copyFromLeader(dataDir);
+    var observed = copyFromLeader(dataDir);
     var taken = clock.instant().truncatedTo(ChronoUnit.SECONDS);
     var plain = work.resolve("plain");
-    Files.deleteIfExists(plain);
-    // Keep no reference to the database, so that the data is in memory only once while it is read
-    // back.
-    var summary = write(load(dataDir, znodes, isLogBase == null), plain);
-    try (var _ = new BackupProgress(BackupStep.VERIFY, () -> summary.znodeCount() + " znodes")) {
-      OfflineDatabase.verifyBackup(plain, summary);
-    }
+    var summary = writeAndVerify(check(observed, dataDir, isLogBase != null), plain);
     LOG.info(
         "verified the backup: {} znodes, last zxid 0x{}",
         summary.znodeCount(),
@@ -69,25 +66,53 @@ record EnsembleCopier(
   }
 
   /** What the manifest records about the data. */
-  private record Contents(OfflineDatabase.Summary summary, Instant taken, Boolean isLogBase) {}
+  private record Contents(Summary summary, Instant taken, Boolean isLogBase) {}
 
-  /** Returns the number of znodes. */
-  private int copyFromLeader(Path dataDir) throws IOException, InterruptedException {
+  private ObservedDatabase copyFromLeader(Path dataDir) throws IOException, InterruptedException {
     try (var observer = BackupObserver.start(task, address, dataDir, clock, Optional.empty());
         var _ =
             new BackupProgress(BackupStep.COPY, () -> observer.znodeCount() + " znodes so far")) {
       observer.awaitData(syncTimeout);
-      return observer.znodeCount();
+      return observer.peer().orElseThrow().database();
     }
   }
 
-  private static OfflineDatabase.Summary write(OfflineDatabase database, Path file)
+  private interface BackupWriter {
+    Summary writeBackup(Path file) throws IOException;
+  }
+
+  /**
+   * Chooses the data to write. A log archive continues from the observer's files, so its base
+   * backup must come from them. Otherwise they are deleted, to limit the disk usage on the node.
+   */
+  private static BackupWriter check(ObservedDatabase observed, Path dataDir, boolean isLogBase)
       throws IOException {
+    int znodes = observed.getNodeCount();
+    try (var _ = new BackupProgress(BackupStep.LOAD, () -> znodes + " znodes")) {
+      BackupWriter writer = observed::writeBackup;
+      if (isLogBase || !observed.isExact()) {
+        observed.clear(); // The heap has room for one tree only.
+        writer = OfflineDatabase.loadFromMember(dataDir)::writeBackup;
+      }
+      if (!isLogBase) {
+        Directories.deleteRecursively(dataDir);
+      }
+      return writer;
+    }
+  }
+
+  private static Summary writeAndVerify(BackupWriter writer, Path file) throws IOException {
+    Files.deleteIfExists(file);
+    Summary summary;
     try (var _ =
         new BackupProgress(
             BackupStep.WRITE, () -> ByteSize.format(file.toFile().length()) + " so far")) {
-      return database.writeBackup(file);
+      summary = writer.writeBackup(file);
     }
+    try (var _ = new BackupProgress(BackupStep.VERIFY, () -> summary.znodeCount() + " znodes")) {
+      BackupFile.verify(file, summary);
+    }
+    return summary;
   }
 
   /** Returns the file to store. */
@@ -123,19 +148,5 @@ record EnsembleCopier(
     Files.delete(data);
     LOG.info("uploaded backup {}: {} bytes", name, backupManifest.size());
     return backup;
-  }
-
-  /**
-   * Deletes the observer's files if they are no longer needed, to limit the disk usage on the node.
-   */
-  private static OfflineDatabase load(Path dataDir, int znodes, boolean deleteAfterLoading)
-      throws IOException {
-    try (var _ = new BackupProgress(BackupStep.LOAD, () -> znodes + " znodes")) {
-      var offlineDatabase = OfflineDatabase.loadFromMember(dataDir);
-      if (deleteAfterLoading) {
-        Directories.deleteRecursively(dataDir);
-      }
-      return offlineDatabase;
-    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.backup.job;
 
 import dev.quorate.backup.HistoryEpochs;
+import dev.quorate.backup.ObservedDatabase;
 import dev.quorate.zookeeper.LogUploadRequest;
 import java.io.IOException;
 import java.time.Duration;
@@ -50,7 +51,7 @@ final class GapDetectingPeer extends QuorumPeer {
   @Override
   public void setZKDatabase(ZKDatabase database) {
     super.setZKDatabase(
-        new ZKDatabase(getTxnFactory()) {
+        new ObservedDatabase(getTxnFactory()) {
           @Override
           public DataTree.ProcessTxnResult processTxn(
               TxnHeader header, Record transaction, TxnDigest digest) {
@@ -97,6 +98,10 @@ final class GapDetectingPeer extends QuorumPeer {
     }
     isConnected = isBroadcasting;
     super.setZabState(state);
+  }
+
+  ObservedDatabase database() {
+    return (ObservedDatabase) getZkDb();
   }
 
   int znodeCount() {

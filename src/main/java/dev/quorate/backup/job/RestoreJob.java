@@ -2,7 +2,6 @@ package dev.quorate.backup.job;
 
 import dev.quorate.backup.Directories;
 import dev.quorate.backup.HistoryEpochs;
-import dev.quorate.backup.OfflineDatabase;
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.Sleeper;
@@ -73,16 +72,15 @@ public record RestoreJob(
     }
     var scratch = podDir.resolve("restore");
     Directories.deleteRecursively(scratch);
-    var loaded =
-        new BackupReader(task.wanted(), key, clock, sleeper).read(Files.createDirectory(scratch));
-    Directories.deleteRecursively(scratch);
-    new DiskSpaceReclaimer(data, Path.of(task.log()))
-        .ensureFreeSpace(loaded.offlineDatabase().snapshotSize());
+    var backup =
+        new BackupReader(task.wanted(), key, clock, sleeper)
+            .prepare(Files.createDirectory(scratch));
+    new DiskSpaceReclaimer(data, Path.of(task.log())).ensureFreeSpace(backup.snapshotSize());
     Files.createDirectory(work);
-    var result = loaded.toResult();
-    install(loaded.offlineDatabase(), result, work);
+    install(backup, work);
     Files.createFile(doneMarker);
-    LOG.info("{}; it has {} znodes", result.describe(), loaded.offlineDatabase().znodeCount());
+    LOG.info("{}; it has {} znodes", backup.result().describe(), backup.znodeCount());
+    Directories.deleteRecursively(scratch);
     Directories.deleteRecursively(work);
     return readResult(data);
   }
@@ -157,10 +155,10 @@ public record RestoreJob(
   }
 
   /** Returns an epoch above both that of the backup and that of the volume. */
-  private long nextEpoch(OfflineDatabase offlineDatabase) throws IOException {
+  private long nextEpoch(long lastZxid) throws IOException {
     var existing = readFirstLine(Path.of(task.data(), DATABASE_DIR, "acceptedEpoch"));
     return HistoryEpochs.nextEpoch(
-        Math.max(offlineDatabase.epoch(), existing.isEmpty() ? 0 : Long.parseLong(existing)),
+        Math.max(lastZxid >>> Integer.SIZE, existing.isEmpty() ? 0 : Long.parseLong(existing)),
         clock.instant());
   }
 
@@ -170,15 +168,14 @@ public record RestoreJob(
    * zxid that this member will write. The configuration is moved into place last, because a volume
    * without it is not trusted.
    */
-  private void install(OfflineDatabase offlineDatabase, RestoreResult result, Path work)
-      throws IOException {
-    long epoch = nextEpoch(offlineDatabase);
+  private void install(BackupReader.Restorable backup, Path work) throws IOException {
+    long epoch = nextEpoch(backup.result().lastZxid());
     var files = Files.createDirectory(work.resolve(DATABASE_DIR));
-    offlineDatabase.startNewHistory(epoch << Integer.SIZE).writeMemberFiles(files, epoch);
+    backup.writer().writeNewHistory(files, epoch);
     var conf = Files.createDirectory(work.resolve(CONF_DIR));
     Files.writeString(conf.resolve("started-as"), "state=member\n");
     Files.writeString(conf.resolve(RESTORED_MARKER), clusterUid() + "\n");
-    Files.writeString(conf.resolve(RESULT_FILE), TaskJson.write(result) + "\n");
+    Files.writeString(conf.resolve(RESULT_FILE), TaskJson.write(backup.result()) + "\n");
     if (task.history() != null) {
       Files.writeString(conf.resolve(HISTORY_FILE), task.history() + "\n");
     }

@@ -5,7 +5,6 @@ import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.quorate.backup.MemberCapacityCheck;
 import dev.quorate.backup.OfflineDatabase;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.DirectoryStorage;
@@ -180,8 +179,8 @@ class MemberSettingsIT {
       String failure,
       String... options)
       throws IOException {
-    MemberCapacityCheck.check(fits, limits, false);
-    assertThatIOException().isThrownBy(() -> MemberCapacityCheck.check(tooLarge, limits, false));
+    fits.measure(limits).check(false);
+    assertThatIOException().isThrownBy(() -> tooLarge.measure(limits).check(false));
     try (var ensemble = BareEnsemble.of(ZooKeeperDistribution.defaultRelease(), 1, 0)) {
       restore(fits, ensemble);
       ensemble.start(options);

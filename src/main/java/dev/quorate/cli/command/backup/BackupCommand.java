@@ -1,5 +1,6 @@
 package dev.quorate.cli.command.backup;
 
+import dev.quorate.backup.BackupFile;
 import dev.quorate.backup.Directories;
 import dev.quorate.backup.MemberFileReceiver;
 import dev.quorate.backup.OfflineDatabase;
@@ -108,7 +109,7 @@ public final class BackupCommand implements Callable<Integer> {
       var summary =
           downloadDatabase(apiConnection, chooseSourcePod(facts))
               .writeBackup(target.toAbsolutePath());
-      OfflineDatabase.verifyBackup(target, summary);
+      BackupFile.verify(target, summary);
       context
           .out()
           .printf(

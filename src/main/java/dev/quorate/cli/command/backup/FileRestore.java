@@ -2,7 +2,6 @@ package dev.quorate.cli.command.backup;
 
 import dev.quorate.backup.Directories;
 import dev.quorate.backup.HistoryEpochs;
-import dev.quorate.backup.MemberCapacityCheck;
 import dev.quorate.backup.OfflineDatabase;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFacts;
@@ -114,7 +113,7 @@ record FileRestore(
   int restore(Path file) throws IOException, InterruptedException {
     var offlineDatabase = OfflineDatabase.loadFromBackup(file);
     var target = new RestoreTarget(apiConnection, facts.resource());
-    MemberCapacityCheck.check(offlineDatabase, target.limits(), target.supportsTtlZnodes());
+    offlineDatabase.measure(target.limits()).check(target.supportsTtlZnodes());
     var fingerprint = fingerprint(offlineDatabase.summary());
     long backupZxid = offlineDatabase.zxid();
     long epoch = nextEpoch(offlineDatabase);

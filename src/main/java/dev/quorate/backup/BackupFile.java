@@ -1,0 +1,159 @@
+package dev.quorate.backup;
+
+import dev.quorate.backup.OfflineDatabase.Summary;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.jute.InputArchive;
+import org.apache.jute.OutputArchive;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.StatPersisted;
+import org.apache.zookeeper.server.DataNode;
+import org.apache.zookeeper.server.DigestCalculator;
+import org.apache.zookeeper.server.EphemeralType;
+import org.apache.zookeeper.server.NodeHashMapImpl;
+import org.apache.zookeeper.server.ReferenceCountedACLCache;
+
+/**
+ * A backup file that is read one znode at a time. That is several times faster than building the
+ * tree of an {@link OfflineDatabase}, and is enough unless transactions have to be replayed.
+ */
+public final class BackupFile {
+  /** The bytes of a znode in a snapshot, without its path and data. */
+  private static final int ZNODE_BYTES = 76;
+
+  /** Follows the last znode. The path of the root is empty. */
+  private static final String END_MARKER = "/";
+
+  private final Path file;
+  private final Set<String> parentsOfEphemerals = new HashSet<>();
+  private final Summary summary;
+  private long snapshotSize;
+
+  private BackupFile(Path file, MemberCapacityCheck capacity) throws IOException {
+    this.file = file;
+    summary =
+        new Scan() {
+          @Override
+          void visit(String path, DataNode node, List<ACL> acl) {
+            snapshotSize += ZNODE_BYTES + path.getBytes(StandardCharsets.UTF_8).length;
+            snapshotSize += node.getData() == null ? 0 : node.getData().length;
+            capacity.add(path, node, acl);
+            if (isEphemeral(node)) {
+              parentsOfEphemerals.add(path.substring(0, path.lastIndexOf('/')));
+            }
+          }
+        }.run(file);
+  }
+
+  /**
+   * Reads the file, and adds its znodes to the check.
+   *
+   * @throws IOException if the file is damaged or is not a backup
+   */
+  public static BackupFile open(Path file, MemberCapacityCheck capacity) throws IOException {
+    return new BackupFile(file, capacity);
+  }
+
+  /**
+   * Reads a new backup file back and compares it with the summary.
+   *
+   * @throws IOException if they differ; the file is then deleted
+   */
+  public static void verify(Path file, Summary written) throws IOException {
+    if (!new Scan().run(file).equals(written)) {
+      Files.delete(file);
+      throw new IOException(
+          "verification failed: the backup file differs from the data that was written to it");
+    }
+  }
+
+  public Summary summary() {
+    return summary;
+  }
+
+  /** Returns the bytes that the znodes need in a member's snapshot. */
+  public long snapshotSize() {
+    return snapshotSize;
+  }
+
+  /** Has the same result as {@link OfflineDatabase#writeNewHistory}. */
+  public void writeNewHistory(Path directory, long epoch) throws IOException {
+    long zxid = epoch << Integer.SIZE;
+    new SnapshotWriter(archive -> copyWithoutSessions(archive, zxid))
+        .writeMemberFiles(directory, zxid, epoch);
+  }
+
+  private void copyWithoutSessions(OutputArchive out, long zxid) throws IOException {
+    out.writeInt(0, "sessions");
+    new Scan() {
+      @Override
+      void visitAcls(ReferenceCountedACLCache acls) throws IOException {
+        acls.serialize(out);
+      }
+
+      @Override
+      void visit(String path, DataNode node, List<ACL> acl) throws IOException {
+        if (parentsOfEphemerals.contains(path)) {
+          node.stat.setPzxid(zxid);
+        }
+        if (!isEphemeral(node)) {
+          out.writeString(path, "path");
+          out.writeRecord(node, "node");
+        }
+      }
+    }.run(file);
+    out.writeString(END_MARKER, "path");
+  }
+
+  static boolean isEphemeral(DataNode node) {
+    return EphemeralType.get(node.stat.getEphemeralOwner()) == EphemeralType.NORMAL;
+  }
+
+  /** Reads a backup like a tree does, but keeps only the number and the digest of the znodes. */
+  private static class Scan extends PortableDataTree {
+    /** A tree counts its root twice. */
+    private int znodeCount = 1;
+
+    private long digest;
+
+    Summary run(Path file) throws IOException {
+      readBackup(file);
+      return new Summary(lastProcessedZxid, znodeCount, digest);
+    }
+
+    void visitAcls(ReferenceCountedACLCache acls) throws IOException {}
+
+    void visit(String path, DataNode node, List<ACL> acl) throws IOException {}
+
+    @Override
+    public void deserialize(InputArchive archive, String tag) throws IOException {
+      var acls = new ReferenceCountedACLCache();
+      acls.deserialize(archive);
+      visitAcls(acls);
+      var digester = new NodeHashMapImpl(new DigestCalculator());
+      for (var path = archive.readString("path");
+          !path.equals(END_MARKER);
+          path = archive.readString("path")) {
+        var data = archive.readBuffer("data");
+        long aclNumber = archive.readLong("acl");
+        var node = new DataNode(data, aclNumber, new StatPersisted());
+        archive.readRecord(node.stat, "stat");
+        digester.put(path, node);
+        digest += digester.getDigest();
+        digester.clear();
+        znodeCount++;
+        visit(path, node, acls.convertLong(aclNumber));
+      }
+    }
+
+    @Override
+    public long getTreeDigest() {
+      return digest;
+    }
+  }
+}
