@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -75,30 +74,8 @@ final class ApiOnlyCluster implements AutoCloseable {
     return server.requestLog().entries(filter).getFirst().time();
   }
 
-  /** Returns the requests that operators have sent. */
-  List<RequestLog.Entry> operatorRequests() {
-    return server.requestLog().entries(ApiOnlyCluster::isOperator);
-  }
-
   private static boolean isOperator(RequestLog.Entry entry) {
     return entry.userAgent().equals("quorate");
-  }
-
-  /** Matches the write that creates the voters' StatefulSet in a namespace. */
-  static Predicate<RequestLog.Entry> statefulSetWrite(String namespace) {
-    return e -> e.isSuccessfulWrite() && targets(e, "statefulsets", namespace);
-  }
-
-  /** Matches the first request of a reconciliation of the cluster in a namespace. */
-  static Predicate<RequestLog.Entry> firstReconcileRequest(String namespace) {
-    return e ->
-        isOperator(e) && targets(e, "statefulsets", namespace) && e.request().name().equals("zk");
-  }
-
-  /** Matches the user's request that creates the ZookeeperCluster in a namespace. */
-  static Predicate<RequestLog.Entry> clusterCreation(String namespace) {
-    return e ->
-        e.isSuccessfulWrite() && !isOperator(e) && targets(e, "zookeeperclusters", namespace);
   }
 
   /**

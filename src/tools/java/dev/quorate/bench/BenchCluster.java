@@ -2,15 +2,12 @@ package dev.quorate.bench;
 
 import static java.util.stream.Collectors.toMap;
 
-import dev.quorate.api.QuorumStatus;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.local.LocalCluster;
 import dev.quorate.local.LocalClusterOptions;
 import dev.quorate.local.api.ApiServer;
 import dev.quorate.model.Labels;
-import dev.quorate.model.TlsStage;
-import dev.quorate.testing.MemberModes;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
@@ -76,16 +73,6 @@ final class BenchCluster implements AutoCloseable {
         .getItems();
   }
 
-  /** Returns the number of the ensemble's pods that the kubelet reports as ready. */
-  long countReadyPods(String cluster) {
-    return pods(cluster).stream()
-        .filter(p -> p.getStatus() != null)
-        .filter(p ->
-            p.getStatus().getConditions().stream()
-                .anyMatch(c -> c.getType().equals("Ready") && c.getStatus().equals("True")))
-        .count();
-  }
-
   private Optional<ZookeeperClusterStatus> status(String cluster) {
     return Optional.ofNullable(
             local
@@ -110,11 +97,6 @@ final class BenchCluster implements AutoCloseable {
         .orElse("");
   }
 
-  /** Returns the number of voters that the status reports as synced. */
-  int countSyncedVoters(String cluster) {
-    return status(cluster).map(ZookeeperClusterStatus::quorum).map(QuorumStatus::synced).orElse(0);
-  }
-
   String leader(String cluster) {
     return status(cluster).map(s -> s.quorum().leader()).orElseThrow();
   }
@@ -134,38 +116,9 @@ final class BenchCluster implements AutoCloseable {
     return pods(cluster).stream().map(p -> p.getMetadata().getUid()).toList();
   }
 
-  /** Returns the TLS stage of each member. */
-  List<TlsStage> tlsStages(String cluster) {
-    return pods(cluster).stream()
-        .map(pod -> pod.getMetadata().getAnnotations().get(Labels.TLS))
-        .map(text -> text == null ? TlsStage.PLAIN : TlsStage.parse(text).orElseThrow())
-        .toList();
-  }
-
   /** Returns the data of a Secret. */
   Map<String, String> secretData(String name) {
     return local.client().secrets().inNamespace(NAMESPACE).withName(name).get().getData();
-  }
-
-  void deletePod(String pod) {
-    local.client().pods().inNamespace(NAMESPACE).withName(pod).delete();
-  }
-
-  /** Returns the number of members that report being followers. */
-  long countServingFollowers(String cluster) {
-    return podAddresses(cluster).values().stream()
-        .filter(podAddress -> MemberModes.modeAt(podAddress).equals("follower"))
-        .count();
-  }
-
-  /** Returns the highest epoch of any member. Each election starts a new epoch. */
-  long latestEpoch(String cluster) {
-    return podAddresses(cluster).values().stream().mapToLong(MemberModes::epoch).max().orElse(0);
-  }
-
-  /** Kills the process of a member without deleting its pod. */
-  void killMember(String pod) {
-    local.kubelet().signal(NAMESPACE, pod, "KILL");
   }
 
   @Override

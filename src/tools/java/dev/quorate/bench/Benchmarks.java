@@ -14,29 +14,16 @@ public final class Benchmarks {
   static final Map<String, Supplier<Benchmark>> ALL =
       new TreeMap<>(
           Map.ofEntries(
-              Map.entry("backup", BackupBench::new),
-              Map.entry("changes", RestartAndScaleBench::new),
-              Map.entry("create", ClusterCreationBench::new),
               Map.entry("election", ElectionBench::new),
-              Map.entry("ensemble", EnsembleReadinessBench::new),
               Map.entry("failover", OperatorFailoverBench::new),
               Map.entry("fleet", FleetBench::new),
               Map.entry("handover", LeaderHandoverBench::new),
+              Map.entry("headline", () -> new HeadlineBench()::measureOnOneNode),
+              Map.entry("node-loss", () -> new HeadlineBench()::measureNodeLoss),
               Map.entry("heap", HeapPerZnodeBench::new),
-              Map.entry("late-vote", LateVoteBench::new),
-              Map.entry("node", ApplyToReadyBench::new),
-              Map.entry("overhead", MonitoringOverheadBench::new),
-              Map.entry("probes", MemberProbeBench::new),
-              Map.entry("reconcile", ReconcileBench::new),
               Map.entry("rest", IdleOperatorBench::new),
-              Map.entry("roll", RollingRestartBench::new),
               Map.entry("server-start", ServerStartBench::new),
-              Map.entry("shapes", ExtremeShapesBench::new),
-              Map.entry("size", DataSizeBench::new),
-              Map.entry("start", OperatorStartBench::new),
-              Map.entry("timeline", RestartTimelineBench::new),
-              Map.entry("tls", TlsOverheadBench::new),
-              Map.entry("tls-stages", TlsStagesBench::new)));
+              Map.entry("tls", TlsOverheadBench::new)));
 
   private Benchmarks() {}
 

@@ -31,7 +31,7 @@ final class FastFailoverWriter implements AutoCloseable {
   private static final int PAUSE_MILLIS = 30;
   private static final int CONNECT_TIMEOUT_MILLIS = 50;
   private static final int SESSION_TIMEOUT_MILLIS = 10_000;
-  private static final Duration SHORTEST_PAUSE = Duration.ofMillis(300);
+  private static final Duration SHORTEST_PAUSE = Duration.ofMillis(200);
 
   private final WriteGaps gaps = new WriteGaps();
   private volatile boolean closed;
@@ -39,10 +39,6 @@ final class FastFailoverWriter implements AutoCloseable {
 
   FastFailoverWriter(List<String> addresses) {
     Thread.startVirtualThread(() -> writeLoop(addresses));
-  }
-
-  Duration longestGap(Instant since) {
-    return gaps.longest(since);
   }
 
   /** Returns the sum of all gaps that are too long for an ordinary write. */
@@ -53,6 +49,13 @@ final class FastFailoverWriter implements AutoCloseable {
   void awaitWrite() {
     var now = Instant.now();
     BenchAwait.until("a write", () -> gaps.hasWriteAfter(now));
+  }
+
+  /** Waits until writes have paused and resumed. */
+  void awaitPause() {
+    var now = Instant.now();
+    BenchAwait.untilWithSlowPolling("a write pause", () -> totalPause(now).isPositive());
+    awaitWrite();
   }
 
   private void writeLoop(List<String> addresses) {

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.OptionalDouble;
 
 /** A process whose CPU time and memory use a benchmark reads from Linux's {@code /proc}. */
 final class MeasuredProcess implements AutoCloseable {
@@ -55,14 +54,6 @@ final class MeasuredProcess implements AutoCloseable {
   /** Returns the resident memory in MB that is private and not backed by a file. */
   double anonymousMegabytes() {
     return readMegabytes(process.pid(), "RssAnon:");
-  }
-
-  /** Returns the resident memory in MB of the largest operator pod on this machine, if any. */
-  static OptionalDouble operatorPodMegabytes() {
-    return ProcessHandle.allProcesses()
-        .filter(other -> other.info().commandLine().orElse("").endsWith("@/app/quorate.args"))
-        .mapToDouble(other -> readMegabytes(other.pid(), "VmRSS:"))
-        .max();
   }
 
   private static double readMegabytes(long pid, String field) {

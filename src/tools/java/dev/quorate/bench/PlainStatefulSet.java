@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The baseline of {@link DataSizeBench}: the official image in a StatefulSet without an operator.
+ * The baseline of {@link HeadlineBench}: the official image in a StatefulSet without an operator.
  * It has the same heap size, garbage collector and limits as Quorate's members, and a readiness
  * probe that waits until the member serves.
  */
@@ -47,6 +47,8 @@ record PlainStatefulSet(InstalledCluster cluster, String name) implements SizedE
         metadata: {labels: {app: %1$s}}
         spec:
           enableServiceLinks: false
+          topologySpreadConstraints:
+            - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor, labelSelector: {matchLabels: {app: %1$s}}}
           shareProcessNamespace: true # so that the benchmark can kill the server
           containers:
             - name: zookeeper
@@ -63,11 +65,11 @@ record PlainStatefulSet(InstalledCluster cluster, String name) implements SizedE
                 periodSeconds: 2
                 timeoutSeconds: 5
                 exec: {command: [bash, -c, "exec 3<>/dev/tcp/localhost/2181; echo srvr >&3; grep -q Mode: <&3"]}
-              resources: {requests: {cpu: 50m, memory: 256Mi}, limits: {memory: %5$dMi}}
+              resources: {requests: {cpu: 200m, memory: 256Mi}, limits: {memory: %5$dMi}}
               securityContext: {runAsUser: 1000, runAsGroup: 1000}
               volumeMounts: [{name: data, mountPath: /data}]
     """
-        .formatted(name, servers(3), initLimit, heap, memoryMebibytes);
+        .formatted(name, servers(), initLimit, heap, memoryMebibytes);
   }
 
   private String memberService(int ordinal) {
@@ -83,8 +85,8 @@ record PlainStatefulSet(InstalledCluster cluster, String name) implements SizedE
         .formatted(name, ordinal);
   }
 
-  private String servers(int count) {
-    return IntStream.range(0, count)
+  private String servers() {
+    return IntStream.range(0, 3)
         .mapToObj(i ->
             "server.%d=%s-%d.%s.%s.svc.cluster.local:2888:3888;2181"
                 .formatted(i + 1, name, i, name, cluster.namespace()))
@@ -107,27 +109,6 @@ record PlainStatefulSet(InstalledCluster cluster, String name) implements SizedE
     awaitHealthy();
   }
 
-  @Override
-  public void replace(String pod) {
-    cluster.runKubectl("delete", "pvc", "data-" + pod, "--wait=false");
-    cluster.runKubectl("delete", "pod", pod);
-    awaitHealthy();
-  }
-
-  /** Without dynamic reconfiguration, every member must restart with the new server list. */
-  @Override
-  public void scale(int members) {
-    var patch =
-        """
-        spec:
-          replicas: %d
-          template: {spec: {containers: [{name: zookeeper, env: [{name: ZOO_SERVERS, value: "%s"}]}]}}
-        """
-            .formatted(members, servers(members));
-    cluster.runKubectl("patch", "statefulset/" + name, "-p", patch);
-    awaitHealthy();
-  }
-
   /** Makes one member write a snapshot, and returns how long that took. */
   Duration timeSnapshot() throws IOException, InterruptedException {
     var uri = "http://%s:8080/commands/snapshot?streaming=false".formatted(addresses().getFirst());
@@ -145,8 +126,7 @@ record PlainStatefulSet(InstalledCluster cluster, String name) implements SizedE
     }
   }
 
-  @Override
-  public void delete() {
+  void delete() {
     cluster.runKubectl(
         "delete", "statefulset,service", "-l", "app=" + name, "--cascade=foreground");
   }

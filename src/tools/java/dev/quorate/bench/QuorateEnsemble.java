@@ -1,6 +1,5 @@
 package dev.quorate.bench;
 
-import dev.quorate.api.EstimatesStatus;
 import dev.quorate.model.Labels;
 import java.util.Collections;
 import java.util.List;
@@ -8,7 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A ZookeeperCluster for {@link DataSizeBench}, with default settings apart from its size. */
+/** A ZookeeperCluster for {@link HeadlineBench}, with default settings apart from its size. */
 record QuorateEnsemble(InstalledCluster cluster, String name) implements SizedEnsemble {
   private static final String STORAGE = "{\"claimName\": \"backups\"}";
 
@@ -22,7 +21,7 @@ record QuorateEnsemble(InstalledCluster cluster, String name) implements SizedEn
         spec:
           replicas: 3
           config: {initLimit: %d}
-          pod: {resources: {requests: {cpu: 50m, memory: 256Mi}, limits: {memory: %dMi}}}
+          pod: {resources: {requests: {cpu: 200m, memory: 256Mi}, limits: {memory: %dMi}}}
           storage: {data: {size: 20Gi}}
         ---
         apiVersion: v1
@@ -49,20 +48,6 @@ record QuorateEnsemble(InstalledCluster cluster, String name) implements SizedEn
     cluster.restart(name);
   }
 
-  @Override
-  public void replace(String pod) {
-    var before = podUids();
-    cluster.runKubectl("annotate", "pod", pod, Labels.REPLACE + "=true");
-    BenchAwait.untilWithSlowPolling("a new pod", () -> !before.containsAll(podUids()));
-    awaitHealthy();
-  }
-
-  @Override
-  public void scale(int members) {
-    cluster.timeCommand(
-        name, all -> all.size() == members, "scale", "zkc/" + name, "--replicas=" + members);
-  }
-
   void backUp(String backup) {
     cluster.applyManifest(
         """
@@ -79,26 +64,15 @@ record QuorateEnsemble(InstalledCluster cluster, String name) implements SizedEn
     var before = podUids();
     var patch =
         "{\"metadata\": {\"annotations\": {\"%s\": \"%s\"}}, \"spec\": {\"restoreFrom\": {\"storage\": %s}}}"
-            .formatted(Labels.RESTORE, backup, STORAGE);
+            .formatted(Labels.RESTORE, backup + " " + System.nanoTime(), STORAGE);
     cluster.runKubectl("patch", "zkc/" + name, "--type=merge", "-p", patch);
     BenchAwait.untilWithSlowPolling("new pods", () -> Collections.disjoint(before, podUids()));
     awaitHealthy();
-  }
-
-  EstimatesStatus estimates() {
-    return cluster.resource(name).get().getStatus().estimates();
   }
 
   private Set<String> podUids() {
     return cluster.pods(name).withLabel(Labels.ROLE).list().getItems().stream()
         .map(pod -> pod.getMetadata().getUid())
         .collect(Collectors.toSet());
-  }
-
-  @Override
-  public void delete() {
-    cluster.runKubectl("delete", "zkbackup", "--all");
-    cluster.runKubectl("delete", "zkc/" + name, "--cascade=foreground");
-    cluster.runKubectl("delete", "pvc", "-l", Labels.CLUSTER + "=" + name);
   }
 }

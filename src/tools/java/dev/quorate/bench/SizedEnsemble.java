@@ -1,9 +1,18 @@
 package dev.quorate.bench;
 
+import dev.quorate.local.process.ZooKeeperProcess;
+import dev.quorate.model.ServerMode;
+import dev.quorate.zookeeper.FourLetterClient;
+import dev.quorate.zookeeper.MemberProbe;
+import dev.quorate.zookeeper.ParsedResponse;
+import dev.quorate.zookeeper.SrvrReport;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * An ensemble of three members on a real cluster, on which {@link DataSizeBench} runs operations.
+ * An ensemble of three members on a real cluster, on which {@link HeadlineBench} runs operations.
  * Each operation returns when the ensemble is healthy again.
  */
 interface SizedEnsemble {
@@ -20,10 +29,32 @@ interface SizedEnsemble {
 
   void rollingRestart();
 
-  /** Gives a member a new, empty volume. */
-  void replace(String pod);
+  /** Returns the name of a pod whose server has this mode. */
+  default String awaitPod(ServerMode mode) {
+    return BenchAwait.untilPresent(
+        "a " + mode,
+        () ->
+            Optional.of(modes().indexOf(Optional.of(mode)))
+                .filter(ordinal -> ordinal >= 0)
+                .map(ordinal -> name() + "-" + ordinal));
+  }
 
-  void scale(int members);
+  default void awaitAllServing() {
+    BenchAwait.untilWithSlowPolling(
+        "a leader and two followers",
+        () -> Collections.frequency(modes(), Optional.of(ServerMode.FOLLOWER)) == 2);
+  }
 
-  void delete();
+  /** Returns the mode of each member; empty for one that does not serve. */
+  private List<Optional<ServerMode>> modes() {
+    var timeout = Duration.ofSeconds(1);
+    var probe = new MemberProbe(new FourLetterClient(timeout));
+    return addresses().stream()
+        .map(address ->
+            probe.srvr(address, ZooKeeperProcess.CLIENT_PORT, timeout)
+                    instanceof ParsedResponse.Report<SrvrReport>(var report)
+                ? Optional.of(report.mode())
+                : Optional.<ServerMode>empty())
+        .toList();
+  }
 }

@@ -13,7 +13,7 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Creates many znodes with 300 bytes of random data each, and sets many watches, quickly. */
+/** Creates many znodes with 300 bytes of random data each quickly. */
 final class TreeFiller {
   static final int VALUE_BYTES = 300;
 
@@ -25,9 +25,6 @@ final class TreeFiller {
   private static final int BATCH_WEIGHT = 25;
 
   private static final int SESSION_TIMEOUT_MILLIS = 40_000;
-
-  /** Every server writes a snapshot within this many transactions ({@code snapCount}). */
-  private static final int SNAP_COUNT = 100_000;
 
   private final ZooKeeper client;
   private final Random random = new Random(1);
@@ -53,14 +50,11 @@ final class TreeFiller {
     return (number - 1) % GROUP_SIZE == 0 ? group : "%s/block-%012d".formatted(group, number);
   }
 
-  /** Afterwards the data is in a snapshot, as in an ensemble that has been running for a while. */
   static void fill(String address, int znodes)
       throws IOException, InterruptedException, KeeperException {
     var client = connect(address);
     try {
-      var filler = new TreeFiller(client);
-      filler.create(znodes, TreeFiller::path);
-      filler.writeUntilSnapshot();
+      new TreeFiller(client).create(znodes, TreeFiller::path);
     } finally {
       client.close();
     }
@@ -71,27 +65,6 @@ final class TreeFiller {
     for (int first = 0; first < count; first += BATCH_SIZE) {
       inFlight.acquire(BATCH_WEIGHT);
       client.multi(batch(first, path), (code, _, _, _) -> finish(code, BATCH_WEIGHT), null);
-    }
-    awaitAll();
-  }
-
-  /** Sets a watch on each path, whether or not its znode exists. */
-  void watch(int count, IntFunction<String> path) throws InterruptedException, KeeperException {
-    for (int i = 0; i < count; i++) {
-      inFlight.acquire();
-      client.exists(path.apply(i), true, (code, _, _, _) -> finish(ignoreNoNode(code), 1), null);
-    }
-    awaitAll();
-  }
-
-  private static int ignoreNoNode(int code) {
-    return code == KeeperException.Code.NONODE.intValue() ? 0 : code;
-  }
-
-  private void writeUntilSnapshot() throws InterruptedException, KeeperException {
-    for (int i = 0; i < SNAP_COUNT; i++) {
-      inFlight.acquire();
-      client.setData(path(0), new byte[0], -1, (code, _, _, _) -> finish(code, 1), null);
     }
     awaitAll();
   }

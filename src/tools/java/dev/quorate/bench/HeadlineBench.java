@@ -1,0 +1,205 @@
+package dev.quorate.bench;
+
+import dev.quorate.model.ServerMode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+
+/**
+ * Measures the headline figures on a real cluster. Each figure takes turns with its baseline, so
+ * that both see the same machine. The rows are appended to a file, which {@code dev/benchmark}
+ * copies to the performance page.
+ */
+final class HeadlineBench {
+  private static final Path ROWS = Path.of("target/benchmark-rows.md");
+  private static final int RUNS = Integer.getInteger("quorate.bench.runs", 5);
+  private static final List<Integer> SMALL_SIZES = List.of(10_000, 100_000);
+  private static final int MILLION = 1_000_000;
+  private static final int WARM_UP_SNAPSHOTS = 2;
+
+  /** The delay keeps the CPU time of kubectl and of its connection out of the election. */
+  private static final String KILL_SERVER =
+      "(sleep 1; for p in /proc/[0-9]*; do [[ $(<$p/comm) != java ]] || kill -KILL ${p##*/}; done)"
+          + " &>/dev/null &";
+
+  private ResultTable table;
+  private InstalledCluster cluster;
+  private QuorateEnsemble quorate;
+  private PlainStatefulSet plain;
+  private int znodes;
+  private int backups;
+
+  private interface Step {
+    void run() throws Exception;
+  }
+
+  private interface Disturbance {
+    void apply(SizedEnsemble ensemble, FastFailoverWriter writer) throws Exception;
+  }
+
+  void measureOnOneNode(ResultTable resultTable) throws Exception {
+    for (int size : SMALL_SIZES) {
+      withEnsembles(
+          resultTable,
+          size,
+          () -> {
+            compareWritePause("the leader's process is killed", this::killLeader);
+            if (size == SMALL_SIZES.getLast()) {
+              compareWritePause("rolling restart", (ensemble, _) -> ensemble.rollingRestart());
+            }
+          });
+    }
+    withEnsembles(resultTable, MILLION, this::measureBackupAndRestore);
+  }
+
+  /** Needs the three workers of the test node. */
+  void measureNodeLoss(ResultTable resultTable) throws Exception {
+    for (int size : SMALL_SIZES) {
+      withEnsembles(
+          resultTable,
+          size,
+          () -> compareWritePause("the leader's node disappears", this::disconnectLeader));
+    }
+  }
+
+  private void withEnsembles(ResultTable resultTable, int size, Step measurement) throws Exception {
+    table = resultTable;
+    znodes = size;
+    try (var installed = InstalledCluster.open()) {
+      cluster = installed;
+      quorate = new QuorateEnsemble(cluster, "quorate");
+      plain = new PlainStatefulSet(cluster, "plain");
+      for (var ensemble : List.of(quorate, plain)) {
+        ensemble.create(size == MILLION ? 2500 : 1024, size == MILLION ? 30 : 10);
+        TreeFiller.fill(ensemble.addresses().getFirst(), size);
+      }
+      measurement.run();
+    }
+  }
+
+  private void measureBackupAndRestore() throws Exception {
+    for (int i = 0; i < WARM_UP_SNAPSHOTS; i++) {
+      plain.timeSnapshot();
+    }
+    compare(
+        "Backup to a PVC",
+        () -> time(() -> quorate.backUp("backup-" + ++backups)),
+        "snapshot of a warm server",
+        plain::timeSnapshot);
+    plain.delete();
+    compare(
+        "Downtime of a restore",
+        () -> writePause(quorate, (_, _) -> quorate.restore("backup-1")),
+        "restart of one member",
+        this::restartFollower);
+  }
+
+  private void compareWritePause(String event, Disturbance disturbance) throws Exception {
+    compare(
+        "Write pause: " + event,
+        () -> writePause(quorate, disturbance),
+        "plain StatefulSet",
+        () -> writePause(plain, disturbance));
+  }
+
+  private void compare(
+      String label, Callable<Duration> figure, String baselineLabel, Callable<Duration> baseline)
+      throws Exception {
+    List<Duration> figures = new ArrayList<>();
+    List<Duration> baselines = new ArrayList<>();
+    for (int run = 0; run < RUNS; run++) {
+      figures.add(figure.call());
+      baselines.add(baseline.call());
+    }
+    report(label, Samples.millis(figures), baselineLabel, Samples.millis(baselines));
+  }
+
+  private void report(String label, Samples figure, String baselineLabel, Samples baseline)
+      throws IOException {
+    table.addRow("%s, %d znodes".formatted(label, znodes), figure);
+    table.addRow("Baseline: " + baselineLabel, baseline);
+    var row =
+        String.format(
+            Locale.ROOT,
+            "| %s | %,d | %s | %s: %s | %.2f |%n",
+            label,
+            znodes,
+            seconds(figure),
+            baselineLabel,
+            seconds(baseline),
+            figure.median() / baseline.median());
+    Files.writeString(ROWS, row, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+  }
+
+  private static String seconds(Samples millis) {
+    return "%s s (%s to %s)"
+        .formatted(
+            ResultFormatter.format(millis.median() / 1000),
+            ResultFormatter.format(millis.min() / 1000),
+            ResultFormatter.format(millis.max() / 1000));
+  }
+
+  private static Duration time(Step step) throws Exception {
+    var start = Instant.now();
+    step.run();
+    return Duration.between(start, Instant.now());
+  }
+
+  private static Duration writePause(SizedEnsemble ensemble, Disturbance disturbance)
+      throws Exception {
+    try (var writer = new FastFailoverWriter(ensemble.addresses())) {
+      writer.awaitWrite();
+      var start = Instant.now();
+      disturbance.apply(ensemble, writer);
+      writer.awaitWrite();
+      return writer.totalPause(start);
+    }
+  }
+
+  private void killLeader(SizedEnsemble ensemble, FastFailoverWriter writer) {
+    var leader = ensemble.awaitPod(ServerMode.LEADER);
+    cluster.runKubectl("exec", leader, "-c", "zookeeper", "--", "bash", "-c", KILL_SERVER);
+    writer.awaitPause();
+    ensemble.awaitAllServing();
+    ensemble.awaitHealthy();
+  }
+
+  private void disconnectLeader(SizedEnsemble ensemble, FastFailoverWriter writer)
+      throws IOException, InterruptedException {
+    var node = cluster.nodeOf(ensemble.awaitPod(ServerMode.LEADER));
+    worker("disconnect", node);
+    try {
+      writer.awaitPause();
+    } finally {
+      worker("connect", node);
+    }
+    // The node had a member of both ensembles.
+    quorate.awaitAllServing();
+    plain.awaitAllServing();
+  }
+
+  private static void worker(String command, String node) throws IOException, InterruptedException {
+    if (new ProcessBuilder("dev/node/worker", command, node).inheritIO().start().waitFor() != 0) {
+      throw new IOException("dev/node/worker failed; start the node with QUORATE_WORKERS=3");
+    }
+  }
+
+  /** Returns the time from the deletion of a follower's pod until it serves again. */
+  private Duration restartFollower() throws Exception {
+    var follower = quorate.awaitPod(ServerMode.FOLLOWER);
+    var time =
+        time(() -> {
+          cluster.runKubectl("delete", "pod", follower);
+          quorate.awaitAllServing();
+        });
+    quorate.awaitHealthy();
+    return time;
+  }
+}
