@@ -70,13 +70,13 @@
     <build-helper-maven-plugin.version>3.6.2</build-helper-maven-plugin.version>
     <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
 
-    <!-- The output folder for classes. The profile "quick" has a separate one, so that unchecked classes never pass as checked. -->
+    <!-- The output folder for classes. The profile "quick" has a separate one, because it compiles only changed files. -->
     <compile.directory>${project.build.directory}</compile.directory>
     <compile.test.directory>${compile.directory}/test-classes</compile.test.directory>
     <zookeeper.homes>${project.build.directory}/zookeeper</zookeeper.homes>
-    <!-- The file disables the checks for libraries that this project does not use, such as Android, Guava, Guice, JUnit 4,
-         Mockito and Truth. They can find nothing here, but they take time. -->
-    <javac.check>-Xplugin:ErrorProne -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF @.mvn/unused-library-checks.args</javac.check>
+    <!-- The profile "lint" replaces this argument with Error Prone. -->
+    <javac.check>-g</javac.check>
+    <maven.compiler.proc>none</maven.compiler.proc>
     <javac.exports>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</javac.exports>
     <!-- -Dquorate.refresh=true lets the artifact tests rewrite the generated files instead of comparing them. -->
     <quorate.refresh>false</quorate.refresh>
@@ -845,13 +845,26 @@
       </activation>
       <properties>
         <compile.directory>${project.build.directory}/quick</compile.directory>
-        <javac.check>-g</javac.check>
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
-        <maven.compiler.proc>none</maven.compiler.proc>
         <checkstyle.skip>true</checkstyle.skip>
         <enforcer.skip>true</enforcer.skip>
         <unit.tags/>
       </properties>
+    </profile>
+    <!-- ./mvnw -Plint compiles everything with Error Prone, which takes three times as long as the compiler alone. It has its
+         own folder, so that unchecked classes never pass as checked, and so that it can run beside the tests. -->
+    <profile>
+      <id>lint</id>
+      <properties>
+        <javac.check>-Xplugin:ErrorProne -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF</javac.check>
+        <maven.compiler.proc>full</maven.compiler.proc>
+        <checkstyle.skip>true</checkstyle.skip>
+        <enforcer.skip>true</enforcer.skip>
+      </properties>
+      <build>
+        <defaultGoal>test-compile</defaultGoal>
+        <directory>${project.basedir}/target/lint</directory>
+      </build>
     </profile>
     <!-- The unit tests with the tag slow, and the integration tests on real ZooKeeper servers: ./mvnw -Pslow verify -->
     <profile>
@@ -922,8 +935,6 @@
       <properties>
         <linux.check.skip>false</linux.check.skip>
         <compile.directory>${project.build.directory}/local-build</compile.directory>
-        <javac.check>-g</javac.check>
-        <maven.compiler.proc>none</maven.compiler.proc>
         <checkstyle.skip>true</checkstyle.skip>
         <enforcer.skip>true</enforcer.skip>
       </properties>
@@ -1004,9 +1015,7 @@
         <bench.java>${java.home}</bench.java>
         <bench.namespaces>quorate-bench</bench.namespaces>
         <compile.directory>${project.build.directory}/quick</compile.directory>
-        <javac.check>-g</javac.check>
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
-        <maven.compiler.proc>none</maven.compiler.proc>
         <checkstyle.skip>true</checkstyle.skip>
         <enforcer.skip>true</enforcer.skip>
       </properties>

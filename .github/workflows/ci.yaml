@@ -28,6 +28,7 @@ jobs:
           cache: maven
       - run: dev/planted-faults --check
       - run: ./mvnw verify
+      - run: ./mvnw -Plint
       - run: PATH=$PATH:$CONDA/bin ./mvnw -Pslow verify
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: failure()
