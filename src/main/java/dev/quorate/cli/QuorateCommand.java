@@ -25,9 +25,11 @@ import dev.quorate.cli.command.inspect.ClientsCommand;
 import dev.quorate.cli.command.inspect.ConsoleCommand;
 import dev.quorate.cli.command.inspect.DoctorCommand;
 import dev.quorate.cli.command.inspect.ExplainCommand;
+import dev.quorate.cli.command.inspect.QueryCommand;
 import dev.quorate.cli.command.inspect.SizingCommand;
 import dev.quorate.cli.command.inspect.StatusCommand;
 import dev.quorate.cli.command.inspect.TopCommand;
+import dev.quorate.cli.command.inspect.VersionCommand;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.util.Properties;
@@ -73,6 +75,7 @@ final class QuorateCommand {
             .addSubcommand(new ExplainCommand(context))
             .addSubcommand(new TopCommand(context))
             .addSubcommand(new ClientsCommand(context))
+            .addSubcommand(new QueryCommand(context))
             .addSubcommand(new TreeCommand(context))
             .addSubcommand(new ShellCommand(context))
             .addSubcommand(new PortForwardCommand(context))
@@ -91,6 +94,7 @@ final class QuorateCommand {
             .addSubcommand(AdoptCommand.of(context))
             .addSubcommand(new StorageVersionCommand(context))
             .addSubcommand(new BundleCommand(context))
+            .addSubcommand(new VersionCommand(context))
             .setCommandName(program);
     shareVersionProvider(commandLine);
     // Help uses the unfiltered writers, because picocli prints its own color codes.

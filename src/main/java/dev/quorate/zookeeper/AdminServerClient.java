@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -32,7 +33,7 @@ public final class AdminServerClient {
   /** Returns the client connections that have a session. */
   public ParsedResponse<List<ClientConnection>> connections(
       String host, int port, Duration timeout) {
-    return fetchConnections(host, port, timeout, _ -> true);
+    return fetch(host, port, "connections", timeout, body -> parse(body, _ -> true));
   }
 
   /**
@@ -42,21 +43,35 @@ public final class AdminServerClient {
    */
   public ParsedResponse<List<ClientConnection>> connectionsWithoutCertificate(
       String host, int port, Duration timeout) {
-    return fetchConnections(host, port, timeout, AdminServerClient::mayLackCertificate);
+    return fetch(
+        host,
+        port,
+        "connections",
+        timeout,
+        body -> parse(body, AdminServerClient::mayLackCertificate));
   }
 
   static boolean mayLackCertificate(JsonNode connection) {
     return connection.path("tls").asText("anonymous").equals("anonymous");
   }
 
-  private static ParsedResponse<List<ClientConnection>> fetchConnections(
-      String host, int port, Duration timeout, Predicate<JsonNode> secureFilter) {
-    var uri = URI.create("http://%s/commands/connections".formatted(HostName.withPort(host, port)));
+  /** Returns the JSON response to any command, such as {@code monitor}. */
+  public ParsedResponse<String> query(String host, int port, String command, Duration timeout) {
+    return fetch(host, port, command, timeout, ParsedResponse.Report::new);
+  }
+
+  private static <T> ParsedResponse<T> fetch(
+      String host,
+      int port,
+      String command,
+      Duration timeout,
+      Function<String, ParsedResponse<T>> parser) {
+    var uri = URI.create("http://%s/commands/%s".formatted(HostName.withPort(host, port), command));
     try (var client = HttpClient.newBuilder().connectTimeout(timeout).build()) {
       var request = HttpRequest.newBuilder(uri).timeout(timeout).build();
       var response = client.send(request, BodyHandlers.ofString());
       return response.statusCode() == HttpURLConnection.HTTP_OK
-          ? parse(response.body(), secureFilter)
+          ? parser.apply(response.body())
           : new ParsedResponse.Unreadable<>(
               "the member's AdminServer returned HTTP status " + response.statusCode());
     } catch (IOException e) {

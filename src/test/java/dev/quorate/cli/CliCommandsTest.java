@@ -113,6 +113,37 @@ class CliCommandsTest {
   }
 
   @Test
+  void queryExplainsAWrongPodAWrongQueryAndAnUnreachableMember() {
+    assertFailsWith(cliRunner.run("query", "zk", "zk-7"), "Its pods are: zk-0, zk-1.");
+    assertFailsWith(cliRunner.run("query", "zk", "zk-0", "stat_reset"), "Use one of: monitor, ");
+    assertFailsWith(cliRunner.run("query", "zk", "zk-0"), "exec failed: 403 Forbidden");
+  }
+
+  @Test
+  void versionShowsThePluginAndTheOperator() {
+    var missing = cliRunner.run("version");
+    assertThat(missing.out()).startsWith("Plugin: ");
+    assertFailsWith(missing, "--operator-namespace");
+    var deployment =
+        """
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: renamed, namespace: team-a}
+        spec:
+          selector: {matchLabels: {a: b}}
+          template:
+            metadata: {labels: {a: b}}
+            spec:
+              containers:
+                - {name: c, image: "mirror:5000/quorate:1.2.3", env: [{name: QUORATE_A, value: b}]}
+        """;
+    client.resource(deployment).create();
+
+    assertThat(cliRunner.run("version", "--operator-namespace", "team-a").out())
+        .endsWith("Operator: 1.2.3 (Deployment renamed, image mirror:5000/quorate:1.2.3)\n");
+  }
+
+  @Test
   void statusWithoutANameListsClusters() {
     assertThat(cliRunner.run("status").out()).contains("asks", "zk").doesNotContain("alone");
     assertThat(cliRunner.run("status", "-A").out()).contains("NAMESPACE", "team-a", "alone");

@@ -70,6 +70,15 @@ class CommandLineIT extends EnsembleTestBase {
     });
   }
 
+  @Test
+  @Order(1)
+  void queryPrintsWhatTheRunbooksLookFor() {
+    assertThat(cliRunner.run("query", ZK, "zk-0").out()).contains("znode_count", "fsynctime");
+    assertThat(cliRunner.run("query", ZK, "zk-0", "voting_view").out()).contains("participant");
+    assertThat(cliRunner.run("query", ZK, "zk-0", "watch_summary").out()).contains("num_paths");
+    assertThat(cliRunner.run("query", ZK, "zk-0", "configuration").out()).contains("tick_time");
+  }
+
   /** The client has no direct access to the network of the Kubernetes cluster. */
   @Test
   @Order(1)

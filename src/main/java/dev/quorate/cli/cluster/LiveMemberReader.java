@@ -147,14 +147,24 @@ public final class LiveMemberReader {
         : ServerFactsReader.toProbed(parsedResponse).map(mapper);
   }
 
+  /** A failure of the route explains more than the missing response. */
+  private static <T> Probed<T> toProbed(ParsedResponse<T> response, MemberRoutes.Route route) {
+    return response instanceof ParsedResponse.Unreadable && route.failure().isPresent()
+        ? Probed.unknown(route.failure().get())
+        : ServerFactsReader.toProbed(response);
+  }
+
   private Probed<List<ClientConnection>> readClientsOf(PodSummary pod) {
     try (var route = routes.open(client, namespace, pod, AdminServerClient.PORT)) {
       var response = adminServer.connections(route.host(), route.port(), QUERY_TIMEOUT);
-      return route
-          .failure()
-          .filter(_ -> response instanceof ParsedResponse.Unreadable)
-          .<Probed<List<ClientConnection>>>map(Probed::unknown)
-          .orElseGet(() -> ServerFactsReader.toProbed(response));
+      return toProbed(response, route);
+    }
+  }
+
+  /** Reads the JSON response to a command of a member's AdminServer. */
+  public Probed<String> query(PodSummary pod, String command) {
+    try (var route = routes.open(client, namespace, pod, AdminServerClient.PORT)) {
+      return toProbed(adminServer.query(route.host(), route.port(), command, QUERY_TIMEOUT), route);
     }
   }
 
