@@ -85,7 +85,7 @@ record CredentialRevoker(KubernetesClient client, SaslLogins saslLogins) {
     new RevokedUsers(client, cached.ensemble()).add(user);
     var secret = UserSecretWriter.readOwned(client, user);
     var progress = Progress.of(user, secret);
-    boolean isPaused = cached.ensemble().paused() || cached.ensemble().stopped();
+    boolean isPaused = cached.ensemble().paused() || cached.ensemble().requests().stopped();
     if (secret.isPresent() && progress.started().equals(request)) {
       return isPaused && progress.isRunning();
     }

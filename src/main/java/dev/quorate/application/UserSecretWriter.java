@@ -403,7 +403,7 @@ final class UserSecretWriter {
     return new ClientCertificateIssuer.CaMaterial(
         SecretData.decodeAll(data(resourceNames.namespace(), resourceNames.caSecret())),
         additionalCas.orElse(""),
-        ensemble.topology().usesTrustStore());
+        ensemble.topology().security().usesTrustStore());
   }
 
   private ConditionValue readyCondition(

@@ -258,7 +258,8 @@ record ZnodeSpecResolver(
         Boolean.TRUE.equals(znode.getSpec().adopt()),
         isCrossNamespace(),
         competitors.nestedPaths(),
-        topology.history().orElse("") + (topology.restoring() ? " is being restored" : ""));
+        topology.data().history().orElse("")
+            + (topology.data().restoring() ? " is being restored" : ""));
   }
 
   private SortedMap<String, Set<Permission>> permissionsByUser() {

@@ -1,6 +1,5 @@
 package dev.quorate.backup;
 
-import dev.quorate.backup.OfflineDatabase.Summary;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,7 +13,6 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.StatPersisted;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DigestCalculator;
-import org.apache.zookeeper.server.EphemeralType;
 import org.apache.zookeeper.server.NodeHashMapImpl;
 import org.apache.zookeeper.server.ReferenceCountedACLCache;
 
@@ -31,7 +29,7 @@ public final class BackupFile {
 
   private final Path file;
   private final Set<String> parentsOfEphemerals = new HashSet<>();
-  private final Summary summary;
+  private final DataSummary summary;
   private long snapshotSize;
 
   private BackupFile(Path file, MemberCapacityCheck capacity) throws IOException {
@@ -43,7 +41,7 @@ public final class BackupFile {
             snapshotSize += ZNODE_BYTES + path.getBytes(StandardCharsets.UTF_8).length;
             snapshotSize += node.getData() == null ? 0 : node.getData().length;
             capacity.add(path, node, acl);
-            if (isEphemeral(node)) {
+            if (PortableDataTree.isEphemeral(node)) {
               parentsOfEphemerals.add(path.substring(0, path.lastIndexOf('/')));
             }
           }
@@ -64,7 +62,7 @@ public final class BackupFile {
    *
    * @throws IOException if they differ; the file is then deleted
    */
-  public static void verify(Path file, Summary written) throws IOException {
+  public static void verify(Path file, DataSummary written) throws IOException {
     if (!new Scan().run(file).equals(written)) {
       Files.delete(file);
       throw new IOException(
@@ -72,7 +70,7 @@ public final class BackupFile {
     }
   }
 
-  public Summary summary() {
+  public DataSummary summary() {
     return summary;
   }
 
@@ -110,10 +108,6 @@ public final class BackupFile {
     out.writeString(END_MARKER, "path");
   }
 
-  static boolean isEphemeral(DataNode node) {
-    return EphemeralType.get(node.stat.getEphemeralOwner()) == EphemeralType.NORMAL;
-  }
-
   /** Reads a backup like a tree does, but keeps only the number and the digest of the znodes. */
   private static class Scan extends PortableDataTree {
     /** A tree counts its root twice. */
@@ -121,9 +115,9 @@ public final class BackupFile {
 
     private long digest;
 
-    Summary run(Path file) throws IOException {
+    DataSummary run(Path file) throws IOException {
       readBackup(file);
-      return new Summary(lastProcessedZxid, znodeCount, digest);
+      return new DataSummary(lastProcessedZxid, znodeCount, digest);
     }
 
     void visitAcls(ReferenceCountedACLCache acls) throws IOException {}

@@ -36,7 +36,7 @@ public final class DataImport {
    * @param warnings sentences about the input, and about the settings that the data requires
    */
   public record Result(
-      OfflineDatabase.Summary summary,
+      DataSummary summary,
       Optional<Path> snapshot,
       Optional<Instant> lastTime,
       int sessionCount,

@@ -1,5 +1,7 @@
 package dev.quorate.backup;
 
+import static dev.quorate.model.ByteSize.MEBIBYTE;
+
 import dev.quorate.model.job.MemberLimits;
 import java.util.Optional;
 
@@ -8,7 +10,6 @@ import java.util.Optional;
  * sessions and requests need more.
  */
 public final class HeapEstimate {
-  private static final long MEBIBYTE = 1 << 20;
 
   /** The bytes used by the objects of one znode, without its path and data. */
   private static final int ZNODE_OVERHEAD = 260;

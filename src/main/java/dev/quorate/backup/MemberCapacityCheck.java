@@ -1,5 +1,7 @@
 package dev.quorate.backup;
 
+import static dev.quorate.model.ByteSize.MEBIBYTE;
+
 import dev.quorate.model.RecordLimit;
 import dev.quorate.model.job.MemberLimits;
 import java.io.IOException;
@@ -18,7 +20,6 @@ import org.apache.zookeeper.server.EphemeralType;
  * those do not count, and neither do the transactions that were replayed.
  */
 public final class MemberCapacityCheck {
-  private static final long MEBIBYTE = 1 << 20;
 
   /** The bytes reserved for the other fields of a request that writes the znode. */
   private static final int REQUEST_OVERHEAD = 1024;
@@ -37,7 +38,7 @@ public final class MemberCapacityCheck {
   }
 
   void add(String storedPath, DataNode node, List<ACL> acl) {
-    if (BackupFile.isEphemeral(node)) {
+    if (PortableDataTree.isEphemeral(node)) {
       return;
     }
     var path = storedPath.isEmpty() ? "/" : storedPath;

@@ -1,6 +1,5 @@
 package dev.quorate.backup;
 
-import dev.quorate.backup.OfflineDatabase.Summary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -37,8 +36,8 @@ public class ObservedDatabase extends ZKDatabase {
   }
 
   /** Like {@link OfflineDatabase#writeBackup}. */
-  public Summary writeBackup(Path file) throws IOException {
-    var summary = Summary.of(dataTree);
+  public DataSummary writeBackup(Path file) throws IOException {
+    var summary = DataSummary.of(dataTree);
     SnapshotWriter.of(dataTree, sessionsWithTimeouts).writeGzipped(file, Optional.of(summary));
     return summary;
   }

@@ -22,9 +22,6 @@ import org.apache.zookeeper.txn.TxnHeader;
  * follows it. This class loads both as a server does, and writes a snapshot that needs no log.
  */
 public final class OfflineDatabase {
-  /** With the default buffer size, one gigabyte needs two million system calls. */
-  static final int BUFFER_SIZE = 1 << 16;
-
   private final ReplayedDataTree tree;
   private final long currentEpoch;
   private Optional<Instant> lastReplayedTime = Optional.empty();
@@ -107,15 +104,8 @@ public final class OfflineDatabase {
     }
   }
 
-  /** The values that distinguish one state of the data from another. */
-  public record Summary(long zxid, int znodeCount, long digest) {
-    static Summary of(DataTree tree) {
-      return new Summary(tree.lastProcessedZxid, tree.getNodeCount(), tree.getTreeDigest());
-    }
-  }
-
-  public Summary summary() {
-    return Summary.of(tree);
+  public DataSummary summary() {
+    return DataSummary.of(tree);
   }
 
   /**
@@ -124,7 +114,7 @@ public final class OfflineDatabase {
    * @param file must not exist
    * @return the summary to verify the file against
    */
-  public Summary writeBackup(Path file) throws IOException {
+  public DataSummary writeBackup(Path file) throws IOException {
     writer().writeGzipped(file, Optional.of(summary()));
     return summary();
   }

@@ -1,17 +1,21 @@
 package dev.quorate.backup;
 
+import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.Adler32;
 import java.util.zip.CheckedInputStream;
+import java.util.zip.GZIPInputStream;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.InputArchive;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.EphemeralType;
 import org.apache.zookeeper.server.persistence.FileSnap;
 import org.apache.zookeeper.server.persistence.SnapStream;
 import org.apache.zookeeper.txn.TxnDigest;
@@ -25,6 +29,9 @@ import org.apache.zookeeper.txn.TxnDigest;
 class PortableDataTree extends DataTree {
   static final int DIGEST_VERSION = 2;
 
+  /** With the default buffer size, one gigabyte needs two million system calls. */
+  static final int BUFFER_SIZE = 1 << 16;
+
   static {
     // Without this property, the ephemeral owner field of a TTL znode is read as a session ID.
     System.setProperty("zookeeper.extendedTypesEnabled", "true");
@@ -34,9 +41,9 @@ class PortableDataTree extends DataTree {
   private long recordedZxid;
   private TxnDigest recordedDigest;
 
-  /** Reads an uncompressed snapshot, and closes the stream. */
-  void read(InputStream in) throws IOException {
-    try (var stream = new CheckedInputStream(in, new Adler32())) {
+  /** Reads a snapshot, which may be compressed. */
+  void read(Path file) throws IOException {
+    try (var stream = new CheckedInputStream(open(file), new Adler32())) {
       var archive = BinaryInputArchive.getArchive(stream);
       FileSnap.deserialize(this, sessionTimeouts, archive);
       SnapStream.checkSealIntegrity(stream, archive);
@@ -58,13 +65,35 @@ class PortableDataTree extends DataTree {
    * @throws IOException if the file is damaged or is not a backup
    */
   void readBackup(Path file) throws IOException {
-    read(SourceSnapshot.open(file));
+    read(file);
     // Reject a fuzzy snapshot, which a member wrote while it was serving.
     if (recordedDigest == null || recordedDigest.getTreeDigest() != getTreeDigest()) {
       throw new IOException(
           "the file is not a consistent snapshot of one point in time; use a file that a"
               + " Quorate backup created");
     }
+  }
+
+  private static InputStream open(Path file) throws IOException {
+    if (file.toString().endsWith(".snappy")) {
+      return new BufferedInputStream(SnapStream.getInputStream(file.toFile()));
+    }
+    var plain = new BufferedInputStream(Files.newInputStream(file), BUFFER_SIZE);
+    try {
+      plain.mark(2);
+      boolean isGzipped = plain.read() == 0x1f && plain.read() == 0x8b;
+      plain.reset();
+      return isGzipped
+          ? new BufferedInputStream(new GZIPInputStream(plain, BUFFER_SIZE), BUFFER_SIZE)
+          : plain;
+    } catch (IOException e) {
+      plain.close();
+      throw e;
+    }
+  }
+
+  static boolean isEphemeral(DataNode node) {
+    return EphemeralType.get(node.stat.getEphemeralOwner()) == EphemeralType.NORMAL;
   }
 
   static boolean hasKnownAcl(DataTree tree, DataNode node) {

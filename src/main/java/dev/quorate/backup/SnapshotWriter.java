@@ -1,11 +1,10 @@
 package dev.quorate.backup;
 
-import static dev.quorate.backup.OfflineDatabase.BUFFER_SIZE;
+import static dev.quorate.backup.PortableDataTree.BUFFER_SIZE;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import dev.quorate.backup.OfflineDatabase.Summary;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -45,7 +44,7 @@ record SnapshotWriter(Content content) {
   }
 
   /** Writes a new gzip file. With a summary it is a backup, and otherwise a member's snapshot. */
-  void writeGzipped(Path file, Optional<Summary> summary) throws IOException {
+  void writeGzipped(Path file, Optional<DataSummary> summary) throws IOException {
     // The file contains all application data, so only its owner may read it.
     try (var out = OwnerOnlyFiles.create(file);
         var gzip = new AdaptiveGzipStream(Channels.newOutputStream(out), BUFFER_SIZE)) {
@@ -66,7 +65,7 @@ record SnapshotWriter(Content content) {
     Files.writeString(directory.resolve("currentEpoch"), Long.toString(epoch));
   }
 
-  void write(OutputStream out, Optional<Summary> summary) throws IOException {
+  void write(OutputStream out, Optional<DataSummary> summary) throws IOException {
     var buffer = new BufferedOutputStream(out, BUFFER_SIZE);
     var stream = new CheckedOutputStream(buffer, new Adler32());
     var archive = BinaryOutputArchive.getArchive(stream);

@@ -1,15 +1,8 @@
 package dev.quorate.backup;
 
-import static dev.quorate.backup.OfflineDatabase.BUFFER_SIZE;
-
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.zip.GZIPInputStream;
-import org.apache.zookeeper.server.persistence.SnapStream;
 import org.apache.zookeeper.txn.TxnHeader;
 
 /**
@@ -40,30 +33,11 @@ final class SourceSnapshot {
    */
   static SourceSnapshot load(Path file) throws IOException {
     var snapshot = new SourceSnapshot(Optional.of(file));
-    snapshot.tree.read(open(file));
+    snapshot.tree.read(file);
     snapshot.tree.lastProcessedZxid = snapshot.startZxid();
     snapshot.findEnd();
     snapshot.tree.prepareReplay(snapshot.endZxid);
     return snapshot;
-  }
-
-  /** Opens a snapshot or a backup file, which may be compressed. */
-  static InputStream open(Path file) throws IOException {
-    if (file.toString().endsWith(".snappy")) {
-      return new BufferedInputStream(SnapStream.getInputStream(file.toFile()));
-    }
-    var plain = new BufferedInputStream(Files.newInputStream(file), BUFFER_SIZE);
-    try {
-      plain.mark(2);
-      boolean isGzipped = plain.read() == 0x1f && plain.read() == 0x8b;
-      plain.reset();
-      return isGzipped
-          ? new BufferedInputStream(new GZIPInputStream(plain, BUFFER_SIZE), BUFFER_SIZE)
-          : plain;
-    } catch (IOException e) {
-      plain.close();
-      throw e;
-    }
   }
 
   /** Before ZooKeeper 3.6, only the zxids of the znodes show that a snapshot is fuzzy. */

@@ -1,5 +1,7 @@
 package dev.quorate.carryover;
 
+import static dev.quorate.model.ByteSize.MEBIBYTE;
+
 import dev.quorate.ensemble.validation.context.QuantityParser;
 import dev.quorate.model.DataSize;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -27,7 +29,6 @@ public record JvmCarryOver(
     ResourceRequirements sourceResources,
     DataSize data,
     List<String> notes) {
-  private static final long MEBIBYTE = 1 << 20;
   private static final long DEFAULT_HEAP = 614 * MEBIBYTE;
   private static final double MAX_HEAP_SHARE = 0.8;
   private static final Pattern MAX_HEAP =

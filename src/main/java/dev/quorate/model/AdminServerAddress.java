@@ -27,7 +27,9 @@ public final class AdminServerAddress {
 
   /** Returns whether new pods bind the AdminServer to loopback. */
   public static boolean isLoopback(Ensemble ensemble, Topology topology) {
-    return configuredAddress(ensemble).map(LOOPBACK::equals).orElse(topology.adminOnLoopback());
+    return configuredAddress(ensemble)
+        .map(LOOPBACK::equals)
+        .orElse(topology.security().adminOnLoopback());
   }
 
   /**
@@ -36,7 +38,7 @@ public final class AdminServerAddress {
    */
   public static Optional<String> findOverride(Ensemble ensemble, Topology topology) {
     return configuredAddress(ensemble)
-        .filter(_ -> isLoopback(ensemble, topology) != topology.adminOnLoopback());
+        .filter(_ -> isLoopback(ensemble, topology) != topology.security().adminOnLoopback());
   }
 
   private static Optional<String> configuredAddress(Ensemble ensemble) {

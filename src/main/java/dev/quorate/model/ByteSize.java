@@ -4,6 +4,8 @@ import java.util.List;
 
 /** Formats a number of bytes for messages, with a binary unit such as Mi or Gi. */
 public final class ByteSize {
+  public static final long MEBIBYTE = 1 << 20;
+
   private static final List<String> UNITS = List.of("", "Ki", "Mi", "Gi", "Ti");
   private static final int UNIT_FACTOR = 1024;
 

@@ -14,17 +14,6 @@ import java.util.TreeSet;
  * @param voters the number of voters; odd, 1 to 9
  * @param config the zoo.cfg keys that the user set; never contains a key that the operator manages
  * @param tls the TLS settings; empty for plaintext only
- * @param networkAccess the NetworkPolicy settings; empty if network access is unrestricted
- * @param admittedNamespaces other namespaces whose applications may have ZookeeperUsers and
- *     ZookeeperZnodes in this ensemble; {@link #ALL_NAMESPACES} for all
- * @param restore the backup to bootstrap from; has no effect after the ensemble has had its first
- *     quorum
- * @param thresholds overrides of the operator's diagnosis thresholds, by rule name
- * @param probeInterval the interval between rounds of the performance probe, which measures the
- *     latency of each member; empty if the probe is disabled
- * @param stopped whether all members should be stopped
- * @param restartAt the value of the restart annotation, whose change restarts all members
- * @param newHistory a request to continue from one member's data or from a backup
  * @param approval whether planned steps need manual approval
  * @param auth SASL, additional CAs, and the credentials of adopted servers
  */
@@ -39,19 +28,13 @@ public record Ensemble(
     JvmSettings jvm,
     LoggingSettings logging,
     StorageSettings storage,
-    ClientServiceSettings clientService,
+    Access access,
     Optional<TlsSettings> tls,
-    Optional<NetworkAccess> networkAccess,
-    SortedSet<String> admittedNamespaces,
-    Optional<RestoreSource> restore,
+    Requests requests,
     PodSettings pod,
     Rollout rollout,
-    SortedMap<String, Double> thresholds,
-    Optional<Duration> probeInterval,
+    Diagnosis diagnosis,
     boolean paused,
-    boolean stopped,
-    Optional<String> restartAt,
-    Optional<NewHistoryRequest> newHistory,
     ApprovalSettings approval,
     AuthSettings auth) {
   public static final int MAX_VOTERS = 9;
@@ -66,6 +49,42 @@ public record Ensemble(
    */
   public record Observers(
       int replicas, Optional<StorageSettings> storage, Optional<PodSettings> pod) {}
+
+  /**
+   * Who can reach the ensemble, and how.
+   *
+   * @param networkAccess the NetworkPolicy settings; empty if network access is unrestricted
+   * @param admittedNamespaces other namespaces whose applications may have ZookeeperUsers and
+   *     ZookeeperZnodes in this ensemble; {@link #ALL_NAMESPACES} for all
+   */
+  public record Access(
+      ClientServiceSettings clientService,
+      Optional<NetworkAccess> networkAccess,
+      SortedSet<String> admittedNamespaces) {}
+
+  /**
+   * The settings of the diagnosis.
+   *
+   * @param thresholds overrides of the operator's diagnosis thresholds, by rule name
+   * @param probeInterval the interval between rounds of the performance probe, which measures the
+   *     latency of each member; empty if the probe is disabled
+   */
+  public record Diagnosis(SortedMap<String, Double> thresholds, Optional<Duration> probeInterval) {}
+
+  /**
+   * What the user has asked the operator to do with the members and their data.
+   *
+   * @param stopped whether all members should be stopped
+   * @param restartAt the value of the restart annotation, whose change restarts all members
+   * @param restore the backup to bootstrap from; has no effect after the ensemble has had its first
+   *     quorum
+   * @param newHistory a request to continue from one member's data or from a backup
+   */
+  public record Requests(
+      boolean stopped,
+      Optional<String> restartAt,
+      Optional<RestoreSource> restore,
+      Optional<NewHistoryRequest> newHistory) {}
 
   /** The settings that control how and when members are changed. */
   public record Rollout(
@@ -85,8 +104,8 @@ public record Ensemble(
   /** Returns whether applications in the namespace may have users and znodes in this ensemble. */
   public boolean admitsNamespace(String namespace) {
     return namespace.equals(names.namespace())
-        || admittedNamespaces.contains(namespace)
-        || admittedNamespaces.contains(ALL_NAMESPACES);
+        || access.admittedNamespaces().contains(namespace)
+        || access.admittedNamespaces().contains(ALL_NAMESPACES);
   }
 
   /** Returns whether a member loses its data when its pod is deleted. */
@@ -124,19 +143,13 @@ public record Ensemble(
             jvm,
             logging,
             observers.storage().orElse(storage),
-            clientService,
+            access,
             tls,
-            networkAccess,
-            admittedNamespaces,
-            restore,
+            requests,
             observers.pod().orElse(pod),
             rollout,
-            thresholds,
-            probeInterval,
+            diagnosis,
             paused,
-            stopped,
-            restartAt,
-            newHistory,
             approval,
             auth);
   }
@@ -153,19 +166,13 @@ public record Ensemble(
         jvm,
         logging,
         storage,
-        clientService,
+        access,
         tls,
-        networkAccess,
-        admittedNamespaces,
-        restore,
+        requests,
         pod,
         rollout,
-        thresholds,
-        probeInterval,
+        diagnosis,
         paused,
-        stopped,
-        restartAt,
-        newHistory,
         approval,
         auth);
   }
@@ -186,19 +193,13 @@ public record Ensemble(
         jvm,
         logging,
         storage,
-        clientService,
+        access,
         tls.map(TlsSettings::withoutDelays),
-        networkAccess,
-        admittedNamespaces,
-        restore,
+        requests,
         pod,
         new Rollout(false, 0, rollout.progressDeadlineSeconds(), MaintenanceWindows.ALWAYS),
-        thresholds,
-        probeInterval,
+        diagnosis,
         false,
-        stopped,
-        restartAt,
-        newHistory,
         ApprovalSettings.NOT_REQUIRED,
         auth.withoutDelays());
   }

@@ -20,18 +20,7 @@ import java.util.TreeMap;
  *     example without a quorum, while a voter joins or is removed, or while an unsynced voter's pod
  *     is still ready
  * @param addresses the IP addresses that Kubernetes has assigned to the voters' per-member Services
- * @param tls the step of the switch between plaintext and TLS that new pods run with
- * @param hasServerCertificate whether members present a separate certificate to clients
- * @param usesTrustStore whether clients read trusted CAs from a PKCS12 trust store instead of a PEM
- *     file
- * @param history the ID of the history (one lineage of the ensemble's data) that volumes must
- *     belong to; empty until a recovery or in-place restore starts a new one
- * @param restoring whether an in-place restore is in progress
- * @param adminOnLoopback whether the AdminServer binds to loopback unless the spec overrides it
- * @param lastRunningVersion the oldest ZooKeeper version among the members when a member last
- *     responded
  * @param podDnsMode what the DNS names of the voters' pods should resolve to
- * @param auth the SASL stage of new pods, and what they do with the credentials of adopted servers
  */
 public record Topology(
     int voterReplicas,
@@ -40,66 +29,54 @@ public record Topology(
     boolean formed,
     int maxUnavailable,
     SortedMap<MemberId, String> addresses,
-    TlsStage tls,
-    boolean hasServerCertificate,
-    boolean usesTrustStore,
-    Optional<String> history,
-    boolean restoring,
-    boolean adminOnLoopback,
-    Optional<ZooKeeperVersion> lastRunningVersion,
-    PodDnsMode podDnsMode,
-    AuthStage auth) {
+    Security security,
+    StoredData data,
+    PodDnsMode podDnsMode) {
   public Topology {
     servers = List.copyOf(servers);
     addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));
   }
 
   /**
-   * Creates a topology without per-member Service addresses and with defaults for all other
-   * settings.
+   * How new pods protect their ports.
+   *
+   * @param tls the step of the switch between plaintext and TLS that new pods run with
+   * @param auth the SASL stage of new pods, and what they do with the credentials of adopted
+   *     servers
+   * @param hasServerCertificate whether members present a separate certificate to clients
+   * @param usesTrustStore whether clients read trusted CAs from a PKCS12 trust store instead of a
+   *     PEM file
+   * @param adminOnLoopback whether the AdminServer binds to loopback unless the spec overrides it
    */
-  public Topology(
-      int voterReplicas,
-      int observerReplicas,
-      List<ServerLine> servers,
-      boolean formed,
-      int maxUnavailable) {
-    this(
-        voterReplicas,
-        observerReplicas,
-        servers,
-        formed,
-        maxUnavailable,
-        Collections.emptySortedMap(),
-        TlsStage.PLAIN,
-        false,
-        false,
-        Optional.empty(),
-        false,
-        false,
-        Optional.empty(),
-        PodDnsMode.POD_ADDRESS,
-        AuthStage.NONE);
+  public record Security(
+      TlsStage tls,
+      AuthStage auth,
+      boolean hasServerCertificate,
+      boolean usesTrustStore,
+      boolean adminOnLoopback) {
+    public static final Security NONE =
+        new Security(TlsStage.PLAIN, AuthStage.NONE, false, false, false);
+  }
+
+  /**
+   * What is known about the data on the volumes.
+   *
+   * @param history the ID of the history (one lineage of the ensemble's data) that volumes must
+   *     belong to; empty until a recovery or in-place restore starts a new one
+   * @param restoring whether an in-place restore is in progress
+   * @param lastRunningVersion the oldest ZooKeeper version among the members when a member last
+   *     responded
+   */
+  public record StoredData(
+      Optional<String> history, boolean restoring, Optional<ZooKeeperVersion> lastRunningVersion) {
+    public static final StoredData UNKNOWN =
+        new StoredData(Optional.empty(), false, Optional.empty());
   }
 
   /** Returns a copy whose PDB allows no eviction of a voter. */
   public Topology withoutEvictions() {
     return new Topology(
-        voterReplicas,
-        observerReplicas,
-        servers,
-        formed,
-        0,
-        addresses,
-        tls,
-        hasServerCertificate,
-        usesTrustStore,
-        history,
-        restoring,
-        adminOnLoopback,
-        lastRunningVersion,
-        podDnsMode,
-        auth);
+        voterReplicas, observerReplicas, servers, formed, 0, addresses, security, data, podDnsMode);
   }
 
   /**
@@ -115,15 +92,17 @@ public record Topology(
         formed,
         maxUnavailable,
         Collections.emptySortedMap(),
-        tls,
-        hasServerCertificate,
-        usesTrustStore,
-        history,
-        restoring,
-        adminOnLoopback,
-        lastRunningVersion,
-        PodDnsMode.POD_ADDRESS,
-        auth);
+        security,
+        data,
+        PodDnsMode.POD_ADDRESS);
+  }
+
+  public TlsStage tls() {
+    return security.tls();
+  }
+
+  public AuthStage auth() {
+    return security.auth();
   }
 
   /** Returns the replica count of the StatefulSet of a role. */

@@ -1,5 +1,7 @@
 package dev.quorate.pravega;
 
+import static dev.quorate.model.ByteSize.MEBIBYTE;
+
 import dev.quorate.carryover.PravegaCarryOver;
 import dev.quorate.carryover.TakeoverBlockers;
 import dev.quorate.model.ConditionValue;
@@ -33,8 +35,6 @@ record TakeoverCheck(KubernetesClient client, ZooKeeperSessions sessions) {
 
   /** Below this, a server that starts or receives a snapshot may run out of memory. */
   private static final double MIN_HEAP_FACTOR = 1.5;
-
-  private static final long MEBIBYTE = 1 << 20;
 
   /** Opens an anonymous session with any of the servers. */
   @FunctionalInterface

@@ -30,6 +30,12 @@ final class Connection implements AutoCloseable {
     T send() throws Exception;
   }
 
+  /** Like a {@link Request}, with the client of the current session. */
+  @FunctionalInterface
+  interface ClientRequest<T> {
+    T send(ZooKeeper client) throws Exception;
+  }
+
   /**
    * Starts to connect, and returns immediately.
    *
@@ -85,6 +91,10 @@ final class Connection implements AutoCloseable {
       throw RequestFailedException.notSent("interrupted");
     }
     return send(request);
+  }
+
+  <T> T call(ClientRequest<T> request) throws RequestFailedException {
+    return call(() -> request.send(zooKeeper()));
   }
 
   /** Sends the request once, without waiting for a session. */

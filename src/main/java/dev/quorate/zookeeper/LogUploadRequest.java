@@ -26,8 +26,7 @@ public final class LogUploadRequest {
   public static long send(TreeSession session) throws RequestFailedException {
     return session
         .connection()
-        .call(() -> {
-          var client = session.connection().zooKeeper();
+        .call(client -> {
           client.multi(List.of(Op.check(PATH, -1)));
           return client.getSessionId();
         });

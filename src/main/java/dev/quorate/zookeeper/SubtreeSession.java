@@ -36,7 +36,7 @@ public record SubtreeSession(TreeSession session) implements AutoCloseable {
    * Commits the operations atomically. After a failure, they may or may not have been committed.
    */
   public void commit(List<Op> operations) throws RequestFailedException {
-    connection().call(() -> connection().zooKeeper().multi(operations));
+    connection().call(client -> client.multi(operations));
   }
 
   /**
@@ -64,7 +64,7 @@ public record SubtreeSession(TreeSession session) implements AutoCloseable {
 
   /** Replaces the ACL of a znode. */
   public void setAcl(String path, List<ACL> acl) throws RequestFailedException {
-    connection().call(() -> connection().zooKeeper().setACL(path, acl, -1));
+    connection().call(client -> client.setACL(path, acl, -1));
   }
 
   /**
@@ -84,8 +84,7 @@ public record SubtreeSession(TreeSession session) implements AutoCloseable {
   public NavigableMap<String, ZnodeState> read(
       String root, Map<String, ZnodeState> created, int maxBytes) throws RequestFailedException {
     return connection()
-        .call(() -> {
-          var client = connection().zooKeeper();
+        .call(client -> {
           var synced = new CompletableFuture<Boolean>();
           client.sync(root, (code, path, _) -> complete(synced, code, path, () -> true), null);
           synced.get(READ_TIMEOUT_SECONDS, TimeUnit.SECONDS);

@@ -60,7 +60,7 @@ public final class ZooKeeperShell implements AutoCloseable {
   ZooKeeperShell(Connection connection) throws IOException {
     this.connection = connection;
     try {
-      executor = connection.call(() -> new LineExecutor(connection.zooKeeper()));
+      executor = connection.call(client -> new LineExecutor(client));
     } catch (RequestFailedException e) {
       connection.close();
       throw new IOException(e.getMessage(), e);

@@ -7,7 +7,6 @@ import dev.quorate.testing.RequiresPosix;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
@@ -129,11 +129,11 @@ class OfflineDatabaseTest {
   void flippedBitIsDetected() throws Exception {
     var backup = folder.resolve("backup.gz");
     var written = OfflineDatabase.loadFromMember(createMemberData()).writeBackup(backup);
-    try (var file = new RandomAccessFile(backup.toFile(), "rw")) {
-      file.seek(file.length() / 2);
-      int original = file.read();
-      file.seek(file.length() / 2);
-      file.write(original ^ 1);
+    // A flipped bit in the compressed form may refer to equal bytes, and then changes nothing.
+    try (var in = new GZIPInputStream(Files.newInputStream(backup))) {
+      var bytes = in.readAllBytes();
+      bytes[bytes.length / 2] ^= 1;
+      Files.write(backup, bytes);
     }
 
     assertThatThrownBy(() -> OfflineDatabase.loadFromBackup(backup))

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,12 +62,16 @@ final class CampaignRunbooks {
         failures.add("the runbook %s has no command".formatted(problem.rule()));
       }
       LOG.info("following the runbook {}", problem.rule());
-      readOnly.forEach(this::run);
+      readOnly.forEach(command -> run(command, POD_IS_NEW.asPredicate()));
     }
   }
 
   /** Runs a command, and remembers if it has failed. */
   void run(String command) {
+    run(command, _ -> false);
+  }
+
+  private void run(String command, Predicate<String> isToleratedError) {
     var words =
         SHELL_WORD.matcher(command).results().map(word -> word.group().replace("'", "")).toList();
     if (words.get(1).equals("zk")) {
@@ -77,7 +82,7 @@ final class CampaignRunbooks {
       }
     } else {
       var output = kubectl.run(words.stream().skip(1).toArray(String[]::new));
-      if (output.exitCode() != 0 && !POD_IS_NEW.matcher(output.text()).find()) {
+      if (output.exitCode() != 0 && !isToleratedError.test(output.text())) {
         failures.add(command + ": " + output.text());
       }
     }

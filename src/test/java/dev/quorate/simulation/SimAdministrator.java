@@ -103,7 +103,7 @@ final class SimAdministrator {
         : new NewHistoryRequest(
             MemberId.of(Role.VOTER, 0),
             marker,
-            RestoreTrials.DESIRED.newHistory().orElseThrow().backup());
+            RestoreTrials.DESIRED.requests().newHistory().orElseThrow().backup());
   }
 
   /** Returns what the plan's message tells the user to do; empty if it has no advice. */

@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumSet;
@@ -81,7 +82,16 @@ final class SimOperator {
   record ReconcileResult(SimState simState, Plan plan, int writes) {}
 
   private static final Topology ANY_TOPOLOGY =
-      new Topology(1, 0, List.of(NAMES.serverLine(new MemberId(1), Role.VOTER)), true, 1);
+      new Topology(
+          1,
+          0,
+          List.of(NAMES.serverLine(new MemberId(1), Role.VOTER)),
+          true,
+          1,
+          Collections.emptySortedMap(),
+          Topology.Security.NONE,
+          Topology.StoredData.UNKNOWN,
+          PodDnsMode.POD_ADDRESS);
 
   private final PlanExecutor planExecutor = new PlanExecutor();
   private final RuleCounter ruleCounter = new RuleCounter();
@@ -167,15 +177,10 @@ final class SimOperator {
         ANY_TOPOLOGY.formed(),
         ANY_TOPOLOGY.maxUnavailable(),
         ANY_TOPOLOGY.addresses(),
-        SimTemplate.tls(template),
-        false,
-        false,
-        Optional.empty(),
-        false,
-        false,
-        Optional.empty(),
-        PodDnsMode.POD_ADDRESS,
-        SimTemplate.auth(template));
+        new Topology.Security(
+            SimTemplate.tls(template), SimTemplate.auth(template), false, false, false),
+        Topology.StoredData.UNKNOWN,
+        PodDnsMode.POD_ADDRESS);
   }
 
   private DesiredResources render(Ensemble ensemble, Topology topology) {
@@ -194,7 +199,15 @@ final class SimOperator {
       servers.add(NAMES.serverLine(missing.first(), Role.OBSERVER));
     }
     return new Topology(
-        topology.voterReplicas(), 0, servers, topology.formed(), topology.maxUnavailable());
+        topology.voterReplicas(),
+        0,
+        servers,
+        topology.formed(),
+        topology.maxUnavailable(),
+        Collections.emptySortedMap(),
+        Topology.Security.NONE,
+        Topology.StoredData.UNKNOWN,
+        PodDnsMode.POD_ADDRESS);
   }
 
   /** Reconciles with an up-to-date view and without faults. */

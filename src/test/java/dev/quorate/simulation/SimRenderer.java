@@ -43,8 +43,8 @@ final class SimRenderer {
                 topology.tls(),
                 topology.auth(),
                 topology.formed(),
-                topology.restoring(),
-                topology.adminOnLoopback()));
+                topology.data().restoring(),
+                topology.security().adminOnLoopback()));
     var rest =
         cached(
             BY_MEMBERSHIP,
@@ -54,7 +54,7 @@ final class SimRenderer {
                 topology.servers(),
                 topology.formed(),
                 topology.maxUnavailable(),
-                topology.history()));
+                topology.data().history()));
     return new DesiredResources(
         rest.serviceAccount(),
         pods.configuration(),

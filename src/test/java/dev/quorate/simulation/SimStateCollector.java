@@ -35,8 +35,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -293,37 +293,33 @@ record SimStateCollector(
         Integer.toString(pod.uid()),
         "1",
         isVoter ? clock.createdAt(ordinal) : clock.instant(),
-        Optional.empty(),
+        PodFacts.StartDelay.NONE,
         runs ? Phase.RUNNING : pod.terminating() ? Phase.SUCCEEDED : Phase.PENDING,
-        pod.mode().serves(),
+        new PodFacts.Readiness(
+            pod.mode().serves(),
+            Optional.of(clock.instant().minusSeconds(600)).filter(_ -> isElectingTooLong(ordinal)),
+            clock.readySince(ordinal),
+            Optional.empty()),
         pod.terminating(),
-        Optional.of(revision),
-        Optional.of(resourceNames.revisionConfigMap(revision)),
+        new PodFacts.Settings(
+            Optional.of(revision),
+            Optional.of(resourceNames.revisionConfigMap(revision)),
+            SimTemplate.tls(pod.template()),
+            SimTemplate.auth(pod.template())),
         Optional.of(address(id)),
         new Placement(Optional.of("node"), Optional.empty()),
-        OptionalDouble.empty(),
-        Optional.empty(),
-        OptionalLong.empty(),
-        runs
-            ? new ContainerState.Running(true)
-            : new ContainerState.Waiting("ContainerCreating", ""),
-        Optional.empty(),
-        lastExit.isPresent() ? 1 : 0,
-        lastExit,
-        runs && hasServed(id),
-        Optional.of(clock.instant().minusSeconds(600)).filter(_ -> isElectingTooLong(ordinal)),
-        clock.readySince(ordinal),
+        PodFacts.Limits.NONE,
+        new PodFacts.ServerProcess(
+            runs
+                ? new ContainerState.Running(true)
+                : new ContainerState.Waiting("ContainerCreating", ""),
+            Optional.empty(),
+            lastExit.isPresent() ? 1 : 0,
+            lastExit,
+            runs && hasServed(id)),
         new PodFacts.Bootstrap(pod.bootstrap().reported(), pod.bootstrap().allowed()),
         new PodFacts.UserRequests(pod.marks().contains(Member.Mark.TO_REPLACE), false),
-        false,
-        false,
-        SimTemplate.tls(pod.template()),
-        false,
-        true,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        SimTemplate.auth(pod.template()));
+        Set.of(PodFacts.Flag.ADMIN_ON_LOOPBACK));
   }
 
   private boolean hasServed(MemberId id) {
@@ -364,9 +360,8 @@ record SimStateCollector(
         resourceNames.pvc("data", id),
         id,
         Integer.toString(pvc.uid()),
-        hex(pvc.formed()),
-        pvc.voters().ids(),
-        hex(pvc.left()),
+        new DataPvcFacts.Records(
+            hex(pvc.formed()), pvc.voters().ids(), hex(pvc.left()), "", Optional.empty()),
         pvc.terminating(),
         Optional.empty(),
         member

@@ -34,6 +34,7 @@ record SpecFacts(
             MemberVolumes.pvcTemplates(ensemble, Role.OBSERVER)),
         TlsFactsBuilder.of(ensemble).build(),
         ensemble
+            .requests()
             .newHistory()
             .flatMap(NewHistoryRequest::backup)
             .map(_ -> RestoreTrials.passed(ensemble)));

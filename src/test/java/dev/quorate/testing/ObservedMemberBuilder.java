@@ -24,9 +24,11 @@ import dev.quorate.model.ServerMode;
 import dev.quorate.model.TlsStage;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -248,35 +250,23 @@ public final class ObservedMemberBuilder {
                 "uid-of-" + name,
                 "100",
                 created,
-                startAwaited,
+                new PodFacts.StartDelay(startAwaited, injectedInitContainer, problem),
                 phase,
-                (isSynced() || serverState == ServerState.SYNCING || forceReady) && !forceNotReady,
+                new PodFacts.Readiness(
+                    (isSynced() || serverState == ServerState.SYNCING || forceReady)
+                        && !forceNotReady,
+                    unreadySince,
+                    readySince,
+                    podReadinessIssue),
                 terminating,
-                revision,
-                configMap,
+                new PodFacts.Settings(revision, configMap, tls, auth),
                 ip,
                 new Placement(Optional.of(node), zone),
-                cpuLimit,
-                memory,
-                requestLimit,
-                container,
-                runningSince,
-                restarts,
-                lastExit,
-                served,
-                unreadySince,
-                readySince,
+                new PodFacts.Limits(cpuLimit, memory, requestLimit),
+                new PodFacts.ServerProcess(container, runningSince, restarts, lastExit, served),
                 bootstrap,
                 requests,
-                canaryAccepted,
-                hasStableAddresses,
-                tls,
-                rejectsPlaintext,
-                false,
-                podReadinessIssue,
-                injectedInitContainer,
-                problem,
-                auth))
+                flags()))
         : Optional.empty();
   }
 
@@ -287,14 +277,15 @@ public final class ObservedMemberBuilder {
                 pvcName,
                 id,
                 "uid-of-" + pvcName + (replacedVolumeCount == 0 ? "" : "-" + replacedVolumeCount),
-                formedVersion,
-                new TreeSet<>(formedMembers),
-                leftVersion,
+                new DataPvcFacts.Records(
+                    formedVersion,
+                    new TreeSet<>(formedMembers),
+                    leftVersion,
+                    restoreFrom,
+                    joinedPodUid),
                 pvcTerminating,
                 repair,
-                replaceRequestedOnPodUid,
-                restoreFrom,
-                joinedPodUid))
+                replaceRequestedOnPodUid))
         : Optional.empty();
   }
 
@@ -346,5 +337,19 @@ public final class ObservedMemberBuilder {
             load,
             totals,
             timings));
+  }
+
+  private Set<PodFacts.Flag> flags() {
+    var flags = EnumSet.noneOf(PodFacts.Flag.class);
+    if (canaryAccepted) {
+      flags.add(PodFacts.Flag.CANARY_ACCEPTED);
+    }
+    if (hasStableAddresses) {
+      flags.add(PodFacts.Flag.VOTER_HOST_ALIASES);
+    }
+    if (rejectsPlaintext) {
+      flags.add(PodFacts.Flag.REJECTS_PLAINTEXT);
+    }
+    return Set.copyOf(flags);
   }
 }

@@ -34,7 +34,8 @@ public final class Plans {
         ObservedStates.REVISIONS,
         Optional.empty(),
         Probed.known(Optional.empty()),
-        requeueDelay);
+        requeueDelay,
+        Plan.RejectionPolicy.STOP);
   }
 
   /** Returns the result of a reconciliation of an ensemble with a valid spec. */

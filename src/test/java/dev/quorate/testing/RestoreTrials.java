@@ -10,6 +10,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.RestoreSource;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Fixtures for an in-place restore: an ensemble that requests it, and the trial pod that checks the
@@ -47,7 +48,7 @@ public final class RestoreTrials {
 
   private static LiveObject pod(
       Ensemble ensemble, boolean passed, Optional<String> problem, OptionalLong size) {
-    var backup = ensemble.newHistory().orElseThrow().backup().orElseThrow();
+    var backup = ensemble.requests().newHistory().orElseThrow().backup().orElseThrow();
     var meta = RestoreTrialPod.of(ensemble, backup).getMetadata();
     return new LiveObject(
         "Pod",
@@ -67,6 +68,7 @@ public final class RestoreTrials {
                 true,
                 size,
                 Optional.empty())),
-        Optional.empty());
+        Optional.empty(),
+        Set.of());
   }
 }

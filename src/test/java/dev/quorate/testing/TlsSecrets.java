@@ -4,6 +4,7 @@ import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.model.Ensemble;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Fixtures for the TLS Secrets of the ensemble {@code zk}. */
@@ -48,6 +49,7 @@ public final class TlsSecrets {
         false,
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        Set.of());
   }
 }

@@ -10,7 +10,6 @@ import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Creates {@link Topology} values for tests. All desired voters are in the dynamic configuration.
@@ -21,7 +20,17 @@ public final class Topologies {
   /** Returns the topology before the first quorum. */
   public static Topology forming(Ensemble ensemble) {
     return withTlsStage(
-        ensemble.tlsStage(), new Topology(ensemble.voters(), 0, servers(ensemble), false, 0));
+        ensemble.tlsStage(),
+        new Topology(
+            ensemble.voters(),
+            0,
+            servers(ensemble),
+            false,
+            0,
+            Collections.emptySortedMap(),
+            Topology.Security.NONE,
+            Topology.StoredData.UNKNOWN,
+            PodDnsMode.POD_ADDRESS));
   }
 
   /** Returns the topology after the ensemble has formed. One voter may be unavailable. */
@@ -33,15 +42,14 @@ public final class Topologies {
         true,
         1,
         Collections.emptySortedMap(),
-        ensemble.tlsStage(),
-        ensemble.tls().flatMap(TlsSettings::certificate).isPresent(),
-        false,
-        Optional.empty(),
-        false,
-        false,
-        Optional.empty(),
-        PodDnsMode.POD_ADDRESS,
-        saslStage(ensemble));
+        new Topology.Security(
+            ensemble.tlsStage(),
+            saslStage(ensemble),
+            ensemble.tls().flatMap(TlsSettings::certificate).isPresent(),
+            false,
+            false),
+        Topology.StoredData.UNKNOWN,
+        PodDnsMode.POD_ADDRESS);
   }
 
   private static AuthStage saslStage(Ensemble ensemble) {
@@ -66,15 +74,14 @@ public final class Topologies {
         topology.formed(),
         topology.maxUnavailable(),
         topology.addresses(),
-        tls,
-        topology.hasServerCertificate(),
-        topology.usesTrustStore(),
-        topology.history(),
-        topology.restoring(),
-        topology.adminOnLoopback(),
-        topology.lastRunningVersion(),
-        PodDnsMode.POD_ADDRESS,
-        topology.auth());
+        new Topology.Security(
+            tls,
+            topology.auth(),
+            topology.security().hasServerCertificate(),
+            topology.security().usesTrustStore(),
+            topology.security().adminOnLoopback()),
+        topology.data(),
+        PodDnsMode.POD_ADDRESS);
   }
 
   /** Returns the server line of each voter. */

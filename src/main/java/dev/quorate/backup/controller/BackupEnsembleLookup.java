@@ -19,7 +19,7 @@ record BackupEnsembleLookup(EnsembleLookup ensembles) {
     return result instanceof Result.Paused
         ? ensembles
             .findCached(resource, reference)
-            .filter(cached -> cached.topology().formed() && !cached.ensemble().stopped())
+            .filter(cached -> cached.topology().formed() && !cached.ensemble().requests().stopped())
             .<Result>map(Result.Found::new)
             .orElse(result)
         : result;
@@ -32,7 +32,7 @@ record BackupEnsembleLookup(EnsembleLookup ensembles) {
   boolean isStopped(HasMetadata resource, ClusterReferenceSpec reference) {
     return ensembles
         .findCached(resource, reference)
-        .filter(cached -> cached.ensemble().stopped())
+        .filter(cached -> cached.ensemble().requests().stopped())
         .isPresent();
   }
 

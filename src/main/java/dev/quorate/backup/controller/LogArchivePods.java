@@ -182,7 +182,7 @@ record LogArchivePods(
    * node at a time.
    */
   private static boolean blocksRestore(CachedEnsemble cached, Pod desired) {
-    return cached.topology().restoring()
+    return cached.topology().data().restoring()
         && desired.getMetadata().getLabels().containsKey(Labels.BACKUP_PVC);
   }
 

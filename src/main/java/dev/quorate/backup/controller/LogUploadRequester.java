@@ -30,7 +30,8 @@ record LogUploadRequester(EnsembleCache ensembles, Consumer<CachedEnsemble> send
     var source =
         ensembles
             .find(EnsembleLookup.clusterId(schedule, schedule.getSpec().clusterRef()))
-            .filter(cached -> !cached.syncedMembers().isEmpty() && !cached.topology().restoring())
+            .filter(cached ->
+                !cached.syncedMembers().isEmpty() && !cached.topology().data().restoring())
             .filter(cached -> isRestoredFrom(storageOf(schedule, cached), now));
     source.ifPresent(sender);
     return source.isPresent();
@@ -65,7 +66,7 @@ record LogUploadRequester(EnsembleCache ensembles, Consumer<CachedEnsemble> send
   private Optional<RestoreSource> findRecentRestore(ResourceID cluster, Instant now) {
     return ensembles
         .find(cluster)
-        .flatMap(cached -> cached.ensemble().restore())
+        .flatMap(cached -> cached.ensemble().requests().restore())
         .filter(restore ->
             restore
                 .until()

@@ -280,7 +280,7 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
   }
 
   private Optional<ConditionValue> findBlocker(ZookeeperRestore restore, CachedEnsemble cached) {
-    if (cached.syncedMembers().isEmpty() || cached.topology().restoring()) {
+    if (cached.syncedMembers().isEmpty() || cached.topology().data().restoring()) {
       return Optional.of(
           ConditionValue.ofFalse(
               Reason.WAITING_FOR_CLUSTER,

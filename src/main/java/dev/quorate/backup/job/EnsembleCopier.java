@@ -1,10 +1,10 @@
 package dev.quorate.backup.job;
 
 import dev.quorate.backup.BackupFile;
+import dev.quorate.backup.DataSummary;
 import dev.quorate.backup.Directories;
 import dev.quorate.backup.ObservedDatabase;
 import dev.quorate.backup.OfflineDatabase;
-import dev.quorate.backup.OfflineDatabase.Summary;
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.BackupManifest;
 import dev.quorate.backup.storage.BackupRepository;
@@ -66,7 +66,7 @@ record EnsembleCopier(
   }
 
   /** What the manifest records about the data. */
-  private record Contents(Summary summary, Instant taken, Boolean isLogBase) {}
+  private record Contents(DataSummary summary, Instant taken, Boolean isLogBase) {}
 
   private ObservedDatabase copyFromLeader(Path dataDir) throws IOException, InterruptedException {
     try (var observer = BackupObserver.start(task, address, dataDir, clock, Optional.empty());
@@ -78,7 +78,7 @@ record EnsembleCopier(
   }
 
   private interface BackupWriter {
-    Summary writeBackup(Path file) throws IOException;
+    DataSummary writeBackup(Path file) throws IOException;
   }
 
   /**
@@ -101,9 +101,9 @@ record EnsembleCopier(
     }
   }
 
-  private static Summary writeAndVerify(BackupWriter writer, Path file) throws IOException {
+  private static DataSummary writeAndVerify(BackupWriter writer, Path file) throws IOException {
     Files.deleteIfExists(file);
-    Summary summary;
+    DataSummary summary;
     try (var _ =
         new BackupProgress(
             BackupStep.WRITE, () -> ByteSize.format(file.toFile().length()) + " so far")) {

@@ -1,5 +1,7 @@
 package dev.quorate.cli.screen;
 
+import static dev.quorate.model.ByteSize.MEBIBYTE;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.CommandException;
@@ -29,7 +31,6 @@ public record SizingReport(
     long watches,
     long heapBytes,
     List<Recommendation> recommendations) {
-  private static final long MEBIBYTE = 1 << 20;
   private static final long GIBIBYTE = 1 << 30;
 
   /** Three snapshots are retained, and more are written until the next hourly purge. */

@@ -42,7 +42,7 @@ public final class CertificateHostNames {
           service + "." + resourceNames.namespace() + ".svc." + resourceNames.clusterDomain());
     }
     ensemble.tls().ifPresent(tlsSettings -> hosts.addAll(tlsSettings.externalNames()));
-    ensemble.clientService().externalHosts().forEach(hosts::add);
+    ensemble.access().clientService().externalHosts().forEach(hosts::add);
     return hosts;
   }
 

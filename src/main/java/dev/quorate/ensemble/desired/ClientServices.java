@@ -23,7 +23,10 @@ final class ClientServices {
 
   static Service sharedService(Ensemble ensemble, Topology topology) {
     return service(
-        ensemble.clientService().shared(), ensemble.names().clientService(), ensemble, topology);
+        ensemble.access().clientService().shared(),
+        ensemble.names().clientService(),
+        ensemble,
+        topology);
   }
 
   /**
@@ -32,7 +35,7 @@ final class ClientServices {
    */
   static List<Service> externalServices(Ensemble ensemble, Topology topology) {
     var resourceNames = ensemble.names();
-    return ensemble.clientService().external().entrySet().stream()
+    return ensemble.access().clientService().external().entrySet().stream()
         .map(entry ->
             new ServiceBuilder(
                     service(

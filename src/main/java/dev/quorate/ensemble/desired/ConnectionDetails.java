@@ -132,7 +132,7 @@ public final class ConnectionDetails {
    * only the members that it was given.
    */
   private static Optional<String> externalHosts(Ensemble ensemble, Topology topology, int port) {
-    var externalServices = ensemble.clientService().external();
+    var externalServices = ensemble.access().clientService().external();
     var hosts =
         topology.servers().stream()
             .map(ServerLine::id)
@@ -192,7 +192,9 @@ public final class ConnectionDetails {
           "zookeeper.ssl.trustStore.location",
           CERTIFICATE_MOUNT_PATH
               + "/"
-              + (topology.usesTrustStore() ? ResourceKeys.TRUST_STORE : ResourceKeys.MEMBERS_CA));
+              + (topology.security().usesTrustStore()
+                  ? ResourceKeys.TRUST_STORE
+                  : ResourceKeys.MEMBERS_CA));
     }
     // Without this, a client first looks for a JAAS login context and warns if there is none.
     properties.put(SASL_CLIENT, "false");

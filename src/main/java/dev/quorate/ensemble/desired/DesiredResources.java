@@ -217,7 +217,11 @@ public record DesiredResources(
         .withSelector(Labels.roleSelector(ensemble.names().cluster(), Role.VOTER))
         .addNewPort()
         .withPort(
-            ensemble.clientService().adoptedPorts().getOrDefault(name, ServerLine.CLIENT_PORT))
+            ensemble
+                .access()
+                .clientService()
+                .adoptedPorts()
+                .getOrDefault(name, ServerLine.CLIENT_PORT))
         .withProtocol(ServerPort.PROTOCOL)
         .withNewTargetPort(ServerLine.CLIENT_PORT)
         .endPort()

@@ -34,7 +34,7 @@ final class MembersNetworkPolicy {
   private MembersNetworkPolicy() {}
 
   static Optional<NetworkPolicy> of(Ensemble ensemble, Topology topology) {
-    return ensemble.networkAccess().map(access -> of(ensemble, topology, access));
+    return ensemble.access().networkAccess().map(access -> of(ensemble, topology, access));
   }
 
   private static NetworkPolicy of(Ensemble ensemble, Topology topology, NetworkAccess access) {
@@ -85,7 +85,8 @@ final class MembersNetworkPolicy {
    */
   private static int[] operatorPorts(Ensemble ensemble, Topology topology) {
     boolean admin =
-        !topology.adminOnLoopback() || !AdminServerAddress.isLoopback(ensemble, topology);
+        !topology.security().adminOnLoopback()
+            || !AdminServerAddress.isLoopback(ensemble, topology);
     return IntStream.concat(
             IntStream.of(
                 ServerLine.CLIENT_PORT, ServerLine.TLS_CLIENT_PORT, ServerLine.ELECTION_PORT),
@@ -96,11 +97,11 @@ final class MembersNetworkPolicy {
   /** Returns all pods of the namespaces that may have users and znodes in this ensemble. */
   private static List<NetworkPolicyPeer> applicationPeers(Ensemble ensemble) {
     List<NetworkPolicyPeer> peers = new ArrayList<>(List.of(podPeer(Map.of())));
-    if (ensemble.admittedNamespaces().contains(Ensemble.ALL_NAMESPACES)) {
+    if (ensemble.access().admittedNamespaces().contains(Ensemble.ALL_NAMESPACES)) {
       peers.add(
           new NetworkPolicyPeerBuilder().withNewNamespaceSelector().endNamespaceSelector().build());
     } else {
-      ensemble.admittedNamespaces().forEach(name -> peers.add(namespacePeer(name)));
+      ensemble.access().admittedNamespaces().forEach(name -> peers.add(namespacePeer(name)));
     }
     return peers;
   }

@@ -26,10 +26,11 @@ final class MembershipConfigMap {
     data.put(ResourceKeys.SERVERS, new QuorumConfig(0, topology.servers()).renderForJoiners());
     data.put(ResourceKeys.VERSION, ensemble.version().toString());
     topology
+        .data()
         .lastRunningVersion()
         .ifPresent(version -> data.put(ResourceKeys.LAST_RUNNING_VERSION, version.toString()));
-    topology.history().ifPresent(marker -> data.put(ResourceKeys.HISTORY, marker));
-    if (topology.adminOnLoopback()) {
+    topology.data().history().ifPresent(marker -> data.put(ResourceKeys.HISTORY, marker));
+    if (topology.security().adminOnLoopback()) {
       data.put(ResourceKeys.ADMIN_ADDRESS, AdminServerAddress.LOOPBACK);
     }
     if (ensemble

@@ -24,6 +24,7 @@ public final class RestoreFromAnnotation {
     return matches(ensemble, currentValue)
         ? currentValue
         : ensemble
+            .requests()
             .restore()
             .map(restoreSource -> prefix(restoreSource) + ensemble.owner().uid())
             .orElse("");
@@ -32,6 +33,7 @@ public final class RestoreFromAnnotation {
   /** Whether the PVC was last used with the same {@code spec.restoreFrom}. */
   public static boolean matches(Ensemble ensemble, String currentValue) {
     return ensemble
+        .requests()
         .restore()
         .filter(restoreSource -> currentValue.startsWith(prefix(restoreSource)))
         .isPresent();

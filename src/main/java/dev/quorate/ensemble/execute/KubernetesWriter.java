@@ -146,7 +146,8 @@ final class KubernetesWriter implements ClusterWriter {
         .filter(member ->
             ensemble.names().statefulSet(member.id().role()).equals(set.getMetadata().getName()))
         .flatMap(member -> member.pod().stream())
-        .filter(pod -> pod.readySince().isEmpty() && !pod.createdAt().isBefore(editedAt))
+        .filter(
+            pod -> pod.readiness().readySince().isEmpty() && !pod.createdAt().isBefore(editedAt))
         .forEach(pod ->
             annotatePod(pod.name(), pod.uid(), Labels.REVISION, revision + Labels.EDITED_SUFFIX));
   }
@@ -373,6 +374,7 @@ final class KubernetesWriter implements ClusterWriter {
     // A changed annotation does not change the generation. It cancels no history that has begun.
     var annotations = resource.getMetadata().getAnnotations();
     if (ensemble
+        .requests()
         .newHistory()
         .filter(request -> !state.history().equals(Optional.of(request.marker())))
         .filter(request -> !request.isMadeBy(annotations))

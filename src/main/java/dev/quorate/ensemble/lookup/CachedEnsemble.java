@@ -58,7 +58,7 @@ public record CachedEnsemble(
 
   /** Whether {@code spec.stopped} is true and members may still accept writes. */
   public boolean isStopping() {
-    return ensemble.stopped() && hasPods;
+    return ensemble.requests().stopped() && hasPods;
   }
 
   /** Returns a copy with a newer spec and newer information about pods. */

@@ -155,7 +155,7 @@ public record EnsembleLookup(
   }
 
   private static Result toResult(ResourceID id, CachedEnsemble cached) {
-    if (cached.ensemble().paused() || cached.ensemble().stopped()) {
+    if (cached.ensemble().paused() || cached.ensemble().requests().stopped()) {
       var state = cached.ensemble().paused() ? "paused" : "stopped";
       return new Result.Paused(
           ConditionValue.ofFalse(

@@ -31,7 +31,7 @@ public record SaslState(
     state.members().values().stream()
         .filter(member -> member.serving().isPresent())
         .flatMap(member -> member.pod().stream())
-        .filter(pod -> pod.auth().servesSasl() && !pod.terminating())
+        .filter(pod -> pod.settings().auth().servesSasl() && !pod.terminating())
         .forEach(pod -> pod.clientAddress().ifPresent(address -> serving.put(pod.name(), address)));
     var mechanism = ensemble.auth().sasl().map(AuthSettings.Sasl::mechanism);
     boolean isAccepted =
@@ -39,7 +39,12 @@ public record SaslState(
             && state.authStages().stream()
                 .allMatch(stage -> mechanism.equals(Optional.of(stage.mechanism())));
     var pods =
-        state.pods().filter(pod -> pod.auth().servesSasl()).map(PodFacts::name).sorted().toList();
+        state
+            .pods()
+            .filter(pod -> pod.settings().auth().servesSasl())
+            .map(PodFacts::name)
+            .sorted()
+            .toList();
     return new SaslState(isAccepted, state.auth().loginOwners(), serving, pods);
   }
 

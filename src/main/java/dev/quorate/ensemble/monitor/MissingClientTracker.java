@@ -132,7 +132,7 @@ final class MissingClientTracker {
     List<Object> changeMarkers =
         List.of(
             pod.uid(),
-            pod.restarts(),
+            pod.process().restarts(),
             member.metric(DiagnosticMetric.CONNECTION_REQUESTS),
             sessions);
     var before =

@@ -40,6 +40,7 @@ record PerformanceProbeTargets(
   private static Optional<PerformanceProbeTargets> of(ReconcileSummary.Planned result) {
     var ensemble = result.validated().ensemble();
     return ensemble
+        .diagnosis()
         .probeInterval()
         .filter(_ -> mayWrite(result))
         .map(interval ->

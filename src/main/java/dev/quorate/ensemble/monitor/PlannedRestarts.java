@@ -72,6 +72,7 @@ record PlannedRestarts(Map<MemberId, Restart> inProgress) {
         || result
             .validated()
             .ensemble()
+            .requests()
             .newHistory()
             .flatMap(NewHistoryRequest::backup)
             .isEmpty()) {

@@ -74,7 +74,7 @@ public final class AuthReader {
           .forEach(member ->
               member
                   .pod()
-                  .filter(pod -> pod.auth().servesSasl())
+                  .filter(pod -> pod.settings().auth().servesSasl())
                   .ifPresent(pod ->
                       sessions.put(
                           member.id(), sessionsOf(resourceNames.namespace(), pod, state.now()))));
@@ -93,7 +93,9 @@ public final class AuthReader {
             .sasl()
             .map(sasl ->
                 sasl.required()
-                    && state.pods().anyMatch(pod -> pod.auth().sasl() == AuthStage.Sasl.ACCEPTED))
+                    && state
+                        .pods()
+                        .anyMatch(pod -> pod.settings().auth().sasl() == AuthStage.Sasl.ACCEPTED))
             .orElse(true);
   }
 

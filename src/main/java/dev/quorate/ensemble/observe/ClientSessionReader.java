@@ -23,7 +23,7 @@ public record ClientSessionReader(MemberLogs logs, Duration timeout) {
 
   /** The number of sessions by client address; empty if the member does not report it. */
   public Optional<Map<String, Integer>> sessionsByAddress(String namespace, PodFacts pod) {
-    return pod.adminOnLoopback()
+    return pod.has(PodFacts.Flag.ADMIN_ON_LOOPBACK)
         ? logs.tail(namespace, pod.name()).ifKnown().flatMap(ClientSessionReader::parseLog)
         : pod.ip().flatMap(this::queryAdminServer);
   }

@@ -29,14 +29,15 @@ final class DataPvcReader {
         meta.getName(),
         member,
         meta.getUid(),
-        Optional.ofNullable(annotations.get(Labels.FORMED)),
-        parseMemberIds(annotations.getOrDefault(Labels.MEMBERS, "")),
-        Optional.ofNullable(annotations.get(Labels.LEFT)),
+        new DataPvcFacts.Records(
+            Optional.ofNullable(annotations.get(Labels.FORMED)),
+            parseMemberIds(annotations.getOrDefault(Labels.MEMBERS, "")),
+            Optional.ofNullable(annotations.get(Labels.LEFT)),
+            annotations.getOrDefault(Labels.RESTORE_FROM, ""),
+            Optional.ofNullable(annotations.get(Labels.JOINED_POD))),
         isBeingDeleted(pvc) || logPvc.map(DataPvcReader::isBeingDeleted).orElse(false),
         Optional.ofNullable(annotations.get(Labels.REPAIR)).flatMap(RepairMark::parse),
-        Optional.ofNullable(annotations.get(Labels.REPLACE)),
-        annotations.getOrDefault(Labels.RESTORE_FROM, ""),
-        Optional.ofNullable(annotations.get(Labels.JOINED_POD)));
+        Optional.ofNullable(annotations.get(Labels.REPLACE)));
   }
 
   /**

@@ -26,10 +26,12 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -64,37 +66,58 @@ final class PodReader {
         meta.getUid(),
         meta.getResourceVersion(),
         Instant.parse(meta.getCreationTimestamp()),
-        annotation(pod, Labels.START_WAIT_TIME),
+        new PodFacts.StartDelay(
+            annotation(pod, Labels.START_WAIT_TIME),
+            InjectedInitContainer.findUnfinished(pod, statefulSet),
+            problem(pod)),
         phase(pod),
-        container.map(c -> Boolean.TRUE.equals(c.getReady())).orElse(false),
+        new PodFacts.Readiness(
+            container.map(c -> Boolean.TRUE.equals(c.getReady())).orElse(false),
+            unreadySince(pod),
+            conditionSince(pod, "Ready", "True"),
+            PodReadinessIssueFinder.find(pod)),
         meta.getDeletionTimestamp() != null,
-        annotation(pod, Labels.REVISION)
-            .map(revision ->
-                hostAliases.areStaleOn(pod) ? revision + Labels.STALE_ADDRESSES_SUFFIX : revision),
-        configMap(pod),
+        new PodFacts.Settings(
+            annotation(pod, Labels.REVISION)
+                .map(revision ->
+                    hostAliases.areStaleOn(pod)
+                        ? revision + Labels.STALE_ADDRESSES_SUFFIX
+                        : revision),
+            configMap(pod),
+            annotation(pod, Labels.TLS).flatMap(TlsStage::parse).orElse(TlsStage.PLAIN),
+            AuthStage.of(NullSafe.annotations(meta))),
         Optional.ofNullable(pod.getStatus()).map(s -> s.getPodIP()).filter(ip -> !ip.isEmpty()),
         placement(pod),
-        cpuLimit(pod),
-        serverContainer(pod).findFirst().flatMap(PodReader::memory),
-        juteMaxBuffer(pod),
-        container.map(c -> serverState(pod, c)).orElseGet(ContainerState.NotReported::new),
-        container.flatMap(PodReader::runningSince),
-        container.map(PodReader::restarts).orElse(0),
-        container.flatMap(PodReader::lastExit),
-        container.map(c -> wasReadySinceStart(pod, c)).orElse(false),
-        unreadySince(pod),
-        conditionSince(pod, "Ready", "True"),
+        new PodFacts.Limits(
+            cpuLimit(pod),
+            serverContainer(pod).findFirst().flatMap(PodReader::memory),
+            juteMaxBuffer(pod)),
+        new PodFacts.ServerProcess(
+            container.map(c -> serverState(pod, c)).orElseGet(ContainerState.NotReported::new),
+            container.flatMap(PodReader::runningSince),
+            container.map(PodReader::restarts).orElse(0),
+            container.flatMap(PodReader::lastExit),
+            container.map(c -> wasReadySinceStart(pod, c)).orElse(false)),
         new Bootstrap(volumeContent(pod), annotation(pod, Labels.BOOTSTRAP).map("true"::equals)),
         UserRequestReader.read(pod, statefulSet, replaceRequestPodUid),
-        annotation(pod, Labels.CANARY).filter(Labels.ACCEPTED::equals).isPresent(),
-        hostAliases.areAllSetOn(pod),
-        annotation(pod, Labels.TLS).flatMap(TlsStage::parse).orElse(TlsStage.PLAIN),
-        annotation(pod, Labels.PLAINTEXT).filter(Labels.REFUSED::equals).isPresent(),
-        AdminServerAddress.isLoopback(pod.getSpec()),
-        PodReadinessIssueFinder.find(pod),
-        InjectedInitContainer.findUnfinished(pod, statefulSet),
-        problem(pod),
-        AuthStage.of(NullSafe.annotations(meta)));
+        flags(pod, hostAliases));
+  }
+
+  private static Set<PodFacts.Flag> flags(Pod pod, VoterHostAliases hostAliases) {
+    var flags = EnumSet.noneOf(PodFacts.Flag.class);
+    if (annotation(pod, Labels.CANARY).filter(Labels.ACCEPTED::equals).isPresent()) {
+      flags.add(PodFacts.Flag.CANARY_ACCEPTED);
+    }
+    if (hostAliases.areAllSetOn(pod)) {
+      flags.add(PodFacts.Flag.VOTER_HOST_ALIASES);
+    }
+    if (annotation(pod, Labels.PLAINTEXT).filter(Labels.REFUSED::equals).isPresent()) {
+      flags.add(PodFacts.Flag.REJECTS_PLAINTEXT);
+    }
+    if (AdminServerAddress.isLoopback(pod.getSpec())) {
+      flags.add(PodFacts.Flag.ADMIN_ON_LOOPBACK);
+    }
+    return Set.copyOf(flags);
   }
 
   /**

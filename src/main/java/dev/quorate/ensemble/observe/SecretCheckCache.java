@@ -41,7 +41,7 @@ final class SecretCheckCache {
     static CacheKey of(PodFacts pod, Secret secret) {
       var meta = secret.getMetadata();
       return new CacheKey(
-          pod.uid(), pod.runningSince(), meta.getUid() + " " + meta.getResourceVersion());
+          pod.uid(), pod.process().runningSince(), meta.getUid() + " " + meta.getResourceVersion());
     }
   }
 

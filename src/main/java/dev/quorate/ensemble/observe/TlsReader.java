@@ -163,7 +163,7 @@ public final class TlsReader {
   private static boolean isAboutToCloseSessions(Optional<TlsSettings> desired, PodFacts pod) {
     return pod.tls() == TlsStage.ACCEPTING
         ? desired.isEmpty()
-        : !pod.rejectsPlaintext()
+        : !pod.has(PodFacts.Flag.REJECTS_PLAINTEXT)
             && desired.filter(tls -> tls.required() && !tls.forceRejectPlaintext()).isPresent();
   }
 
@@ -185,7 +185,7 @@ public final class TlsReader {
   }
 
   private Probed<Integer> sessionsAtRiskOf(ResourceNames resourceNames, PodFacts pod) {
-    if (pod.adminOnLoopback() || pod.tls() == TlsStage.ACCEPTING) {
+    if (pod.has(PodFacts.Flag.ADMIN_ON_LOOPBACK) || pod.tls() == TlsStage.ACCEPTING) {
       return probes.sessionsAtRisk(resourceNames.namespace(), pod.name());
     }
     return pod.ip()

@@ -205,7 +205,9 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
     /** Targets exactly the observed pod, by UID and resourceVersion. */
     public static EvictPod of(MemberId member, PodFacts pod, boolean outage, String message) {
       boolean alreadyUnavailable =
-          pod.ready() && pod.readinessIssue().isPresent() && pod.readySince().isEmpty();
+          pod.ready()
+              && pod.readiness().readinessIssue().isPresent()
+              && pod.readiness().readySince().isEmpty();
       return new EvictPod(
           member,
           pod.name(),

@@ -44,29 +44,6 @@ public record Plan(
     blockers = List.copyOf(blockers);
   }
 
-  /** A plan in which every action depends on all earlier ones. */
-  @SuppressWarnings("checkstyle:ParameterNumber")
-  public Plan(
-      Stage stage,
-      List<Action> actions,
-      List<Blocker> blockers,
-      SortedMap<MemberId, MemberHealth> health,
-      Optional<Revisions> revisions,
-      Optional<String> formedVersion,
-      Probed<Optional<PendingSteps>> pendingSteps,
-      Duration requeueDelay) {
-    this(
-        stage,
-        actions,
-        blockers,
-        health,
-        revisions,
-        formedVersion,
-        pendingSteps,
-        requeueDelay,
-        RejectionPolicy.STOP);
-  }
-
   /** Whether the ensemble is ready and there is no blocker. */
   public boolean isSteadyState() {
     return stage.reason() == Reason.ENSEMBLE_READY && blockers.isEmpty();
@@ -79,7 +56,15 @@ public record Plan(
 
   public Plan withoutActions() {
     return new Plan(
-        stage, List.of(), blockers, health, revisions, formedVersion, pendingSteps, requeueDelay);
+        stage,
+        List.of(),
+        blockers,
+        health,
+        revisions,
+        formedVersion,
+        pendingSteps,
+        requeueDelay,
+        Plan.RejectionPolicy.STOP);
   }
 
   public Plan withPendingSteps(Probed<Optional<PendingSteps>> steps) {

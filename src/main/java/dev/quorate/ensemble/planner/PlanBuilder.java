@@ -161,7 +161,8 @@ record PlanBuilder(
         desired.map(DesiredResources::revisions),
         formationState.version(),
         Probed.unknown("no plan was computed in this reconciliation"),
-        requeueDelay);
+        requeueDelay,
+        Plan.RejectionPolicy.STOP);
   }
 
   /**

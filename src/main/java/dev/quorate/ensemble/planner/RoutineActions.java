@@ -14,7 +14,6 @@ import dev.quorate.ensemble.planner.volume.PvcRecords;
 import dev.quorate.ensemble.planner.volume.PvcTemplates;
 import dev.quorate.ensemble.planner.volume.ScaledDownPvcs;
 import dev.quorate.ensemble.state.LiveObject;
-import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Role;
@@ -219,7 +218,7 @@ final class RoutineActions {
         .serverIdMapping()
         .idsOfOrdinalRange(Role.VOTER, 0, Ensemble.MAX_VOTERS)
         .stream()
-        .filter(id -> !input.ensemble().clientService().external().containsKey(id))
+        .filter(id -> !input.ensemble().access().clientService().external().containsKey(id))
         .flatMap(id ->
             input
                 .state()
@@ -245,7 +244,7 @@ final class RoutineActions {
         input
             .state()
             .pods()
-            .map(PodFacts::configMap)
+            .map(facts -> facts.settings().configMap())
             .flatMap(Optional::stream)
             .collect(Collectors.toSet());
     return input.state().objects().stream()

@@ -88,7 +88,10 @@ record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
             : tls.get().clients() == TlsClients.REQUIRED
                 && state
                     .expectedMembers()
-                    .anyMatch(m -> m.pod().filter(PodFacts::rejectsPlaintext).isEmpty());
+                    .anyMatch(m ->
+                        m.pod()
+                            .filter(facts -> facts.has(PodFacts.Flag.REJECTS_PLAINTEXT))
+                            .isEmpty());
     if (tlsChangeRequested) {
       return listUsers(cluster, isPending(tls.isPresent(), state));
     }
@@ -106,7 +109,7 @@ record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
    */
   private static boolean isPending(boolean wantsTls, ObservedState state) {
     return wantsTls
-        ? state.pods().anyMatch(pod -> !pod.rejectsPlaintext())
+        ? state.pods().anyMatch(pod -> !pod.has(PodFacts.Flag.REJECTS_PLAINTEXT))
         : Stream.concat(state.pods().map(PodFacts::tls), state.templateTlsStages())
             .anyMatch(TlsStage::servesTls);
   }

@@ -73,7 +73,10 @@ record AppliedConfigReader(
   private Optional<Settings> readPod(ObservedMember member, ZooKeeperVersion pinnedVersion) {
     var version =
         member.serving().flatMap(s -> ZooKeeperVersion.parse(s.version())).orElse(pinnedVersion);
-    return member.pod().flatMap(pod -> settings(pod.configMap(), pod.juteMaxBuffer(), version));
+    return member
+        .pod()
+        .flatMap(
+            pod -> settings(pod.settings().configMap(), pod.limits().juteMaxBuffer(), version));
   }
 
   private Optional<Settings> readTemplate(ObservedPodTemplate template, ZooKeeperVersion version) {

@@ -57,7 +57,9 @@ record LiveStateWarnings(
             additionsByControllers(Role.VOTER),
             additionsByControllers(Role.OBSERVER),
             ignoredAttributesClass(),
-            ensemble.stopped() ? volumes.forStoppedEnsemble() : volumes.forRunningEnsemble(pods()),
+            ensemble.requests().stopped()
+                ? volumes.forStoppedEnsemble()
+                : volumes.forRunningEnsemble(pods()),
             hostsMissingFromCertificate(),
             missingReadinessGate())
         .flatMap(Optional::stream)
@@ -127,7 +129,7 @@ record LiveStateWarnings(
     }
     String missing =
         Stream.concat(
-                ensemble.clientService().externalHosts(),
+                ensemble.access().clientService().externalHosts(),
                 ensemble.tls().orElseThrow().externalNames().stream())
             .filter(host -> !usable.certificate().matchesHost(host))
             .distinct()
@@ -148,7 +150,7 @@ record LiveStateWarnings(
 
   /** An NLB takes minutes to register a new pod IP, and a rolling restart takes seconds. */
   private Optional<SpecWarning> missingReadinessGate() {
-    var services = ensemble.clientService();
+    var services = ensemble.access().clientService();
     boolean shared = hasIpTargets(services.shared());
     if (!shared
         && services.external().values().stream()

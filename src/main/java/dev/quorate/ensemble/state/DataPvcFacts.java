@@ -7,59 +7,40 @@ import java.util.SortedSet;
 /**
  * A member's data PVC and the records that the operator keeps in its annotations.
  *
- * @param formedVersion version (hex) of the dynamic configuration in the record that the ensemble
- *     has formed (had a quorum); empty if there is no such record
- * @param members the voters of that configuration; without such a record, the voters that were
- *     allowed to bootstrap
- * @param leftVersion version (hex) of the dynamic configuration that no longer contained the
- *     member; empty while the member is configured, and for a volume that never had data
  * @param beingDeleted whether a PVC of the member is being deleted, or will be deleted with its
  *     last pod
  * @param repair the most recently started repair of the member
  * @param replaceRequestPodUid UID of the pod on which the user requested new volumes; the request
  *     disappears with the PVC
- * @param restoreFrom the record of the {@code spec.restoreFrom} that the PVC was last used with;
- *     empty for none
- * @param joinedPodUid UID of the pod in which the member joined the running ensemble
  */
 public record DataPvcFacts(
     String name,
     MemberId member,
     String uid,
-    Optional<String> formedVersion,
-    SortedSet<MemberId> members,
-    Optional<String> leftVersion,
+    Records records,
     boolean beingDeleted,
     Optional<RepairMark> repair,
-    Optional<String> replaceRequestPodUid,
-    String restoreFrom,
-    Optional<String> joinedPodUid) {
+    Optional<String> replaceRequestPodUid) {
 
-  /** Creates the facts for an ensemble without {@code spec.restoreFrom}. */
-  @SuppressWarnings("checkstyle:ParameterNumber")
-  public DataPvcFacts(
-      String name,
-      MemberId member,
-      String uid,
+  /**
+   * What the annotations record about the ensemble and the member.
+   *
+   * @param formedVersion version (hex) of the dynamic configuration in the record that the ensemble
+   *     has formed (had a quorum); empty if there is no such record
+   * @param members the voters of that configuration; without such a record, the voters that were
+   *     allowed to bootstrap
+   * @param leftVersion version (hex) of the dynamic configuration that no longer contained the
+   *     member; empty while the member is configured, and for a volume that never had data
+   * @param restoreFrom the record of the {@code spec.restoreFrom} that the PVC was last used with;
+   *     empty for none
+   * @param joinedPodUid UID of the pod in which the member joined the running ensemble
+   */
+  public record Records(
       Optional<String> formedVersion,
       SortedSet<MemberId> members,
       Optional<String> leftVersion,
-      boolean beingDeleted,
-      Optional<RepairMark> repair,
-      Optional<String> replaceRequestPodUid) {
-    this(
-        name,
-        member,
-        uid,
-        formedVersion,
-        members,
-        leftVersion,
-        beingDeleted,
-        repair,
-        replaceRequestPodUid,
-        "",
-        Optional.empty());
-  }
+      String restoreFrom,
+      Optional<String> joinedPodUid) {}
 
   /** Returns a copy with a different record of {@code spec.restoreFrom}. */
   public DataPvcFacts withRestoreFrom(String record) {
@@ -67,49 +48,28 @@ public record DataPvcFacts(
         name,
         member,
         uid,
-        formedVersion,
-        members,
-        leftVersion,
+        new Records(
+            records.formedVersion(),
+            records.members(),
+            records.leftVersion(),
+            record,
+            records.joinedPodUid()),
         beingDeleted,
         repair,
-        replaceRequestPodUid,
-        record,
-        joinedPodUid);
+        replaceRequestPodUid);
   }
 
   /** Returns a copy with a request for new volumes that was made on the pod with this UID. */
   public DataPvcFacts withReplaceRequest(String podUid) {
-    return new DataPvcFacts(
-        name,
-        member,
-        uid,
-        formedVersion,
-        members,
-        leftVersion,
-        beingDeleted,
-        repair,
-        Optional.of(podUid),
-        restoreFrom,
-        joinedPodUid);
+    return new DataPvcFacts(name, member, uid, records, beingDeleted, repair, Optional.of(podUid));
   }
 
   public DataPvcFacts withoutReplaceRequest() {
-    return new DataPvcFacts(
-        name,
-        member,
-        uid,
-        formedVersion,
-        members,
-        leftVersion,
-        beingDeleted,
-        repair,
-        Optional.empty(),
-        restoreFrom,
-        joinedPodUid);
+    return new DataPvcFacts(name, member, uid, records, beingDeleted, repair, Optional.empty());
   }
 
   /** Whether a quorum that included this volume has ever served. */
   public boolean hasFormed() {
-    return formedVersion.isPresent();
+    return records.formedVersion().isPresent();
   }
 }

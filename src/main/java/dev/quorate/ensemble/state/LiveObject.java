@@ -39,35 +39,6 @@ public record LiveObject(
     DELETES_CLAIMS_WHEN_SCALED
   }
 
-  /** Creates the facts for an object without flags. */
-  @SuppressWarnings("checkstyle:ParameterNumber")
-  public LiveObject(
-      String kind,
-      String name,
-      String uid,
-      String resourceVersion,
-      boolean managed,
-      Optional<String> controllerUid,
-      Optional<String> controllerName,
-      boolean terminating,
-      Optional<String> clusterIp,
-      Optional<RestoreTrialFacts> restoreTrial,
-      Optional<String> staleAddressUser) {
-    this(
-        kind,
-        name,
-        uid,
-        resourceVersion,
-        managed,
-        controllerUid,
-        controllerName,
-        terminating,
-        clusterIp,
-        restoreTrial,
-        staleAddressUser,
-        Set.of());
-  }
-
   public boolean has(Flag flag) {
     return flags.contains(flag);
   }

@@ -52,7 +52,8 @@ public record ObservedMember(
 
   /** Whether the current pod started without a vote, because its PVC had no current data. */
   public boolean hasJoinedInCurrentPod() {
-    return pvc.filter(c -> !c.hasFormed() || c.joinedPodUid().equals(pod.map(PodFacts::uid)))
+    return pvc.filter(
+            c -> !c.hasFormed() || c.records().joinedPodUid().equals(pod.map(PodFacts::uid)))
         .isPresent();
   }
 

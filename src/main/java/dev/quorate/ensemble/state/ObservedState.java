@@ -249,7 +249,7 @@ public record ObservedState(
    */
   public List<AuthStage> authStages() {
     return Stream.concat(
-            pods().filter(pod -> !pod.isInTerminalPhase()).map(PodFacts::auth),
+            pods().filter(pod -> !pod.isInTerminalPhase()).map(facts -> facts.settings().auth()),
             templateAuthStages())
         .toList();
   }
@@ -317,6 +317,6 @@ public record ObservedState(
    * default.
    */
   public OptionalLong maxJuteMaxBuffer() {
-    return pods().flatMapToLong(pod -> pod.juteMaxBuffer().stream()).max();
+    return pods().flatMapToLong(pod -> pod.limits().juteMaxBuffer().stream()).max();
   }
 }

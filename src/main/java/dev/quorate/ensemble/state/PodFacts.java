@@ -8,84 +8,156 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * What one reconciliation observed about a member's pod: its status, the settings that its server
  * was started with, and the annotations of the operator and the user. All of it comes from the
  * Kubernetes API; {@link ServerFacts} has what the ZooKeeper server reports.
  *
- * @param startRetryMark the annotation with which the operator last prompted the kubelet to retry a
- *     stuck start. Its value is the pod age that triggered the retry, such as {@code 12s}; empty if
- *     there was no retry
- * @param revision the hash of the pod template and configuration files that the pod was created
- *     from; empty if its annotation was removed
- * @param configMap name of the configuration ConfigMap that the pod mounts
- * @param cpuLimit CPU limit of the ZooKeeper container in cores; empty if there is none
- * @param memory empty if the ZooKeeper container has no memory limit
- * @param juteMaxBuffer the {@code jute.maxbuffer} that the server is started with; empty for
- *     ZooKeeper's default
- * @param ready whether the ZooKeeper container passes its readiness probe; the pod as a whole may
- *     still be unready
- * @param container the state of the ZooKeeper container
- * @param runningSince when the container was last started; empty if it is not running
- * @param lastExit how the container last terminated, if it was restarted
- * @param wasReadySinceStart whether the server has been ready since the container was last started
- * @param unreadySince since when the pod has not been ready; empty if it is ready
- * @param readySince since when the pod has been ready; empty if it is not
  * @param bootstrap what the member found on its volumes before the ensemble's first quorum, and
  *     whether it may start empty
  * @param userRequests the actions that the user requested for this pod: restart or replace
- * @param canaryAccepted whether the user allows the rolling restart to continue, regardless of how
- *     this pod performs as the canary (the first voter with the change)
- * @param hasVoterHostAliases whether the pod has host aliases with the IP addresses of the voters'
- *     per-member Services; otherwise it uses DNS
- * @param tls the step of the switch between plaintext and TLS that the server runs with
- * @param rejectsPlaintext whether the server closes plaintext sessions
- * @param adminOnLoopback whether the AdminServer listens only on the loopback interface
- * @param readinessIssue what the pod is waiting for, or last waited for, other than the ZooKeeper
- *     container
- * @param injectedInitContainer an unfinished init container that is not from the pod template
- * @param problem why the pod cannot run, for example {@code Unschedulable: 0/3 nodes…}
- * @param auth the SASL stage of the server, and what it does with the credentials of adopted
- *     servers
  */
 public record PodFacts(
     String name,
     String uid,
     String resourceVersion,
     Instant createdAt,
-    Optional<String> startRetryMark,
+    StartDelay startDelay,
     Phase phase,
-    boolean ready,
+    Readiness readiness,
     boolean terminating,
-    Optional<String> revision,
-    Optional<String> configMap,
+    Settings settings,
     Optional<String> ip,
     Placement placement,
-    OptionalDouble cpuLimit,
-    Optional<Memory> memory,
-    OptionalLong juteMaxBuffer,
-    ContainerState container,
-    Optional<Instant> runningSince,
-    int restarts,
-    Optional<Exit> lastExit,
-    boolean wasReadySinceStart,
-    Optional<Instant> unreadySince,
-    Optional<Instant> readySince,
+    Limits limits,
+    ServerProcess process,
     Bootstrap bootstrap,
     UserRequests userRequests,
-    boolean canaryAccepted,
-    boolean hasVoterHostAliases,
-    TlsStage tls,
-    boolean rejectsPlaintext,
-    boolean adminOnLoopback,
-    Optional<PodReadinessIssue> readinessIssue,
-    Optional<String> injectedInitContainer,
-    Optional<String> problem,
-    AuthStage auth) {
+    Set<Flag> flags) {
   /** The node's clock sets the time of readiness. If it is behind, waits must not end early. */
   public PodFacts {
-    readySince = readySince.map(time -> time.isBefore(createdAt) ? createdAt : time);
+    readiness =
+        new Readiness(
+            readiness.ready(),
+            readiness.unreadySince(),
+            readiness.readySince().map(time -> time.isBefore(createdAt) ? createdAt : time),
+            readiness.readinessIssue());
+  }
+
+  /**
+   * What the server was started with.
+   *
+   * @param revision the hash of the pod template and configuration files that the pod was created
+   *     from; empty if its annotation was removed
+   * @param configMap name of the configuration ConfigMap that the pod mounts
+   * @param tls the step of the switch between plaintext and TLS that the server runs with
+   * @param auth the SASL stage of the server, and what it does with the credentials of adopted
+   *     servers
+   */
+  public record Settings(
+      Optional<String> revision, Optional<String> configMap, TlsStage tls, AuthStage auth) {}
+
+  /**
+   * The limits that the server runs with.
+   *
+   * @param cpuLimit CPU limit of the ZooKeeper container in cores; empty if there is none
+   * @param memory empty if the ZooKeeper container has no memory limit
+   * @param juteMaxBuffer the {@code jute.maxbuffer} that the server is started with; empty for
+   *     ZooKeeper's default
+   */
+  public record Limits(
+      OptionalDouble cpuLimit, Optional<Memory> memory, OptionalLong juteMaxBuffer) {
+    public static final Limits NONE =
+        new Limits(OptionalDouble.empty(), Optional.empty(), OptionalLong.empty());
+  }
+
+  /**
+   * The current and the previous run of the ZooKeeper container.
+   *
+   * @param container the state of the ZooKeeper container
+   * @param runningSince when the container was last started; empty if it is not running
+   * @param lastExit how the container last terminated, if it was restarted
+   * @param wasReadySinceStart whether the server has been ready since the container was last
+   *     started
+   */
+  public record ServerProcess(
+      ContainerState container,
+      Optional<Instant> runningSince,
+      int restarts,
+      Optional<Exit> lastExit,
+      boolean wasReadySinceStart) {}
+
+  /**
+   * Whether the pod is ready, and since when.
+   *
+   * @param ready whether the ZooKeeper container passes its readiness probe; the pod as a whole may
+   *     still be unready
+   * @param unreadySince since when the pod has not been ready; empty if it is ready
+   * @param readySince since when the pod has been ready; empty if it is not
+   * @param readinessIssue what the pod is waiting for, or last waited for, other than the ZooKeeper
+   *     container
+   */
+  public record Readiness(
+      boolean ready,
+      Optional<Instant> unreadySince,
+      Optional<Instant> readySince,
+      Optional<PodReadinessIssue> readinessIssue) {}
+
+  /**
+   * What keeps the pod from starting.
+   *
+   * @param startRetryMark the annotation with which the operator last prompted the kubelet to retry
+   *     a stuck start. Its value is the pod age that triggered the retry, such as {@code 12s};
+   *     empty if there was no retry
+   * @param injectedInitContainer an unfinished init container that is not from the pod template
+   * @param problem why the pod cannot run, for example {@code Unschedulable: 0/3 nodes…}
+   */
+  public record StartDelay(
+      Optional<String> startRetryMark,
+      Optional<String> injectedInitContainer,
+      Optional<String> problem) {
+    public static final StartDelay NONE =
+        new StartDelay(Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  /** A property that the spec or an annotation of the pod has. */
+  public enum Flag {
+    /**
+     * The user allows the rolling restart to continue, regardless of how this pod performs as the
+     * canary (the first voter with the change).
+     */
+    CANARY_ACCEPTED,
+    /**
+     * The pod has host aliases with the IP addresses of the voters' per-member Services; otherwise
+     * it uses DNS.
+     */
+    VOTER_HOST_ALIASES,
+    /** The server closes plaintext sessions. */
+    REJECTS_PLAINTEXT,
+    /** The AdminServer listens only on the loopback interface. */
+    ADMIN_ON_LOOPBACK
+  }
+
+  public boolean ready() {
+    return readiness.ready();
+  }
+
+  public Optional<String> revision() {
+    return settings.revision();
+  }
+
+  public TlsStage tls() {
+    return settings.tls();
+  }
+
+  public ContainerState container() {
+    return process.container();
+  }
+
+  public boolean has(Flag flag) {
+    return flags.contains(flag);
   }
 
   /**
@@ -184,7 +256,8 @@ public record PodFacts(
 
   /** The {@code host:port} for client sessions. Uses the TLS port if the server offers TLS. */
   public Optional<String> clientAddress() {
-    return address(tls.servesTls() ? ServerLine.TLS_CLIENT_PORT : ServerLine.CLIENT_PORT);
+    return address(
+        settings.tls().servesTls() ? ServerLine.TLS_CLIENT_PORT : ServerLine.CLIENT_PORT);
   }
 
   /** The {@code host:port} for plaintext client sessions. The server may not accept them. */
@@ -201,25 +274,32 @@ public record PodFacts(
    * the pod to become unready.
    */
   public Optional<Instant> serverUnreadySince() {
-    return unreadySince.filter(since ->
-        readinessIssue.isEmpty()
-            || (readinessIssue.get() instanceof PodReadinessIssue.OtherContainer otherContainer
-                && otherContainer.ready()
-                && otherContainer
-                    .runningSince()
-                    .filter(started -> started.isBefore(since))
-                    .isPresent()));
+    return readiness
+        .unreadySince()
+        .filter(since ->
+            readiness.readinessIssue().isEmpty()
+                || (readiness.readinessIssue().get()
+                        instanceof PodReadinessIssue.OtherContainer otherContainer
+                    && otherContainer.ready()
+                    && otherContainer
+                        .runningSince()
+                        .filter(started -> started.isBefore(since))
+                        .isPresent()));
   }
 
   /** How the ZooKeeper container last terminated, whether or not it has been restarted yet. */
   public Optional<Exit> latestExit() {
-    return container instanceof ContainerState.Terminated(Exit exit) ? Optional.of(exit) : lastExit;
+    return process.container() instanceof ContainerState.Terminated(Exit exit)
+        ? Optional.of(exit)
+        : process.lastExit();
   }
 
   /** The latest exit of the ZooKeeper container, unless the server has been ready since. */
   public Optional<Exit> unrecoveredExit() {
     return latestExit()
-        .filter(_ -> container instanceof ContainerState.Terminated || !wasReadySinceStart);
+        .filter(_ ->
+            process.container() instanceof ContainerState.Terminated
+                || !process.wasReadySinceStart());
   }
 
   /**

@@ -79,7 +79,8 @@ final class EncryptedCondition {
     }
     long acceptingPlaintext =
         input.state().members().values().stream()
-            .filter(member -> member.pod().filter(pod -> !pod.rejectsPlaintext()).isPresent())
+            .filter(member ->
+                member.pod().filter(pod -> !pod.has(PodFacts.Flag.REJECTS_PLAINTEXT)).isPresent())
             .filter(member -> !input.isUpToDate(member.id()))
             .count();
     return acceptingPlaintext > 0

@@ -129,7 +129,7 @@ final class LeaderChangeCause {
         pod.container() instanceof ContainerState.Terminated(Exit exit)
             ? Optional.of(exit)
             : Optional.empty();
-    return Stream.of(currentExit, pod.lastExit())
+    return Stream.of(currentExit, pod.process().lastExit())
         .flatMap(Optional::stream)
         .filter(exit -> exit.finishedAt().isPresent() && since.isPresent())
         .filter(exit -> !exit.finishedAt().get().isBefore(since.get()))

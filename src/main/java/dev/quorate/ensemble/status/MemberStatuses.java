@@ -32,7 +32,7 @@ final class MemberStatuses {
         ready ? null : BoundedText.truncate(input.notReadyMessage(health.id())),
         input
             .pod(health.id())
-            .filter(pod -> !pod.hasVoterHostAliases())
+            .filter(pod -> !pod.has(PodFacts.Flag.VOTER_HOST_ALIASES))
             .map(_ -> "DNS")
             .orElse(null));
   }

@@ -36,7 +36,7 @@ final class SaslStatuses {
     var stage =
         state
             .pods()
-            .map(pod -> pod.auth().sasl())
+            .map(pod -> pod.settings().auth().sasl())
             .min(Comparator.naturalOrder())
             .orElse(AuthStage.Sasl.OFF);
     var principal = ensemble.auth().kerberos().map(KerberosSettings::principal);
@@ -66,7 +66,7 @@ final class SaslStatuses {
         Stream.concat(ensemble.voterIds().stream(), ensemble.observerIds().stream())
             .map(id -> names.pod(id) + "." + names.membersDomain());
     var external = new ArrayList<String>();
-    ensemble.clientService().externalHosts().forEach(external::add);
+    ensemble.access().clientService().externalHosts().forEach(external::add);
     return Stream.of(services, pods, external.stream()).flatMap(hosts -> hosts);
   }
 }

@@ -75,11 +75,11 @@ final class StalledCondition {
   }
 
   private static boolean isReady(PodFacts pod) {
-    return pod.ready() && pod.unreadySince().isEmpty();
+    return pod.ready() && pod.readiness().unreadySince().isEmpty();
   }
 
   private static Instant unreadySince(PodFacts pod) {
-    return pod.unreadySince().orElse(pod.createdAt());
+    return pod.readiness().unreadySince().orElse(pod.createdAt());
   }
 
   private static Optional<ConditionValue> findCrashLoop(ConditionInput input) {
@@ -95,7 +95,7 @@ final class StalledCondition {
         .filter(id ->
             input
                 .pod(id)
-                .flatMap(PodFacts::readinessIssue)
+                .flatMap(facts -> facts.readiness().readinessIssue())
                 .filter(o -> needsManualAction(o))
                 .isPresent())
         .map(id ->
@@ -124,8 +124,9 @@ final class StalledCondition {
     if (pod.container() instanceof ContainerState.Waiting waiting && isMisconfigured(waiting)) {
       return Optional.of(ConditionValue.ofTrue(Reason.CRASH_LOOP, name + ": " + waiting.message()));
     }
-    return pod.lastExit()
-        .filter(_ -> pod.restarts() >= CRASH_LOOP_RESTARTS && !pod.ready())
+    return pod.process()
+        .lastExit()
+        .filter(_ -> pod.process().restarts() >= CRASH_LOOP_RESTARTS && !pod.ready())
         .map(Exit::code)
         .map(code ->
             ConditionValue.ofTrue(

@@ -152,7 +152,7 @@ public final class StatusComputer {
    * them in the status, or the backup would never be restored.
    */
   private static boolean mayStillRestore(ReconcileSummary.Planned planned) {
-    return planned.validated().ensemble().restore().isPresent()
+    return planned.validated().ensemble().requests().restore().isPresent()
         && planned.plan().revisions().isEmpty();
   }
 

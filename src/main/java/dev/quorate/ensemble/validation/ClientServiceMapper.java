@@ -141,7 +141,7 @@ record ClientServiceMapper(
   /** Returns a warning if per-member Services exist but still wait for a load balancer address. */
   static List<SpecWarning> pendingAddressWarnings(Ensemble ensemble) {
     var waiting =
-        ensemble.clientService().external().entrySet().stream()
+        ensemble.access().clientService().external().entrySet().stream()
             .filter(
                 entry -> entry.getValue().host().isEmpty() && !entry.getValue().ports().isEmpty())
             .map(entry -> ensemble.names().externalService(entry.getKey()))

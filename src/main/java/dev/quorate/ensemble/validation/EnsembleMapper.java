@@ -72,27 +72,30 @@ final class EnsembleMapper {
         new JvmSettings(memory.heapMebibytes(), spec.jvm().options()),
         loggingSettings(spec.logging()),
         storageSettings(spec.storage()),
-        new ClientServiceMapper(spec.clientService(), resourceNames, context.services())
-            .toClientService(spec.replicas()),
+        new Ensemble.Access(
+            new ClientServiceMapper(spec.clientService(), resourceNames, context.services())
+                .toClientService(spec.replicas()),
+            networkAccess(spec.networkPolicy(), defaults),
+            new TreeSet<>(spec.applications().namespaces())),
         Optional.ofNullable(spec.tls())
             .map(tls -> TlsMapper.toTls(tls, input.metadata(), resourceNames)),
-        networkAccess(spec.networkPolicy(), defaults),
-        new TreeSet<>(spec.applications().namespaces()),
-        Optional.ofNullable(spec.restoreFrom())
-            .filter(restore -> restore.storage() != null)
-            .map(restore -> restoreSource(restore, defaults, resourceNames)),
+        new Ensemble.Requests(
+            spec.stopped(),
+            annotation(input, Labels.RESTART_AT).or(context::lastRestartAt),
+            Optional.ofNullable(spec.restoreFrom())
+                .filter(restore -> restore.storage() != null)
+                .map(restore -> restoreSource(restore, defaults, resourceNames)),
+            newHistoryRequest(input, resourceNames)),
         podSettings(spec.pod(), memory, userAssigned),
         new Ensemble.Rollout(
             spec.rollout().paused(),
             spec.rollout().canarySoakSeconds(),
             spec.rollout().progressDeadlineSeconds(),
             MaintenanceWindowRules.toMaintenanceWindows(spec.rollout().windows())),
-        new TreeMap<>(spec.diagnosis().thresholds()),
-        probeInterval(spec.diagnosis().performanceProbe()),
+        new Ensemble.Diagnosis(
+            new TreeMap<>(spec.diagnosis().thresholds()),
+            probeInterval(spec.diagnosis().performanceProbe())),
         spec.paused(),
-        spec.stopped(),
-        annotation(input, Labels.RESTART_AT).or(context::lastRestartAt),
-        newHistoryRequest(input, resourceNames),
         new ApprovalSettings(
             spec.rollout().approval() == ApprovalMode.MANUAL
                 || annotation(input, Labels.PLAN).filter("true"::equals).isPresent(),

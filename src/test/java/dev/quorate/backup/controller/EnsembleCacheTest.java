@@ -22,7 +22,8 @@ class EnsembleCacheTest {
 
     EnsembleCacheFixture.reconcile(cache, Ensembles.of(3).allowingNamespaces("bi").build(), state);
 
-    assertThat(cache.find(ZK).orElseThrow().ensemble().admittedNamespaces()).containsExactly("bi");
+    assertThat(cache.find(ZK).orElseThrow().ensemble().access().admittedNamespaces())
+        .containsExactly("bi");
     assertThat(notified).containsExactly(ZK);
   }
 

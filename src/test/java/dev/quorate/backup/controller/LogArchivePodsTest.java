@@ -219,7 +219,7 @@ class LogArchivePodsTest {
 
   @Test
   void podsThatShareAPvcPreferTheSameNode() {
-    var backup = RestoreTrials.DESIRED.newHistory().orElseThrow().backup().orElseThrow();
+    var backup = RestoreTrials.DESIRED.requests().newHistory().orElseThrow().backup().orElseThrow();
     assertThat(List.of(createFirstPod(), RestoreTrialPod.of(RestoreTrials.DESIRED, backup)))
         .allSatisfy(pod -> {
           assertThat(pod.getMetadata().getLabels()).containsEntry(Labels.BACKUP_PVC, "backups");

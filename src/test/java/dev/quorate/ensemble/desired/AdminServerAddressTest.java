@@ -37,15 +37,14 @@ class AdminServerAddressTest {
             formed.formed(),
             formed.maxUnavailable(),
             formed.addresses(),
-            formed.tls(),
-            formed.hasServerCertificate(),
-            formed.usesTrustStore(),
-            formed.history(),
-            formed.restoring(),
-            loopbackByDefault,
-            formed.lastRunningVersion(),
-            PodDnsMode.POD_ADDRESS,
-            AuthStage.NONE),
+            new Topology.Security(
+                formed.tls(),
+                AuthStage.NONE,
+                formed.security().hasServerCertificate(),
+                formed.security().usesTrustStore(),
+                loopbackByDefault),
+            formed.data(),
+            PodDnsMode.POD_ADDRESS),
         DesiredResourcesCase.SCRIPTS);
   }
 

@@ -47,14 +47,13 @@ class ConnectionAddressesTest {
         topology.formed(),
         topology.maxUnavailable(),
         Collections.unmodifiableSortedMap(addresses),
-        topology.tls(),
-        topology.hasServerCertificate(),
-        topology.usesTrustStore(),
-        Optional.empty(),
-        false,
-        topology.adminOnLoopback(),
-        topology.lastRunningVersion(),
-        PodDnsMode.POD_ADDRESS,
-        AuthStage.NONE);
+        new Topology.Security(
+            topology.tls(),
+            AuthStage.NONE,
+            topology.security().hasServerCertificate(),
+            topology.security().usesTrustStore(),
+            topology.security().adminOnLoopback()),
+        new Topology.StoredData(Optional.empty(), false, topology.data().lastRunningVersion()),
+        PodDnsMode.POD_ADDRESS);
   }
 }

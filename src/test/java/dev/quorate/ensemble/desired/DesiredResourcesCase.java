@@ -132,15 +132,14 @@ public record DesiredResourcesCase(Path folder) {
         Optional.ofNullable(read.addresses())
             .map(DesiredResourcesCase::addresses)
             .orElse(formed.addresses()),
-        Optional.ofNullable(read.tls()).orElse(formed.tls()),
-        ensemble().tls().flatMap(TlsSettings::certificate).isPresent(),
-        formed.usesTrustStore(),
-        Optional.empty(),
-        false,
-        Optional.ofNullable(read.adminOnLoopback()).orElse(false),
-        formed.lastRunningVersion(),
-        PodDnsMode.POD_ADDRESS,
-        AuthStage.NONE);
+        new Topology.Security(
+            Optional.ofNullable(read.tls()).orElse(formed.tls()),
+            AuthStage.NONE,
+            ensemble().tls().flatMap(TlsSettings::certificate).isPresent(),
+            formed.security().usesTrustStore(),
+            Optional.ofNullable(read.adminOnLoopback()).orElse(false)),
+        new Topology.StoredData(Optional.empty(), false, formed.data().lastRunningVersion()),
+        PodDnsMode.POD_ADDRESS);
   }
 
   private static SortedMap<MemberId, String> addresses(SortedMap<Integer, String> byId) {

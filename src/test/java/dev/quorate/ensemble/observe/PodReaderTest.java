@@ -41,7 +41,7 @@ class PodReaderTest {
         """
             .formatted(ready, state, ready ? "True" : "False", transitionTime);
 
-    assertThat(read("", status).wasReadySinceStart()).isEqualTo(served);
+    assertThat(read("", status).process().wasReadySinceStart()).isEqualTo(served);
   }
 
   /** An image pull fails for the init container first, while the ZooKeeper container only waits. */
@@ -64,17 +64,22 @@ class PodReaderTest {
     var status =
         "status: {conditions: [{type: PodScheduled, status: '%s', reason: Unschedulable, message: full}]}";
 
-    assertThat(read("", status.formatted("False")).problem()).contains("Unschedulable: full");
-    assertThat(read("", status.formatted("True")).problem()).isEmpty();
+    assertThat(read("", status.formatted("False")).startDelay().problem())
+        .contains("Unschedulable: full");
+    assertThat(read("", status.formatted("True")).startDelay().problem()).isEmpty();
   }
 
   @Test
   void canaryIsAcceptedOnlyByTheValueAccepted() {
-    assertThat(read("annotations: {%s: accepted}".formatted(Labels.CANARY), "").canaryAccepted())
+    assertThat(
+            read("annotations: {%s: accepted}".formatted(Labels.CANARY), "")
+                .has(PodFacts.Flag.CANARY_ACCEPTED))
         .isTrue();
-    assertThat(read("annotations: {%s: 'true'}".formatted(Labels.CANARY), "").canaryAccepted())
+    assertThat(
+            read("annotations: {%s: 'true'}".formatted(Labels.CANARY), "")
+                .has(PodFacts.Flag.CANARY_ACCEPTED))
         .isFalse();
-    assertThat(read("", "").canaryAccepted()).isFalse();
+    assertThat(read("", "").has(PodFacts.Flag.CANARY_ACCEPTED)).isFalse();
   }
 
   @Test
@@ -86,13 +91,13 @@ class PodReaderTest {
 
   @Test
   void cpuLimitComesFromTheZooKeeperContainer() {
-    assertThat(readWithServerContainer("resources: {limits: {cpu: 500m}}").cpuLimit())
+    assertThat(readWithServerContainer("resources: {limits: {cpu: 500m}}").limits().cpuLimit())
         .hasValue(0.5);
-    assertThat(readWithServerContainer("resources: {}").cpuLimit()).isEmpty();
-    assertThat(readWithServerContainer("resources: {limits: {cpu: '0'}}").cpuLimit())
+    assertThat(readWithServerContainer("resources: {}").limits().cpuLimit()).isEmpty();
+    assertThat(readWithServerContainer("resources: {limits: {cpu: '0'}}").limits().cpuLimit())
         .as("which means none")
         .isEmpty();
-    assertThat(read("", "").cpuLimit()).isEmpty();
+    assertThat(read("", "").limits().cpuLimit()).isEmpty();
   }
 
   @Test
@@ -100,8 +105,12 @@ class PodReaderTest {
     var container =
         "env: [{name: ZK_SERVER_HEAP, value: '230'}], resources: {limits: {memory: 200Mi}}";
 
-    assertThat(readWithServerContainer(container).memory()).contains(new PodFacts.Memory(230, 200));
-    assertThat(readWithServerContainer("env: [{name: ZK_SERVER_HEAP, value: '230'}]").memory())
+    assertThat(readWithServerContainer(container).limits().memory())
+        .contains(new PodFacts.Memory(230, 200));
+    assertThat(
+            readWithServerContainer("env: [{name: ZK_SERVER_HEAP, value: '230'}]")
+                .limits()
+                .memory())
         .isEmpty();
   }
 
@@ -126,16 +135,19 @@ class PodReaderTest {
             "spec: {initContainers: [{name: %s}]}\nstatus: {initContainerStatuses: [{name: %s, state: {%s}}]}"
                 .formatted(name, name, state));
 
-    assertThat(pod.injectedInitContainer().isPresent()).isEqualTo(isFound);
+    assertThat(pod.startDelay().injectedInitContainer().isPresent()).isEqualTo(isFound);
   }
 
   @Test
   void juteMaxBufferComesFromTheJvmFlags() {
     var flags = "env: [{name: SERVER_JVMFLAGS, value: -Xms96m %s -XX:+UseG1GC}]";
 
-    assertThat(readWithServerContainer(flags.formatted("-Djute.maxbuffer=4194304")).juteMaxBuffer())
+    assertThat(
+            readWithServerContainer(flags.formatted("-Djute.maxbuffer=4194304"))
+                .limits()
+                .juteMaxBuffer())
         .hasValue(4_194_304);
-    assertThat(readWithServerContainer(flags.formatted("")).juteMaxBuffer()).isEmpty();
+    assertThat(readWithServerContainer(flags.formatted("")).limits().juteMaxBuffer()).isEmpty();
   }
 
   private static PodFacts readWithServerContainer(String fields) {

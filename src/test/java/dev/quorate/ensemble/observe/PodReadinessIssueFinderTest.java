@@ -61,7 +61,7 @@ class PodReadinessIssueFinderTest {
   }
 
   private static Optional<String> issueContainerName(PodFacts pod) {
-    return pod.readinessIssue().map(o -> ((PodReadinessIssue.OtherContainer) o).name());
+    return pod.readiness().readinessIssue().map(o -> ((PodReadinessIssue.OtherContainer) o).name());
   }
 
   @Test
@@ -73,7 +73,7 @@ class PodReadinessIssueFinderTest {
             condition("Ready", "False", "00:00Z\""));
     assertThat(pod.ready()).isTrue();
     assertThat(pod.serverUnreadySince()).as("that is the proxy's time").isEmpty();
-    assertThat(pod.unreadySince()).isPresent();
+    assertThat(pod.readiness().unreadySince()).isPresent();
     assertThat(issueContainerName(pod)).contains("proxy");
   }
 
@@ -84,7 +84,7 @@ class PodReadinessIssueFinderTest {
             "{name: permissions, restartCount: 3, " + BACK_OFF + "}, {name: mesh}",
             SERVER_WAITS,
             "");
-    assertThat(pod.readinessIssue())
+    assertThat(pod.readiness().readinessIssue())
         .contains(
             new PodReadinessIssue.OtherContainer(
                 "permissions",
@@ -117,7 +117,7 @@ class PodReadinessIssueFinderTest {
                 "Ready",
                 "False",
                 "00:00Z\", reason: ReadinessGatesNotReady, message: gate mesh is closed"));
-    assertThat(pod.readinessIssue())
+    assertThat(pod.readiness().readinessIssue())
         .contains(
             new PodReadinessIssue.NotReadyCondition(
                 "ReadinessGatesNotReady", "gate mesh is closed"));

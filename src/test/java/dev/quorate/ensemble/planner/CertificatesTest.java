@@ -121,11 +121,11 @@ class CertificatesTest {
   void serverCertificateIsMountedOnlyOnceItExists() {
     var offered = TlsFactsBuilder.of(OPERATOR_CA).offered(usable("first", HOSTS));
     assertThat(issuesCertificates(steps.plan(EXTERNAL_CERT, members(offered)))).isTrue();
-    assertThat(steps.lastTopology().hasServerCertificate()).isFalse();
+    assertThat(steps.lastTopology().security().hasServerCertificate()).isFalse();
 
     var present = TlsFactsBuilder.certificate("first", HOSTS, NOW.plus(Duration.ofDays(60)));
     steps.plan(EXTERNAL_CERT, members(offered.server(present)));
-    assertThat(steps.lastTopology().hasServerCertificate()).isTrue();
+    assertThat(steps.lastTopology().security().hasServerCertificate()).isTrue();
   }
 
   @Test

@@ -119,6 +119,6 @@ class RecoveryTest {
         .singleElement()
         .asString()
         .startsWith("1 pods for");
-    assertThat(steps.lastTopology().restoring()).isTrue();
+    assertThat(steps.lastTopology().data().restoring()).isTrue();
   }
 }

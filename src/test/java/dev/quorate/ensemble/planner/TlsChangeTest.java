@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import org.junit.jupiter.api.Test;
 
@@ -205,7 +206,8 @@ class TlsChangeTest {
             false,
             Optional.empty(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            Set.of());
     var plan = steps.plan(ENCRYPTED, members(TlsStage.PLAIN).object(unmanaged));
 
     assertThat(plan.actions()).isEmpty();

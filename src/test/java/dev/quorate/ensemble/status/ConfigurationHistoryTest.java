@@ -122,7 +122,8 @@ class ConfigurationHistoryTest {
             Optional.of(desired(ensemble).revisions()),
             Optional.empty(),
             Probed.known(Optional.empty()),
-            Duration.ofSeconds(10));
+            Duration.ofSeconds(10),
+            Plan.RejectionPolicy.STOP);
     return new ReconcileSummary.Planned(
         new ValidationResult.Valid(ensemble, List.of()),
         state(),

@@ -157,7 +157,8 @@ final class RandomReconcileSummaries {
             random.nextInt(4) == 0 ? Optional.empty() : ObservedStates.REVISIONS,
             random.nextBoolean() ? Optional.of("100000000") : Optional.empty(),
             Probed.known(Optional.empty()),
-            Duration.ofSeconds(1));
+            Duration.ofSeconds(1),
+            Plan.RejectionPolicy.STOP);
     return new ReconcileSummary.Planned(summary.validated(), state, plan, ExecutionResult.none());
   }
 

@@ -18,6 +18,7 @@ import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -93,7 +94,8 @@ class RestoreOnOldVolumesTest {
             false,
             Optional.empty(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            Set.of());
 
     assertThat(blockedReasons(DESIRED, ObservedStates.healthy(3).object(leftOver)))
         .containsExactly("RestoreRefused");

@@ -33,6 +33,7 @@ import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.RestoreTrials;
 import dev.quorate.testing.VolumeStateBuilder;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The status cases for every state that the operator can distinguish. */
@@ -423,7 +424,8 @@ final class StatusCases {
         false,
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        Set.of());
   }
 
   private static Stream<StatusCase> drift() {

@@ -45,7 +45,7 @@ class EnsembleValidatorTest {
                 new StorageSettings.Volume("10Gi", Optional.empty()),
                 Optional.empty(),
                 new StorageSettings.Retention(RetentionPolicy.RETAIN, RetentionPolicy.RETAIN)));
-    assertThat(ensemble.clientService())
+    assertThat(ensemble.access().clientService())
         .isEqualTo(new ClientServiceSettings("ClusterIP", new TreeMap<>(), new TreeMap<>()));
     assertThat(ensemble.pod().spec().terminationGracePeriodSeconds()).isEqualTo(60);
     assertThat(ensemble.pod().resources().getLimits().toString()).contains("memory=1024Mi");
@@ -53,7 +53,7 @@ class EnsembleValidatorTest {
         .contains("memory=1024Mi", "cpu=200m");
     assertThat(ensemble.rollout().progressDeadlineSeconds()).isEqualTo(900);
     assertThat(ensemble.paused()).isFalse();
-    assertThat(ensemble.restartAt()).isEmpty();
+    assertThat(ensemble.requests().restartAt()).isEmpty();
     assertThat(warnings(MINIMAL_SPEC)).isEmpty();
   }
 
@@ -102,7 +102,7 @@ class EnsembleValidatorTest {
     assertThat(ValidationFixture.validate(cluster, Optional.empty()))
         .isInstanceOfSatisfying(
             ValidationResult.Valid.class,
-            a -> assertThat(a.ensemble().restartAt()).contains("2026-01-31T12:00:00Z"));
+            a -> assertThat(a.ensemble().requests().restartAt()).contains("2026-01-31T12:00:00Z"));
   }
 
   @Test

@@ -142,6 +142,7 @@ class ExposureRulesTest {
         ValidationFixture.validEnsemble(
                 "clientService: {externalTrafficPolicy: Local, perMember: {type: LoadBalancer}}"
                     + STORAGE)
+            .access()
             .clientService();
 
     assertThat(services.shared().getSpec().getExternalTrafficPolicy()).isNull();

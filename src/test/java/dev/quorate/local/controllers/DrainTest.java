@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
+import dev.quorate.model.PodDnsMode;
 import dev.quorate.model.Role;
 import dev.quorate.model.Topology;
 import dev.quorate.testing.Ensembles;
@@ -11,6 +12,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
@@ -33,7 +35,17 @@ class DrainTest {
         ensemble.voterIds().stream()
             .map(id -> ensemble.names().serverLine(id, Role.VOTER))
             .toList();
-    var topology = new Topology(3, 0, servers, true, 1);
+    var topology =
+        new Topology(
+            3,
+            0,
+            servers,
+            true,
+            1,
+            Collections.emptySortedMap(),
+            Topology.Security.NONE,
+            Topology.StoredData.UNKNOWN,
+            PodDnsMode.POD_ADDRESS);
     DesiredResources.of(ensemble, topology, MemberScripts.fromClasspath()).inApplyOrder().stream()
         .filter(o -> o instanceof StatefulSet || o instanceof PodDisruptionBudget)
         .forEach(this::apply);

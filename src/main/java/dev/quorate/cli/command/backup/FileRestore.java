@@ -1,5 +1,6 @@
 package dev.quorate.cli.command.backup;
 
+import dev.quorate.backup.DataSummary;
 import dev.quorate.backup.Directories;
 import dev.quorate.backup.HistoryEpochs;
 import dev.quorate.backup.OfflineDatabase;
@@ -101,11 +102,11 @@ record FileRestore(
             " " + digest(BackupCommand.downloadDatabase(apiConnection, member).summary()));
   }
 
-  private static String fingerprint(OfflineDatabase.Summary summary) {
+  private static String fingerprint(DataSummary summary) {
     return Long.toHexString(summary.zxid()) + "/" + digest(summary);
   }
 
-  private static String digest(OfflineDatabase.Summary summary) {
+  private static String digest(DataSummary summary) {
     return Long.toHexString(summary.digest());
   }
 

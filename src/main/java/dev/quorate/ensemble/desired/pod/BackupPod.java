@@ -224,6 +224,7 @@ public final class BackupPod {
   /** A member that was restored from this PVC keeps it mounted until the member restarts. */
   private static Optional<String> findMemberUsingPvc(Ensemble ensemble, BackupStorage storage) {
     return ensemble
+        .requests()
         .restore()
         .flatMap(restoreSource -> restoreSource.storage().pvcName())
         .filter(pvcName -> storage.pvcName().filter(pvcName::equals).isPresent())
@@ -282,7 +283,7 @@ public final class BackupPod {
         parameters.name(),
         ensemble.names().qualifiedName(),
         ensemble.owner().uid(),
-        topology.history().orElse(null),
+        topology.data().history().orElse(null),
         parameters.schedule().orElse(null),
         topology.servers().stream().map(ServerLine::renderForJoiners).toList(),
         settings,

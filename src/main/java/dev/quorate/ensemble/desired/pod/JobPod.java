@@ -55,7 +55,7 @@ public final class JobPod {
   }
 
   /** Builds the container of a job that reads the backup storage and has a temporary folder. */
-  static ContainerBuilder storageReader(
+  static ContainerBuilder containerWithStorage(
       JobImage image, String command, Record task, BackupStorage storage) {
     return new ContainerBuilder(container(image, command))
         .withName(ResourceKeys.BACKUP_CONTAINER)
@@ -64,8 +64,8 @@ public final class JobPod {
         .addToVolumeMounts(MemberMount.TMP.toVolumeMount());
   }
 
-  /** Returns the volumes that a {@link #storageReader} mounts. */
-  static List<Volume> storageReaderVolumes(BackupStorage storage) {
+  /** Returns the volumes that a {@link #containerWithStorage} mounts. */
+  static List<Volume> volumesWithStorage(BackupStorage storage) {
     return Stream.concat(
             BackupStorageAccess.volumes(storage).stream(),
             Stream.of(MemberVolumes.emptyDir(MemberMount.TMP)))

@@ -63,7 +63,7 @@ final class MemberTemplate {
 
   private static Map<String, String> annotations(Ensemble ensemble) {
     var annotations = new TreeMap<>(ensemble.pod().annotations());
-    ensemble.restartAt().ifPresent(time -> annotations.put(Labels.RESTART_AT, time));
+    ensemble.requests().restartAt().ifPresent(time -> annotations.put(Labels.RESTART_AT, time));
     return annotations;
   }
 }

@@ -41,7 +41,7 @@ public final class RestoreCheckPod {
             BackupStorageAccess.location(storage), parameters.backup(), RestoreSource.LATEST, true);
     var memory = new Quantity(parameters.memoryMebibytes() + "Mi");
     var container =
-        JobPod.storageReader(image, "check", task, storage)
+        JobPod.containerWithStorage(image, "check", task, storage)
             .withNewResources()
             .addToRequests("memory", memory)
             .addToRequests("cpu", new Quantity("100m"))
@@ -56,7 +56,7 @@ public final class RestoreCheckPod {
             .withServiceAccountName(parameters.serviceAccount())
             .withImagePullSecrets(image.mergePullSecrets(List.of()))
             .build();
-    var volumes = JobPod.storageReaderVolumes(storage);
+    var volumes = JobPod.volumesWithStorage(storage);
     return JobPod.runOnce(
         JobPod.standalonePod(container, metadata, spec, volumes), DEADLINE_SECONDS);
   }

@@ -20,7 +20,7 @@ public final class RestoreTrialPod {
 
   /** Builds the pod. */
   public static Pod of(Ensemble ensemble, RestoreSource restoreSource) {
-    var volumes = JobPod.storageReaderVolumes(restoreSource.storage());
+    var volumes = JobPod.volumesWithStorage(restoreSource.storage());
     var metadata =
         ObjectMetadata.builder(ensemble, ensemble.names().restoreTrialPod())
             .addToLabels(Labels.COMPONENT, "backup")
@@ -44,7 +44,7 @@ public final class RestoreTrialPod {
 
   private static Container container(Ensemble ensemble, RestoreSource restoreSource) {
     var task = RestoreTemplate.restoreParameters(ensemble, restoreSource);
-    return JobPod.storageReader(restoreSource.image(), "try", task, restoreSource.storage())
+    return JobPod.containerWithStorage(restoreSource.image(), "try", task, restoreSource.storage())
         .withName(ResourceKeys.RESTORE_TRIAL_CONTAINER)
         .withResources(ensemble.pod().resources())
         .build();

@@ -89,14 +89,16 @@ public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
       PodTemplateSpec template, Ensemble ensemble, Topology topology) {
     if (!topology.formed()) {
       return ensemble
+          .requests()
           .restore()
           .map(backup ->
               RestoreTemplate.applyTo(template, ensemble, topology, backup, Optional.empty()))
           .orElse(template);
     }
     return ensemble
+        .requests()
         .newHistory()
-        .filter(_ -> topology.restoring())
+        .filter(_ -> topology.data().restoring())
         .flatMap(request ->
             request
                 .backup()

@@ -54,7 +54,7 @@ public final class SubtreeRestorePod {
       JobImage image) {
     var storage = parameters.storage();
     var mounts = new ArrayList<>(List.of(mount(SUPERUSER)));
-    var volumes = new ArrayList<>(JobPod.storageReaderVolumes(storage));
+    var volumes = new ArrayList<>(JobPod.volumesWithStorage(storage));
     volumes.add(volume(SUPERUSER, ensemble.names().superuserSecret(), ResourceKeys.PASSWORD));
     boolean hasTls = topology.tls().servesTls();
     if (hasTls) {
@@ -82,7 +82,7 @@ public final class SubtreeRestorePod {
             target,
             parameters.expiry().orElse(null));
     var container =
-        JobPod.storageReader(image, "subtree", task, storage)
+        JobPod.containerWithStorage(image, "subtree", task, storage)
             .withResources(ensemble.pod().resources())
             .addAllToVolumeMounts(mounts)
             .build();

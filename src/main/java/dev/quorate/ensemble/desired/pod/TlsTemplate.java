@@ -55,7 +55,7 @@ final class TlsTemplate {
         .endEnv()
         .addToVolumeMounts(mount())
         .endContainer()
-        .addToVolumes(volume(ensemble.names(), topology.hasServerCertificate()))
+        .addToVolumes(volume(ensemble.names(), topology.security().hasServerCertificate()))
         .endSpec()
         .build();
   }

@@ -97,9 +97,9 @@ final class GrayFailures {
 
   private static boolean isOverdue(PodFacts pod, EnsembleSample now) {
     var deadline =
-        pod.wasReadySinceStart()
+        pod.process().wasReadySinceStart()
             ? pod.serverUnreadySince().map(since -> since.plus(RECONNECT_TIMEOUT))
-            : pod.runningSince().map(since -> since.plus(FIRST_CONNECT_TIMEOUT));
+            : pod.process().runningSince().map(since -> since.plus(FIRST_CONNECT_TIMEOUT));
     return !pod.terminating() && deadline.filter(now.at()::isAfter).isPresent();
   }
 

@@ -5,7 +5,6 @@ import static dev.quorate.ensemble.diagnosis.rule.DiagnosticRule.rule;
 import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
-import dev.quorate.ensemble.state.PodFacts;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -159,7 +158,7 @@ public final class ProcessRules {
     return member
         .observed()
         .pod()
-        .flatMap(PodFacts::memory)
+        .flatMap(facts -> facts.limits().memory())
         .filter(memory -> memory.heapMebibytes() > memory.limitMebibytes() * MAX_HEAP_SHARE)
         .map(memory ->
             Evaluation.match(
@@ -171,7 +170,12 @@ public final class ProcessRules {
 
   /** Returns 0 if the container has no CPU limit. */
   private static OptionalDouble cpuPercentOfLimit(RecentSamples samples, MemberSample member) {
-    var limit = member.observed().pod().map(PodFacts::cpuLimit).orElse(OptionalDouble.empty());
+    var limit =
+        member
+            .observed()
+            .pod()
+            .map(facts -> facts.limits().cpuLimit())
+            .orElse(OptionalDouble.empty());
     if (limit.isEmpty()) {
       return OptionalDouble.of(0);
     }

@@ -36,6 +36,9 @@ public record DiagnosisContext(
       Thresholds operatorThresholds,
       Map<ZooKeeperVersion, List<String>> defects) {
     return new DiagnosisContext(
-        ensemble.names(), config, operatorThresholds.withOverrides(ensemble.thresholds()), defects);
+        ensemble.names(),
+        config,
+        operatorThresholds.withOverrides(ensemble.diagnosis().thresholds()),
+        defects);
   }
 }

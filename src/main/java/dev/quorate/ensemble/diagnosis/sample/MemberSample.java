@@ -119,7 +119,7 @@ public record MemberSample(
 
   /** Returns the container's restart count, or 0 without a pod. */
   public int restarts() {
-    return observed.pod().map(PodFacts::restarts).orElse(0);
+    return observed.pod().map(facts -> facts.process().restarts()).orElse(0);
   }
 
   /** Returns the last exit of the process, or empty if it never exited. */

@@ -57,8 +57,10 @@ public record RemainingVotersCheck(RemainingVotersCheck.ServerCheck check) {
   private Optional<String> findFailure(
       MemberId voter, Action action, ObservedState state, Login.Anonymous login) {
     var pod = state.member(voter).pod().filter(_ -> !state.quorum().external().contains(voter));
-    boolean tls = pod.filter(p -> p.rejectsPlaintext() || p.tls() == TlsStage.REQUIRED).isPresent();
-    boolean sasl = pod.filter(p -> p.auth().servesSasl()).isPresent();
+    boolean tls =
+        pod.filter(p -> p.has(PodFacts.Flag.REJECTS_PLAINTEXT) || p.tls() == TlsStage.REQUIRED)
+            .isPresent();
+    boolean sasl = pod.filter(p -> p.settings().auth().servesSasl()).isPresent();
     int port = tls ? ServerLine.TLS_CLIENT_PORT : ServerLine.CLIENT_PORT;
     var server =
         pod.isPresent()

@@ -30,7 +30,7 @@ public final class SaslClientCheck {
    * since the first one.
    */
   public static Optional<Blocker> findBlocker(PlanInput input, MemberId next) {
-    var current = input.state().member(next).pod().map(pod -> pod.auth().sasl());
+    var current = input.state().member(next).pod().map(pod -> pod.settings().auth().sasl());
     return switch (input.topology().auth().sasl()) {
       case REQUIRED ->
           current
@@ -73,7 +73,8 @@ public final class SaslClientCheck {
     if (ensemble.auth().forceSaslChange()) {
       return Optional.empty();
     }
-    if (!state.quorum().isAvailable() && state.pods().allMatch(pod -> pod.auth().servesSasl())) {
+    if (!state.quorum().isAvailable()
+        && state.pods().allMatch(pod -> pod.settings().auth().servesSasl())) {
       return Optional.of("the clients are unknown while there is no quorum");
     }
     var sessions = state.auth().sessions();

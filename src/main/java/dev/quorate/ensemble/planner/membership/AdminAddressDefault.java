@@ -36,7 +36,7 @@ final class AdminAddressDefault {
             .map(template -> AdminServerAddress.isLoopback(template.pod().getSpec()))
             .toList();
     return templates.isEmpty()
-        ? state.pods().allMatch(PodFacts::adminOnLoopback)
+        ? state.pods().allMatch(facts -> facts.has(PodFacts.Flag.ADMIN_ON_LOOPBACK))
         : !templates.contains(false);
   }
 }

@@ -60,9 +60,11 @@ public final class BrokenPods {
   private static Optional<String> findReplacementReason(
       PlanInput input, MemberId id, PodFacts pod) {
     if (pod.isInTerminalPhase()) {
-      return Optional.of("the pod has terminated: " + pod.problem().orElse("no reason reported"));
+      return Optional.of(
+          "the pod has terminated: " + pod.startDelay().problem().orElse("no reason reported"));
     }
-    if (pod.injectedInitContainer().isPresent() || input.state().member(id).serving().isPresent()) {
+    if (pod.startDelay().injectedInitContainer().isPresent()
+        || input.state().member(id).serving().isPresent()) {
       return Optional.empty();
     }
     var desired = input.desired().revisions().forMember(id);
@@ -144,7 +146,7 @@ public final class BrokenPods {
    */
   private static boolean hasNeverServed(PlanInput input, MemberId id, PodFacts pod) {
     return !pod.ready()
-        && !pod.wasReadySinceStart()
+        && !pod.process().wasReadySinceStart()
         && (isElecting(input, id) || pod.container().equals(new ContainerState.Running(false)));
   }
 
@@ -181,6 +183,6 @@ public final class BrokenPods {
 
   private static boolean hasServedOnDesiredRevision(PlanInput input, ObservedMember member) {
     return member.runsDesiredRevision(input.desired().revisions())
-        && member.pod().filter(PodFacts::wasReadySinceStart).isPresent();
+        && member.pod().filter(facts -> facts.process().wasReadySinceStart()).isPresent();
   }
 }

@@ -18,6 +18,7 @@ final class NewHistoryProgress {
   /** Returns the requested history if it has not started yet. */
   static Optional<NewHistoryRequest> findRequested(Ensemble ensemble, ObservedState state) {
     return ensemble
+        .requests()
         .newHistory()
         .filter(_ -> state.membership().ifKnown().isPresent())
         .filter(request -> !hasStarted(request, state));
@@ -47,6 +48,7 @@ final class NewHistoryProgress {
    */
   static boolean isRestoring(Ensemble ensemble, ObservedState state) {
     return ensemble
+        .requests()
         .newHistory()
         .filter(request -> request.backup().isPresent())
         .filter(request ->

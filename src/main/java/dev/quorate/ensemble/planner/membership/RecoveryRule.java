@@ -37,6 +37,7 @@ public final class RecoveryRule implements PlanningRule {
     var ephemeralRecovery =
         input
             .ensemble()
+            .requests()
             .newHistory()
             .filter(
                 request -> request.backup().isEmpty() && input.ensemble().hasEphemeralStorage());
@@ -222,6 +223,7 @@ public final class RecoveryRule implements PlanningRule {
   public static RuleResult reportIfUnneeded(PlanInput input) {
     return input
         .ensemble()
+        .requests()
         .newHistory()
         .filter(request ->
             request.backup().isEmpty()

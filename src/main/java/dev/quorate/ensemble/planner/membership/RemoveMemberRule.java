@@ -6,7 +6,6 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
-import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.health.MembershipDiff;
 import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.MemberId;
@@ -121,7 +120,7 @@ public final class RemoveMemberRule implements PlanningRule {
         .state()
         .member(id)
         .pod()
-        .flatMap(PodFacts::unreadySince)
+        .flatMap(facts -> facts.readiness().unreadySince())
         .filter(since -> since.plus(deadline).isBefore(input.state().now()))
         .isPresent();
   }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 public final class StopEnsembleRule implements PlanningRule {
   @Override
   public RuleResult evaluate(PlanInput input) {
-    if (!input.ensemble().stopped()) {
+    if (!input.ensemble().requests().stopped()) {
       return RuleResult.notApplicable();
     }
     for (Role role : List.of(Role.OBSERVER, Role.VOTER)) {

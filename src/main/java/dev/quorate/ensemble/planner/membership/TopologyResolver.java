@@ -2,7 +2,6 @@ package dev.quorate.ensemble.planner.membership;
 
 import dev.quorate.ensemble.planner.auth.NextAuthStage;
 import dev.quorate.ensemble.planner.tls.NextTlsStage;
-import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
@@ -62,17 +61,19 @@ public final class TopologyResolver {
         formationState.isFormed(),
         maxUnavailable(ensemble, state),
         addresses,
-        NextTlsStage.of(ensemble, state),
-        hasServerCertificate(ensemble, state),
-        state.tls().trustStore() == TrustStore.PRESENT,
-        // A member that bootstraps records no history, and would discard its data at its next
-        // start.
-        state.history().filter(_ -> formationState.isFormed()),
-        NewHistoryProgress.isRestoring(ensemble, state),
-        AdminAddressDefault.isLoopback(state),
-        state.lastKnownVersion(),
-        VoterAddresses.podDnsMode(ensemble, state, voters, addresses.keySet()),
-        NextAuthStage.of(ensemble, state));
+        new Topology.Security(
+            NextTlsStage.of(ensemble, state),
+            NextAuthStage.of(ensemble, state),
+            hasServerCertificate(ensemble, state),
+            state.tls().trustStore() == TrustStore.PRESENT,
+            AdminAddressDefault.isLoopback(state)),
+        new Topology.StoredData(
+            // A member that bootstraps records no history, and would discard its data at its next
+            // start.
+            state.history().filter(_ -> formationState.isFormed()),
+            NewHistoryProgress.isRestoring(ensemble, state),
+            state.lastKnownVersion()),
+        VoterAddresses.podDnsMode(ensemble, state, voters, addresses.keySet()));
   }
 
   /** A pod does not start if it mounts a certificate that does not exist. */
@@ -133,7 +134,7 @@ public final class TopologyResolver {
    */
   private static SortedSet<MemberId> initialVoters(
       Ensemble ensemble, ObservedState state, FormationState formationState) {
-    if (!formationState.isFormed() && ensemble.restore().isPresent()) {
+    if (!formationState.isFormed() && ensemble.requests().restore().isPresent()) {
       return new TreeSet<>(Set.of(ensemble.voterIds().first()));
     }
     var bootstrapVoters = findBootstrapVoters(state);
@@ -149,8 +150,9 @@ public final class TopologyResolver {
   private static Optional<SortedSet<MemberId>> findBootstrapVoters(ObservedState state) {
     return state.members().values().stream()
         .flatMap(member -> member.pvc().stream())
-        .filter(pvc -> !pvc.hasFormed() && !pvc.beingDeleted() && !pvc.members().isEmpty())
-        .map(DataPvcFacts::members)
+        .filter(
+            pvc -> !pvc.hasFormed() && !pvc.beingDeleted() && !pvc.records().members().isEmpty())
+        .map(facts -> facts.records().members())
         .max(Comparator.comparingInt(Set::size));
   }
 
@@ -166,7 +168,7 @@ public final class TopologyResolver {
             .member(id)
             .pvc()
             .filter(pvc ->
-                pvc.leftVersion().isPresent()
+                pvc.records().leftVersion().isPresent()
                     || (formationState.recordedVoters().contains(id) && !pvc.hasFormed()))
             .isPresent();
     return wasJoining ? Role.OBSERVER : Role.VOTER;
@@ -188,7 +190,8 @@ public final class TopologyResolver {
       Role role, List<ServerLine> servers, Ensemble ensemble, ObservedState state) {
     int liveReplicas = state.replicas(role);
     // Do not recreate members that were stopped on purpose.
-    return ensemble.stopped() || NewHistoryProgress.findReadyToStart(ensemble, state).isPresent()
+    return ensemble.requests().stopped()
+            || NewHistoryProgress.findReadyToStart(ensemble, state).isPresent()
         ? liveReplicas
         : Math.max(
             state.numbering().requiredReplicas(role, managedIds(servers, ensemble)), liveReplicas);
@@ -230,7 +233,7 @@ public final class TopologyResolver {
    * maxUnavailable 0.
    */
   private static boolean isStopped(Ensemble ensemble, ObservedState state) {
-    return ensemble.stopped()
+    return ensemble.requests().stopped()
         && state.replicas(Role.VOTER) == 0
         && state.pods().findAny().isEmpty();
   }

@@ -11,8 +11,7 @@ import dev.quorate.model.ServerMode;
 import dev.quorate.model.TlsStage;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Predicts the state of one member after a planned step, such as a restart, has succeeded. {@link
@@ -35,7 +34,7 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
             pod.uid(),
             pod.resourceVersion(),
             pod.revision(),
-            pod.configMap(),
+            pod.settings().configMap(),
             pod.ip(),
             pod.userRequests(),
             pod.tls());
@@ -91,35 +90,24 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
         uid,
         resourceVersion,
         Instant.EPOCH,
-        Optional.empty(),
+        PodFacts.StartDelay.NONE,
         PodFacts.Phase.RUNNING,
-        true,
+        new PodFacts.Readiness(
+            true, Optional.empty(), Optional.of(Instant.EPOCH), Optional.empty()),
         false,
-        revision,
-        configMap,
+        new PodFacts.Settings(revision, configMap, tls, input.topology().auth()),
         ip,
         PodFacts.Placement.UNKNOWN,
-        OptionalDouble.empty(),
-        Optional.empty(),
-        OptionalLong.empty(),
-        new ContainerState.Running(true),
-        Optional.of(Instant.EPOCH),
-        0,
-        Optional.empty(),
-        true,
-        Optional.empty(),
-        Optional.of(Instant.EPOCH),
+        PodFacts.Limits.NONE,
+        new PodFacts.ServerProcess(
+            new ContainerState.Running(true),
+            Optional.of(Instant.EPOCH),
+            0,
+            Optional.empty(),
+            true),
         PodFacts.Bootstrap.NONE,
         requests,
-        false,
-        true,
-        tls,
-        false,
-        false,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        input.topology().auth());
+        Set.of(PodFacts.Flag.VOTER_HOST_ALIASES));
   }
 
   private DataPvcFacts withoutMarks(DataPvcFacts pvc) {
@@ -127,9 +115,12 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
         pvc.name(),
         pvc.member(),
         pvc.uid(),
-        pvc.formedVersion(),
-        pvc.members(),
-        pvc.leftVersion(),
+        new DataPvcFacts.Records(
+            pvc.records().formedVersion(),
+            pvc.records().members(),
+            pvc.records().leftVersion(),
+            "",
+            Optional.empty()),
         false,
         Optional.empty(),
         Optional.empty());

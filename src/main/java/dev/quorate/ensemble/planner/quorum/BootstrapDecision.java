@@ -41,7 +41,7 @@ public final class BootstrapDecision {
   /** Returns whether the members may start with an empty database now. */
   public static boolean isAllowed(PlanInput input) {
     return !input.formationState().isFormed()
-        && input.ensemble().restore().isEmpty()
+        && input.ensemble().requests().restore().isEmpty()
         && membersNotKnownEmpty(input).isEmpty();
   }
 

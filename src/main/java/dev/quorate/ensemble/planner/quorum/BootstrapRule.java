@@ -55,6 +55,7 @@ public final class BootstrapRule implements PlanningRule {
   private static Stage stage(PlanInput input) {
     return input
         .ensemble()
+        .requests()
         .restore()
         .map(restoreSource -> restoringStage(input, restoreSource))
         .orElseGet(() -> formingStage(input));

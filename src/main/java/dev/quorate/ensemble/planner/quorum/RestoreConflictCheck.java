@@ -30,7 +30,9 @@ public final class RestoreConflictCheck {
   /** Returns the reason why no member may start; empty if there is no conflict. */
   public static List<Blocker> findConflicts(
       Ensemble ensemble, ObservedState state, FormationState formationState) {
-    if (ensemble.restore().isEmpty() || !formationState.isFormed() || hasStarted(ensemble, state)) {
+    if (ensemble.requests().restore().isEmpty()
+        || !formationState.isFormed()
+        || hasStarted(ensemble, state)) {
       return List.of();
     }
     if (!isRecreatedWithSamePvcs(ensemble, state, formationState)) {
@@ -40,7 +42,7 @@ public final class RestoreConflictCheck {
                   + " (kubectl delete pvc -l %s=%s); to keep the existing data, remove spec.restoreFrom")
               .formatted(describePvcs(pvcs(state)), Labels.CLUSTER, ensemble.owner().name()));
     }
-    return ensemble.newHistory().flatMap(NewHistoryRequest::backup).isEmpty()
+    return ensemble.requests().newHistory().flatMap(NewHistoryRequest::backup).isEmpty()
         ? List.of()
         : blocked(
             ("the operator starts no member, because the annotation %s would restore a"
@@ -53,7 +55,8 @@ public final class RestoreConflictCheck {
   public static RuleResult warnIfRestoreSkipped(PlanInput input) {
     var inherited =
         pvcs(input.state())
-            .filter(pvc -> RestoreFromAnnotation.isInherited(input.ensemble(), pvc.restoreFrom()))
+            .filter(pvc ->
+                RestoreFromAnnotation.isInherited(input.ensemble(), pvc.records().restoreFrom()))
             .toList();
     return inherited.isEmpty() || input.state().history().isPresent()
         ? RuleResult.notApplicable()
@@ -93,7 +96,8 @@ public final class RestoreConflictCheck {
     var kept =
         pvcs(state)
             .filter(pvc ->
-                !pvc.beingDeleted() && RestoreFromAnnotation.matches(ensemble, pvc.restoreFrom()))
+                !pvc.beingDeleted()
+                    && RestoreFromAnnotation.matches(ensemble, pvc.records().restoreFrom()))
             .map(DataPvcFacts::member)
             .toList();
     return !formationState.recordedVoters().isEmpty()

@@ -43,7 +43,9 @@ public final class DataDamageCheck {
   }
 
   private static Optional<String> findCrashLoopDamage(PodFacts pod) {
-    return pod.restarts() < MIN_CRASHES || pod.wasReadySinceStart() || mayHaveServed(pod)
+    return pod.process().restarts() < MIN_CRASHES
+            || pod.process().wasReadySinceStart()
+            || mayHaveServed(pod)
         ? Optional.empty()
         : exits(pod).flatMap(exit -> describeDamage(exit).stream()).findFirst();
   }
@@ -52,7 +54,8 @@ public final class DataDamageCheck {
    * While another container keeps the pod unready, it is unknown whether the server has been ready.
    */
   private static boolean mayHaveServed(PodFacts pod) {
-    return pod.container() instanceof ContainerState.Running && pod.readinessIssue().isPresent();
+    return pod.container() instanceof ContainerState.Running
+        && pod.readiness().readinessIssue().isPresent();
   }
 
   private static Stream<Exit> exits(PodFacts pod) {
@@ -60,7 +63,7 @@ public final class DataDamageCheck {
         pod.container() instanceof Terminated(Exit exit)
             ? Optional.of(exit)
             : Optional.<Exit>empty();
-    return Stream.concat(current.stream(), pod.lastExit().stream());
+    return Stream.concat(current.stream(), pod.process().lastExit().stream());
   }
 
   private static Optional<String> describeDamage(Exit exit) {
@@ -86,7 +89,7 @@ public final class DataDamageCheck {
         pod.container() instanceof ContainerState.Running
             && member.server() instanceof Probed.Known<ServerFacts>(ServerFacts.NotServing _);
     return isElecting
-        ? latest(List.of(pod.serverUnreadySince(), pod.runningSince(), leaderSince))
+        ? latest(List.of(pod.serverUnreadySince(), pod.process().runningSince(), leaderSince))
             .filter(since -> since.plus(timeout).isBefore(now))
             .map(since ->
                 "its server is running but has not joined the existing leader for %d s"

@@ -55,7 +55,12 @@ public final class DataRepairRule implements PlanningRule {
             .quorum()
             .knownLeader()
             .filter(_ -> isRevisionProven(input, member))
-            .flatMap(leader -> input.state().member(leader).pod().flatMap(PodFacts::readySince));
+            .flatMap(leader ->
+                input
+                    .state()
+                    .member(leader)
+                    .pod()
+                    .flatMap(facts -> facts.readiness().readySince()));
     return DataDamageCheck.findDamage(member, leaderSince, input.state().now(), timeout)
         .map(damage ->
             member

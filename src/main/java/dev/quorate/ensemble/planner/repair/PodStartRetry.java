@@ -42,7 +42,7 @@ public final class PodStartRetry {
   private static Optional<Action> retry(PodFacts pod, Duration age) {
     return findTimeout(pod)
         .flatMap(timeout -> elapsedRetryStep(timeout, age))
-        .filter(elapsed -> !pod.startRetryMark().equals(Optional.of(elapsed)))
+        .filter(elapsed -> !pod.startDelay().startRetryMark().equals(Optional.of(elapsed)))
         .map(elapsed -> new Action.RetryStart(pod.name(), pod.uid(), elapsed));
   }
 
@@ -59,7 +59,7 @@ public final class PodStartRetry {
 
   /** A member waits for the bootstrap answer only on its first start. */
   private static boolean isFirstStart(PodFacts pod) {
-    return pod.bootstrap().allowed().isPresent() && pod.restarts() == 0;
+    return pod.bootstrap().allowed().isPresent() && pod.process().restarts() == 0;
   }
 
   /**

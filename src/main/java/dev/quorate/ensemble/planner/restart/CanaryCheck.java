@@ -52,11 +52,15 @@ public record CanaryCheck(PlanInput input, ObservedMember member, List<ObservedM
   }
 
   Instant soakEnd() {
-    return pod().readySince().map(ready -> ready.plus(soakTime(input))).orElse(input.state().now());
+    return pod()
+        .readiness()
+        .readySince()
+        .map(ready -> ready.plus(soakTime(input)))
+        .orElse(input.state().now());
   }
 
   private Optional<Blocker> findBlocker() {
-    if (pod().canaryAccepted()) {
+    if (pod().has(PodFacts.Flag.CANARY_ACCEPTED)) {
       return Optional.empty();
     }
     return findRegression(events())
@@ -113,7 +117,7 @@ public record CanaryCheck(PlanInput input, ObservedMember member, List<ObservedM
 
   /** A canary whose health is unknown does not pass (invariant I2). */
   private Optional<String> findUnknownCause() {
-    return pod().readySince().isEmpty()
+    return pod().readiness().readySince().isEmpty()
         ? Optional.of("its pod does not report when it became ready")
         : CanaryMetric.findUnknownCause(member).or(this::checkDataCompared);
   }

@@ -118,7 +118,7 @@ record CanaryMetric(
   }
 
   private static OptionalDouble restarts(ObservedMember member) {
-    return toOptionalDouble(member.pod().map(pod -> (double) pod.restarts()));
+    return toOptionalDouble(member.pod().map(pod -> (double) pod.process().restarts()));
   }
 
   private static OptionalDouble restartsExceptEmptyDiskExit(ObservedMember member) {
@@ -129,7 +129,7 @@ record CanaryMetric(
             .filter(DataLossCheck::isEmptyDiskExit)
             .isPresent();
     return toOptionalDouble(
-        member.pod().map(pod -> pod.restarts() - (exitedForEmptyDisk ? 1.0 : 0.0)));
+        member.pod().map(pod -> pod.process().restarts() - (exitedForEmptyDisk ? 1.0 : 0.0)));
   }
 
   private static Optional<Totals> totals(ObservedMember member) {

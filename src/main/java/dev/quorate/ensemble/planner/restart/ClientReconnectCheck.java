@@ -3,7 +3,6 @@ package dev.quorate.ensemble.planner.restart;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedMember;
-import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts.Load;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
@@ -68,7 +67,8 @@ public final class ClientReconnectCheck {
   private static boolean hasMaxWaitElapsed(PlanInput input) {
     Optional<Instant> lastReady =
         input.state().members().values().stream()
-            .flatMap(member -> member.pod().flatMap(PodFacts::readySince).stream())
+            .flatMap(
+                member -> member.pod().flatMap(facts -> facts.readiness().readySince()).stream())
             .max(Comparator.naturalOrder());
     return lastReady.map(time -> time.plus(MAX_WAIT).isBefore(input.state().now())).orElse(true);
   }

@@ -5,7 +5,6 @@ import static dev.quorate.ensemble.state.StableAddressFacts.DNS_CACHE_TTL;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedMember;
-import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.PodDnsMode;
 import dev.quorate.model.Reason;
@@ -61,7 +60,7 @@ public final class DnsCacheGuard {
   private static boolean isAddressOlderThanTtl(PlanInput input, ObservedMember member) {
     return member
         .pod()
-        .flatMap(PodFacts::readySince)
+        .flatMap(facts -> facts.readiness().readySince())
         .filter(since -> isWithinCacheTtl(since, input))
         .isEmpty();
   }

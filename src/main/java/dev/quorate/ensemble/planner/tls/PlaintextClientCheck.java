@@ -30,7 +30,7 @@ public final class PlaintextClientCheck {
                 .state()
                 .member(next)
                 .pod()
-                .filter(pod -> !pod.rejectsPlaintext())
+                .filter(pod -> !pod.has(PodFacts.Flag.REJECTS_PLAINTEXT))
                 .filter(PlaintextClientCheck::servesTls)
                 .isPresent();
     return disablesPlaintext

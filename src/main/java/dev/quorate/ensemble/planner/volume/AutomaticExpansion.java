@@ -1,5 +1,7 @@
 package dev.quorate.ensemble.planner.volume;
 
+import static dev.quorate.model.ByteSize.MEBIBYTE;
+
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.PlanInput;
@@ -19,7 +21,6 @@ import java.util.stream.Stream;
  * {@link VolumeExpansionRule} follows the expansion until it completes.
  */
 public final class AutomaticExpansion {
-  private static final long MEBIBYTE = 1L << 20;
   private static final int KIBI = 1024;
 
   private AutomaticExpansion() {}

@@ -64,7 +64,7 @@ public final class PvcRecords {
     List<MemberId> voters = input.topology().servers().stream().map(ServerLine::id).toList();
     return voters.stream()
         .flatMap(id -> input.state().member(id).pvc().stream())
-        .filter(pvc -> !pvc.members().equals(Set.copyOf(voters)))
+        .filter(pvc -> !pvc.records().members().equals(Set.copyOf(voters)))
         .<Action>map(pvc ->
             annotate(pvc, Map.of(Labels.MEMBERS, formatIds(new TreeSet<>(voters))), pvc.repair()))
         .toList();
@@ -114,7 +114,7 @@ public final class PvcRecords {
             isRequestObsolete ? pvc.withoutReplaceRequest() : withReplaceRequest(pvc, member))
         .map(pvc ->
             pvc.withRestoreFrom(
-                RestoreFromAnnotation.desiredValue(input.ensemble(), pvc.restoreFrom())));
+                RestoreFromAnnotation.desiredValue(input.ensemble(), pvc.records().restoreFrom())));
   }
 
   private static DataPvcFacts withReplaceRequest(DataPvcFacts pvc, ObservedMember member) {
@@ -159,8 +159,8 @@ public final class PvcRecords {
 
   private static boolean isCurrent(
       DataPvcFacts pvc, QuorumConfig config, SortedSet<MemberId> voters) {
-    return pvc.formedVersion().equals(Optional.of(config.versionHex()))
-        && pvc.members().equals(voters);
+    return pvc.records().formedVersion().equals(Optional.of(config.versionHex()))
+        && pvc.records().members().equals(voters);
   }
 
   /** The first record of a joining member names its pod, which the canary check needs to know. */
@@ -188,10 +188,10 @@ public final class PvcRecords {
 
   private static Action keepRecord(DataPvcFacts pvc, Optional<RepairMark> mark) {
     Map<String, String> record = new TreeMap<>();
-    pvc.formedVersion().ifPresent(version -> record.put(Labels.FORMED, version));
-    pvc.leftVersion().ifPresent(version -> record.put(Labels.LEFT, version));
-    if (!pvc.members().isEmpty()) {
-      record.put(Labels.MEMBERS, formatIds(pvc.members()));
+    pvc.records().formedVersion().ifPresent(version -> record.put(Labels.FORMED, version));
+    pvc.records().leftVersion().ifPresent(version -> record.put(Labels.LEFT, version));
+    if (!pvc.records().members().isEmpty()) {
+      record.put(Labels.MEMBERS, formatIds(pvc.records().members()));
     }
     return annotate(pvc, record, mark);
   }
@@ -201,9 +201,9 @@ public final class PvcRecords {
     Map<String, String> annotations = new TreeMap<>(record);
     mark.ifPresent(m -> annotations.put(Labels.REPAIR, m.toAnnotationValue()));
     pvc.replaceRequestPodUid().ifPresent(pod -> annotations.put(Labels.REPLACE, pod));
-    pvc.joinedPodUid().ifPresent(pod -> annotations.putIfAbsent(Labels.JOINED_POD, pod));
-    if (!pvc.restoreFrom().isEmpty()) {
-      annotations.put(Labels.RESTORE_FROM, pvc.restoreFrom());
+    pvc.records().joinedPodUid().ifPresent(pod -> annotations.putIfAbsent(Labels.JOINED_POD, pod));
+    if (!pvc.records().restoreFrom().isEmpty()) {
+      annotations.put(Labels.RESTORE_FROM, pvc.records().restoreFrom());
     }
     return new Action.AnnotatePvc(pvc.name(), pvc.uid(), annotations);
   }
@@ -225,7 +225,7 @@ public final class PvcRecords {
   }
 
   private static Optional<Action> copyLeftAnnotation(PlanInput input, DataPvcFacts data) {
-    var left = data.leftVersion();
+    var left = data.records().leftVersion();
     var annotations = left.map(version -> Map.of(Labels.LEFT, version)).orElse(Map.of());
     var name = input.ensemble().names().pvc(MemberMount.DATALOG.volume(), data.member());
     return input

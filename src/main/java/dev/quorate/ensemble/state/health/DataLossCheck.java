@@ -18,9 +18,9 @@ public final class DataLossCheck {
   static boolean hasLostData(ObservedMember member) {
     return member
         .pod()
-        .filter(pod -> !pod.terminating() && !pod.ready() && !pod.wasReadySinceStart())
+        .filter(pod -> !pod.terminating() && !pod.ready() && !pod.process().wasReadySinceStart())
         .filter(pod ->
-            pod.lastExit().filter(DataLossCheck::isEmptyDiskExit).isPresent()
+            pod.process().lastExit().filter(DataLossCheck::isEmptyDiskExit).isPresent()
                 || pod.latestExit().filter(DataLossCheck::isEmptyOnlyVoterExit).isPresent()
                 || joinedWithEmptyVolumes(pod))
         .isPresent();
@@ -41,7 +41,7 @@ public final class DataLossCheck {
   }
 
   private static boolean joinedWithEmptyVolumes(PodFacts pod) {
-    return pod.restarts() == 0
+    return pod.process().restarts() == 0
         && pod.bootstrap()
             .equals(new PodFacts.Bootstrap(Optional.of(VolumeContent.EMPTY), Optional.of(false)));
   }

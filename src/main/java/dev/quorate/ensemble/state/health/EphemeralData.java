@@ -28,7 +28,7 @@ public final class EphemeralData {
             .flatMap(m -> m.map(RecordedMembership::servers))
             .orElse(List.of());
     return ensemble.hasEphemeralStorage()
-        && ensemble.restore().isEmpty()
+        && ensemble.requests().restore().isEmpty()
         && members.stream().anyMatch(DataLossCheck::hasLostData)
         && members.stream().allMatch(m -> m.pvc().isEmpty() && (m.pod().isEmpty() || isEmpty(m)))
         && !servers.isEmpty()
@@ -41,7 +41,8 @@ public final class EphemeralData {
     return member.serving().isEmpty()
         && member
             .pod()
-            .filter(pod -> !pod.terminating() && !pod.ready() && !pod.wasReadySinceStart())
+            .filter(
+                pod -> !pod.terminating() && !pod.ready() && !pod.process().wasReadySinceStart())
             .filter(pod -> DataLossCheck.hasLostData(member) || isFirstRun(pod))
             .isPresent();
   }
@@ -52,6 +53,6 @@ public final class EphemeralData {
   }
 
   private static boolean isFirstRun(PodFacts pod) {
-    return pod.restarts() == 0 && pod.latestExit().isEmpty();
+    return pod.process().restarts() == 0 && pod.latestExit().isEmpty();
   }
 }

@@ -34,11 +34,14 @@ public record FormationState(
 
   private static final Pattern HEX_VERSION = Pattern.compile("[0-9a-f]{1,16}");
 
-  /** Of two records with the same version, the later one also names the next voter. */
+  /**
+   * Orders the records from oldest to newest. Before a promotion, the operator adds the joining
+   * member to the record without changing its version, so the larger record is the newer one.
+   */
   private static final Comparator<DataPvcFacts> RECORD_ORDER =
       Comparator.comparing(
-              (DataPvcFacts pvc) -> version(pvc.formedVersion()), Long::compareUnsigned)
-          .thenComparingInt(pvc -> pvc.members().size());
+              (DataPvcFacts pvc) -> version(pvc.records().formedVersion()), Long::compareUnsigned)
+          .thenComparingInt(pvc -> pvc.records().members().size());
 
   /** Returns the state to plan with, which ignores the records of data that no longer exists. */
   public static FormationState of(Ensemble ensemble, ObservedState state) {
@@ -53,13 +56,13 @@ public record FormationState(
         state.members().values().stream().flatMap(m -> m.pvc().stream()).toList();
     Optional<DataPvcFacts> newest = pvcs.stream().filter(DataPvcFacts::hasFormed).max(RECORD_ORDER);
     boolean recordedOnPvcs =
-        newest.isPresent() || pvcs.stream().anyMatch(c -> c.leftVersion().isPresent());
+        newest.isPresent() || pvcs.stream().anyMatch(c -> c.records().leftVersion().isPresent());
     boolean inMembership =
         state.membership().ifKnown().flatMap(m -> m.map(RecordedMembership::formed)).orElse(false);
     Optional<String> committed = findServingConfig(state).map(QuorumConfig::versionHex);
     return new FormationState(
         state.formedInStatus() || inMembership || recordedOnPvcs || hasData(state),
-        committed.or(() -> newest.flatMap(DataPvcFacts::formedVersion)),
+        committed.or(() -> newest.flatMap(facts -> facts.records().formedVersion())),
         newest.map(record -> voters(record, pvcs)).orElseGet(TreeSet::new));
   }
 
@@ -73,11 +76,13 @@ public record FormationState(
    * recorded on another PVC overrides the newest record.
    */
   private static SortedSet<MemberId> voters(DataPvcFacts newest, List<DataPvcFacts> pvcs) {
-    SortedSet<MemberId> voters = new TreeSet<>(newest.members());
+    SortedSet<MemberId> voters = new TreeSet<>(newest.records().members());
     pvcs.stream()
-        .filter(c -> c.leftVersion().isPresent())
+        .filter(c -> c.records().leftVersion().isPresent())
         .filter(c ->
-            Long.compareUnsigned(version(c.leftVersion()), version(newest.formedVersion())) > 0)
+            Long.compareUnsigned(
+                    version(c.records().leftVersion()), version(newest.records().formedVersion()))
+                > 0)
         .forEach(c -> voters.remove(c.member()));
     return voters;
   }

@@ -19,7 +19,8 @@ final class InitContainerCheck {
 
   /** Returns empty if the state of the server container is more informative. */
   static Optional<MemberHealth> findProblem(MemberId member, PodFacts pod) {
-    return pod.readinessIssue()
+    return pod.readiness()
+        .readinessIssue()
         .flatMap(o ->
             o instanceof PodReadinessIssue.OtherContainer otherContainer
                     && otherContainer.startsBeforeServer()
@@ -70,7 +71,7 @@ final class InitContainerCheck {
   private static Optional<MemberHealth> findUnfinished(
       MemberId member, PodFacts pod, PodReadinessIssue.OtherContainer otherContainer, String name) {
     String protection =
-        pod.injectedInitContainer().isPresent()
+        pod.startDelay().injectedInitContainer().isPresent()
             ? "; it is not from the pod template and may be restoring files, so the operator does not replace the pod until it has finished"
             : "";
     return switch (otherContainer.state()) {

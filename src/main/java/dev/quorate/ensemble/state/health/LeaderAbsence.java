@@ -106,8 +106,7 @@ public record LeaderAbsence(
   public Optional<String> findRemedy(ResourceNames resourceNames) {
     String cluster = "%s -n %s".formatted(resourceNames.cluster(), resourceNames.namespace());
     if (reason == Reason.NO_LEADER && isOverdue) {
-      return explainEndlessElection()
-          .map(cause -> cause + " check the recovery options: kubectl zk recover " + cluster);
+      return explainEndlessElection(cluster);
     }
     if (reason != Reason.QUORUM_LOST || withoutData == 0 || voters - withoutData >= majority()) {
       return Optional.empty();
@@ -121,15 +120,17 @@ public record LeaderAbsence(
             .formatted(withoutData, voters, remedy, cluster));
   }
 
-  private Optional<String> explainEndlessElection() {
+  private Optional<String> explainEndlessElection(String cluster) {
     // The members may have committed a smaller configuration that the operator has not seen.
     if (withoutData > 0) {
       return Optional.of(
-          "the election may depend on a voter that has lost its data. If it does not end,");
+          "the election may depend on a voter that has lost its data. If it does not end, check the recovery options: kubectl zk recover "
+              + cluster);
     }
     return voters == 1
         ? Optional.of(
-            "the only voter may be waiting for the voters from before an interrupted restore or recovery. Request it again, or")
+            "the only voter may be waiting for the voters from before an interrupted restore or recovery. Request it again, or check the recovery options: kubectl zk recover "
+                + cluster)
         : Optional.empty();
   }
 

@@ -156,7 +156,7 @@ public final class MemberHealthCheck {
     if (pod.isInTerminalPhase()) {
       return optionalAssessment(
           Reason.POD_FAILED,
-          "the pod has terminated: " + pod.problem().orElse("no reason reported"));
+          "the pod has terminated: " + pod.startDelay().problem().orElse("no reason reported"));
     }
     var initProblem = InitContainerCheck.findProblem(member.id(), pod);
     if (initProblem.isPresent()) {
@@ -172,7 +172,7 @@ public final class MemberHealthCheck {
             && !(pod.container() instanceof ContainerState.Running)
         ? optionalAssessment(
             Reason.POD_PENDING,
-            pod.problem().orElse("the pod is waiting to be scheduled on a node"))
+            pod.startDelay().problem().orElse("the pod is waiting to be scheduled on a node"))
         : Optional.empty();
   }
 
@@ -181,7 +181,8 @@ public final class MemberHealthCheck {
     return pod.placement()
         .node()
         .filter(_ ->
-            pod.readinessIssue()
+            pod.readiness()
+                .readinessIssue()
                 .equals(Optional.of(new PodReadinessIssue.NotReadyCondition("", ""))))
         .map(node ->
             (", but its node %1$s does not respond. Repair the node, or power it off and run kubectl taint"
@@ -198,7 +199,8 @@ public final class MemberHealthCheck {
           "the image cannot be pulled (%s): %s".formatted(waiting.reason(), waiting.message()));
     }
     if (CONTAINER_PROBLEMS.contains(waiting.reason())) {
-      return pod.lastExit()
+      return pod.process()
+          .lastExit()
           .map(exit -> assessExit(exit, "the server exited and is restarting: "))
           .or(() ->
               optionalAssessment(
@@ -206,7 +208,8 @@ public final class MemberHealthCheck {
                   "the container cannot start (%s%s): %s"
                       .formatted(waiting.reason(), describeCause(waiting), waiting.message())));
     }
-    return pod.problem()
+    return pod.startDelay()
+        .problem()
         .map(problem -> new Assessment(Reason.POD_PENDING, problem))
         .or(() -> Optional.of(assessContainerCreation()));
   }
@@ -271,8 +274,8 @@ public final class MemberHealthCheck {
 
   /** Returns the given state of a starting server, unless its last exit reported an empty disk. */
   private Assessment unlessDiskWasEmpty(PodFacts pod, Reason reason, String message) {
-    return !pod.wasReadySinceStart()
-            && pod.lastExit().filter(DataLossCheck::isEmptyDiskExit).isPresent()
+    return !pod.process().wasReadySinceStart()
+            && pod.process().lastExit().filter(DataLossCheck::isEmptyDiskExit).isPresent()
         ? assessEmptyDisk()
         : new Assessment(reason, message);
   }

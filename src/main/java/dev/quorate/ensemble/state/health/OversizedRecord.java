@@ -1,5 +1,7 @@
 package dev.quorate.ensemble.state.health;
 
+import static dev.quorate.model.ByteSize.MEBIBYTE;
+
 import dev.quorate.model.RecordLimit;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -12,8 +14,6 @@ import java.util.regex.Pattern;
  */
 public record OversizedRecord(long bytes) {
   static final String MESSAGE = "Unreasonable length = ";
-
-  private static final long MEBIBYTE = 1 << 20;
 
   /**
    * A larger or negative length comes from corrupt data: any text read as a length gives such a

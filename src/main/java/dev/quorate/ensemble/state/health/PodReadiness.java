@@ -41,7 +41,8 @@ public final class PodReadiness {
   }
 
   private static Optional<PodReadinessIssue> findUnreadyCause(PodFacts pod, Instant now) {
-    return pod.readinessIssue()
+    return pod.readiness()
+        .readinessIssue()
         .filter(o ->
             !(o instanceof PodReadinessIssue.OtherContainer otherContainer)
                 || !otherContainer.ready()

@@ -41,10 +41,12 @@ public final class NumberRangeRule {
       String field, int number, Method accessor, ValidationReport report) {
     var min = accessor.getAnnotation(Min.class);
     var max = accessor.getAnnotation(Max.class);
-    if (min != null && max != null && (number < min.value() || number > max.value())) {
+    long lowest = min == null ? Integer.MIN_VALUE : (long) min.value();
+    long highest = max == null ? Integer.MAX_VALUE : (long) max.value();
+    if (number < lowest || number > highest) {
       report.reject(
           field,
-          "%s is not between %s and %s".formatted(number, (long) min.value(), (long) max.value()),
+          "%s is not between %s and %s".formatted(number, lowest, highest),
           REMEDIES.getOrDefault(field, "use a value in this range"));
     }
   }

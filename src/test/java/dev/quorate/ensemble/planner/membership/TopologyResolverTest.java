@@ -146,6 +146,7 @@ class TopologyResolverTest {
     var state = states.build();
     return TopologyResolver.resolve(Ensembles.three(), state, FormationState.of(state))
         .orElseThrow()
+        .data()
         .lastRunningVersion();
   }
 

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -69,7 +70,8 @@ class VoterAddressesTest {
             false,
             Optional.of("10.96.0.12"),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            Set.of());
     var states = ObservedStates.healthy(3).object(other);
     assertThat(applied(states, StatefulSet.class).flatMap(VoterAddressesTest::aliases)).isEmpty();
     assertAllButOne(applied(states, Service.class));
@@ -189,6 +191,7 @@ class VoterAddressesTest {
         false,
         Optional.of(address),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        Set.of());
   }
 }
