@@ -997,23 +997,17 @@
         </plugins>
       </build>
     </profile>
-    <!-- ./mvnw -Pbench -Dbench=start runs a benchmark and prints a table (docs/development/benchmarks.md). -->
+    <!-- ./mvnw -Pbench -Dbench=heap runs a benchmark and prints a table (docs/development/README.md). -->
     <profile>
       <id>bench</id>
       <properties>
         <linux.check.skip>false</linux.check.skip>
-        <bench>all</bench>
+        <bench>heap</bench>
         <bench.elections>20</bench.elections>
         <bench.fleet>1000</bench.fleet>
-        <bench.overhead>3</bench.overhead>
-        <bench.rolls>20</bench.rolls>
-        <bench.members>3,5</bench.members>
-        <bench.sizes>10000,100000,1000000</bench.sizes>
-        <bench.operations>restart,crash,replace,scale,backup</bench.operations>
-        <bench.runs>3</bench.runs>
+        <bench.runs>5</bench.runs>
         <bench.options/>
         <bench.java>${java.home}</bench.java>
-        <bench.namespaces>quorate-bench</bench.namespaces>
         <compile.directory>${project.build.directory}/quick</compile.directory>
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
         <checkstyle.skip>true</checkstyle.skip>
@@ -1053,15 +1047,9 @@
                     <argument>-Dquorate.zookeeper.homes=${zookeeper.homes}</argument>
                     <argument>-Dquorate.bench.elections=${bench.elections}</argument>
                     <argument>-Dquorate.bench.fleet=${bench.fleet}</argument>
-                    <argument>-Dquorate.bench.overhead=${bench.overhead}</argument>
-                    <argument>-Dquorate.bench.rolls=${bench.rolls}</argument>
-                    <argument>-Dquorate.bench.members=${bench.members}</argument>
-                    <argument>-Dquorate.bench.sizes=${bench.sizes}</argument>
-                    <argument>-Dquorate.bench.operations=${bench.operations}</argument>
                     <argument>-Dquorate.bench.runs=${bench.runs}</argument>
                     <argument>-Dquorate.bench.options=${bench.options}</argument>
                     <argument>-Dquorate.bench.java=${bench.java}</argument>
-                    <argument>-Dquorate.bench.namespaces=${bench.namespaces}</argument>
                     <argument>-Dquorate.operator.classes=${project.build.outputDirectory}</argument>
                     <argument>-Dquorate.operator.libraries=${operator.libraries}</argument>
                     <argument>-classpath</argument>
