@@ -47,6 +47,7 @@ record PlainStatefulSet(InstalledCluster cluster, String name) implements SizedE
         metadata: {labels: {app: %1$s}}
         spec:
           enableServiceLinks: false
+          securityContext: {fsGroup: 1000}
           topologySpreadConstraints:
             - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor, labelSelector: {matchLabels: {app: %1$s}}}
           shareProcessNamespace: true # so that the benchmark can kill the server
