@@ -3,7 +3,7 @@ import java.nio.file.Path;
 import org.apache.hadoop.hbase.HBaseConfiguration;
 import org.apache.hadoop.hbase.zookeeper.ZKWatcher;
 
-/** Creates HBase's base znodes as a master does, with the settings of docs/how-to/kerberos.md. */
+/** Creates HBase's base znodes as a master does, with the settings of docs/how-to/sasl.md. */
 class HBaseClient {
   public static void main(String[] arguments) throws Exception {
     var settings = HBaseConfiguration.create();

@@ -3,7 +3,7 @@ import java.nio.file.Path;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.util.curator.ZKCuratorManager;
 
-/** Creates a znode as YARN's ResourceManager does, with the settings of docs/how-to/kerberos.md. */
+/** Creates a znode as YARN's ResourceManager does, with the settings of docs/how-to/sasl.md. */
 class HadoopClient {
   public static void main(String[] arguments) throws Exception {
     var settings = new Configuration();

@@ -111,7 +111,7 @@ public final class Kdc implements AutoCloseable {
 
   /**
    * Returns a keytab with the keys of a password, without changing the KDC. These are the commands
-   * of docs/how-to/kerberos.md.
+   * of docs/how-to/sasl.md.
    *
    * @param others keytabs whose keys it also gets
    */
