@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/how-to/failover.md between two namespaces that share only a real S3 server. */
+/**
+ * Follows the failover in docs/how-to/disaster-recovery.md between two namespaces that share only a
+ * real S3 server.
+ */
 @Tag("node")
 class FailoverE2E {
   private static final String PRIMARY = "e2e-primary";

@@ -1,15 +1,11 @@
 package dev.quorate.testing;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Collectors;
 
-/** Reads the commands from the migration pages, so that tests run exactly what users read. */
+/** Reads the commands from the migration page, so that tests run exactly what users read. */
 public final class MigrationGuide {
-  private static final List<Path> PAGES =
-      List.of(
-          Path.of("docs/how-to/migrate-in-place.md"),
-          Path.of("docs/how-to/migrate-new-members.md"));
+  private static final Path PAGE = Path.of("docs/how-to/migrate.md");
 
   private MigrationGuide() {}
 
@@ -20,12 +16,11 @@ public final class MigrationGuide {
   public static String block(String name) {
     var marker = "<!-- " + name + " -->";
     var blocks =
-        PAGES.stream()
-            .flatMap(page -> CodeBlock.readAll(page).stream())
+        CodeBlock.readAll(PAGE).stream()
             .dropWhile(block -> !block.introduction().contains(marker))
             .toList();
     if (blocks.isEmpty()) {
-      throw new IllegalArgumentException("no code block follows " + marker + " in " + PAGES);
+      throw new IllegalArgumentException("no code block follows " + marker + " in " + PAGE);
     }
     return blocks.getFirst().text()
         + blocks.stream()
