@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that docs/reference/advisories.md lists every known advisory and explains whether it
+ * Checks that docs/reference/compatibility.md lists every known advisory and explains whether it
  * affects members.
  */
 class AdvisoriesPageTest {
@@ -22,7 +22,7 @@ class AdvisoriesPageTest {
         ValidationTables.fromClasspath().versions().advisories().stream()
             .map(AdvisoriesPageTest::row)
             .collect(joining("\n"));
-    new GeneratedBlock(Path.of("docs/reference/advisories.md"), "advisories")
+    new GeneratedBlock(Path.of("docs/reference/compatibility.md"), "advisories")
         .assertUpToDate(
             "| Advisory | Impact | Fixed in | Affects Quorate members |\n|---|---|---|---|\n"
                 + rows,
