@@ -16,7 +16,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the webhook payload, and checks that the notifications page shows what is actually sent.
+ * Tests the webhook payload, and checks that the monitoring page shows what is actually sent.
  */
 class NotificationsPageTest {
   private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -39,7 +39,7 @@ class NotificationsPageTest {
   void pageShowsTheActualPayload() throws IOException {
     var body = JSON.writerWithDefaultPrettyPrinter().writeValueAsString(json(MEMBER_EVENT));
 
-    new GeneratedBlock(Path.of("docs/how-to/notifications.md"), "body")
+    new GeneratedBlock(Path.of("docs/how-to/monitoring.md"), "body")
         .assertUpToDate("```json\n%s\n```".formatted(body), getClass());
   }
 
