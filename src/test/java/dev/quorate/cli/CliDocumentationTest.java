@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.cli.text.Lines;
 import dev.quorate.testing.GeneratedBlock;
 import dev.quorate.testing.GoldenFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,11 @@ import picocli.CommandLine;
 class CliDocumentationTest {
   private static final Path HELP = Path.of("src/test/resources/help");
   private static final Path README = Path.of("README.md");
+  private static final Path REFERENCE = Path.of("docs/reference/cli.md");
+
+  /** A generated block ends after each of these commands, so that a written note can follow. */
+  private static final Set<String> COMMANDS_WITH_NOTES =
+      Set.of("bench", "replace", "restore", "recover", "adopt finish");
 
   private static CommandLine commands() {
 
@@ -76,14 +82,25 @@ class CliDocumentationTest {
         .assertUpToDate(CliRunner.withLineFeeds(usage), CliDocumentationTest.class);
   }
 
-  @ParameterizedTest
-  @MethodSource("commandNames")
-  void referenceHasASectionForTheCommandAndMentionsItsOptions(String name) throws Exception {
-    var page = Files.readString(Path.of("docs/reference/cli.md"));
+  @Test
+  void referenceListsTheCommonOptions() throws Exception {
+    var specs = commandNames().map(name -> command(name).getCommandSpec()).toList();
 
-    assertThat(page.lines()).contains("### kubectl zk " + name);
-    assertThat(command(name).getCommandSpec().options())
-        .filteredOn(option -> !option.hidden())
-        .allSatisfy(option -> assertThat(page).contains(option.longestName()));
+    new GeneratedBlock(REFERENCE, "options")
+        .assertUpToDate(CommandReference.commonOptions(specs), getClass());
+  }
+
+  @Test
+  void referenceHasASectionForEveryCommand() throws Exception {
+    var reference = new CommandReference();
+    var sections = new StringBuilder();
+    for (String name : commandNames().toList()) {
+      sections.append(reference.section(name, command(name).getCommandSpec()));
+      if (COMMANDS_WITH_NOTES.contains(name)) {
+        new GeneratedBlock(REFERENCE, name).assertUpToDate(sections.toString(), getClass());
+        sections.setLength(0);
+      }
+    }
+    new GeneratedBlock(REFERENCE, "remaining").assertUpToDate(sections.toString(), getClass());
   }
 }

@@ -26,7 +26,7 @@ class CrdFilesTest {
       """;
 
   private static final String SIZE_ADVICE =
-      "size in bytes; docs/decisions/0051-two-api-versions.md explains how to reduce it";
+      "size in bytes; \"CRD size budget\" in CONTRIBUTING.md explains how to reduce it";
 
   static Stream<ObjectNode> definitions() {
     return Stream.of(

@@ -24,6 +24,9 @@ class ReferencePageTest {
   private static final Path CONFIG_PAGE = Path.of("docs/reference/zoo-cfg.md");
   private static final Path ANNOTATIONS_PAGE = Path.of("docs/reference/annotations.md");
 
+  /** The page lists the fields of these objects only for ZookeeperBackup. */
+  private static final String[] AS_IN_A_BACKUP = {"clusterRef.", "storage."};
+
   private final ReferenceTables tables =
       new ReferenceTables(
           QuorateCrdGenerator.zookeeperClusters(ValidationTables.fromClasspath()),
@@ -63,7 +66,9 @@ class ReferencePageTest {
     new GeneratedBlock(BACKUPS_PAGE, "backup schedules")
         .assertUpToDate(
             ReferenceTables.simpleKindTables(
-                QuorateCrdGenerator.zookeeperBackupSchedules(), ZookeeperBackupScheduleSpec.class),
+                QuorateCrdGenerator.zookeeperBackupSchedules(),
+                ZookeeperBackupScheduleSpec.class,
+                AS_IN_A_BACKUP),
             getClass());
   }
 
@@ -72,7 +77,9 @@ class ReferencePageTest {
     new GeneratedBlock(BACKUPS_PAGE, "restores")
         .assertUpToDate(
             ReferenceTables.simpleKindTables(
-                QuorateCrdGenerator.zookeeperRestores(), ZookeeperRestoreSpec.class),
+                QuorateCrdGenerator.zookeeperRestores(),
+                ZookeeperRestoreSpec.class,
+                AS_IN_A_BACKUP),
             getClass());
   }
 
@@ -80,6 +87,8 @@ class ReferencePageTest {
   void referenceListsEveryConfigKey() throws IOException {
     new GeneratedBlock(CONFIG_PAGE, "config keys")
         .assertUpToDate(tables.configKeysTable(), getClass());
+    new GeneratedBlock(CONFIG_PAGE, "config compatibility")
+        .assertUpToDate(tables.compatibilityTable(), getClass());
     new GeneratedBlock(CONFIG_PAGE, "rejected config keys")
         .assertUpToDate(tables.forbiddenKeysTable(), getClass());
   }

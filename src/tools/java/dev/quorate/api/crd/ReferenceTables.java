@@ -19,8 +19,9 @@ import java.util.stream.StreamSupport;
  * keys.
  */
 final class ReferenceTables {
+  /** Objects with the same fields as an object that has its own table. */
   private static final List<String> SKIPPED_SECTIONS =
-      List.of("observers.storage.", "observers.pod.");
+      List.of("observers.storage.", "observers.pod.", "storage.log.", "restoreFrom.storage.");
 
   /** Fields for which a CEL rule accepts fewer values than the enum or range of the schema. */
   private static final Map<String, String> VALUES_ALLOWED_BY_RULES =
@@ -36,10 +37,7 @@ final class ReferenceTables {
     this.keys = keys;
   }
 
-  /**
-   * Returns one table per object in the ZookeeperCluster spec. The observers' storage and pod
-   * settings are omitted, because they have the same fields as those of all members.
-   */
+  /** Returns one table per object in the ZookeeperCluster spec, except for repeated objects. */
   String specTables() {
     var text = new StringBuilder(sectionTable("spec", SpecFields.of(ZookeeperClusterSpec.class)));
     SpecFields.all().stream()
@@ -58,12 +56,15 @@ final class ReferenceTables {
 
   /**
    * Returns the tables for a kind other than ZookeeperCluster: one for its spec and one for its
-   * status.
+   * status. Fields whose path starts with one of the skipped prefixes are omitted.
    */
-  static String simpleKindTables(ObjectNode crd, Class<?> specType) {
+  static String simpleKindTables(ObjectNode crd, Class<?> specType, String... skippedPrefixes) {
     var schema = crd.at("/spec/versions/0/schema/openAPIV3Schema/properties");
     var fields = new ArrayList<String>();
     for (var field : SpecFields.flatten(SpecFields.of(specType))) {
+      if (Stream.of(skippedPrefixes).anyMatch(field.path()::startsWith)) {
+        continue;
+      }
       fields.addAll(
           specRows(field, FieldDescriptions.schemaAt(schema.path("spec"), field.path()), false));
     }
@@ -181,14 +182,14 @@ final class ReferenceTables {
                             .formatted(formatCodeList(forbidden.values()), forbidden.reason()))
                     : row));
     rows.sort(String.CASE_INSENSITIVE_ORDER);
-    rows.replaceAll(this::withCompatibility);
-    return formatTable(
-        List.of("Key", "Allowed values", "Effect on stored data, other members and backups"), rows);
+    return formatTable(List.of("Key", "Allowed values"), rows);
   }
 
-  private String withCompatibility(String row) {
-    String key = row.split("`", 3)[1];
-    return row + formatRow(keys.compatibility().getOrDefault(key, "none")).substring(1);
+  /** Returns the table of the keys that affect stored data, other members or backups. */
+  String compatibilityTable() {
+    var rows = new ArrayList<String>();
+    keys.compatibility().forEach((key, effect) -> rows.add(formatRow(formatCode(key), effect)));
+    return formatTable(List.of("Key", "Effect on stored data, other members and backups"), rows);
   }
 
   private static String formatRange(Bounds bounds) {
