@@ -218,7 +218,7 @@ class CliCommandsTest {
   void explainDescribesKnownRulesAndRejectsUnknownOnes() {
     assertThat(cliRunner.run("explain", "membermissing").out())
         .startsWith("# MemberMissing\n")
-        .contains("In short: ", "Possible causes", "    kubectl zk doctor", "## Steps");
+        .contains("## Steps", "    kubectl zk doctor", "Possible causes");
     assertThat(cliRunner.run("explain", "ZookeeperNoQuorum").out()).startsWith("# NoQuorum\n");
     assertThat(cliRunner.run("explain", "QuorateDown").out()).startsWith("# QuorateDown\n");
     assertFailsWith(cliRunner.run("explain", "README"), "README is not a diagnostic rule");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class DiagnosisPageTest {
   private static final Path PAGE = Path.of("docs/reference/diagnostic-rules.md");
   private static final String HEADER =
-      "| Rule and runbook | Area | Severity | Default threshold | Delay |\n|---|---|---|---|---|\n";
+      "| Rule and runbook | Severity | Default threshold | Delay |\n|---|---|---|---|\n";
 
   @Test
   void pageHasARowForEveryRule() throws Exception {
@@ -24,11 +24,10 @@ class DiagnosisPageTest {
   }
 
   private static String row(DiagnosticRule rule) {
-    return "| [%s](../runbooks/%s.md) | %s | %s | %s | %s |"
+    return "| [%s](../runbooks/%s.md) | %s | %s | %s |"
         .formatted(
             rule.name(),
             rule.name(),
-            rule.problemArea().text(),
             RuleDocumentation.severity(rule),
             RuleDocumentation.threshold(rule).orElse("none"),
             RuleDocumentation.delay(rule).orElse("none"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.quorate.ensemble.diagnosis.rule.DiagnosticRule;
+import dev.quorate.ensemble.diagnosis.rule.ProblemArea;
 import dev.quorate.model.Reason;
 import dev.quorate.testing.GeneratedBlock;
 import java.io.IOException;
@@ -66,13 +67,8 @@ class RunbooksTest {
     for (String page : HAND_WRITTEN) {
       assertThat(Files.readString(FOLDER.resolve(page)))
           .startsWith("# " + page.replace(".md", "\n"))
-          .containsSubsequence(
-              "## Meaning",
-              "## Impact",
-              "## When the alert fires",
-              "## Steps",
-              "## Related problems");
-      assertThat(section(page, "Steps")).as(page).containsPattern(NUMBERED_STEPS);
+          .containsSubsequence("\n## Steps\n", "\n## Alert\n")
+          .containsPattern(NUMBERED_STEPS);
     }
   }
 
@@ -85,38 +81,37 @@ class RunbooksTest {
 
   @Test
   void indexListsEveryAlert() throws Exception {
-    Map<String, String> rows = new TreeMap<>();
+    var index = new StringBuilder();
+    for (ProblemArea area : ProblemArea.values()) {
+      index.append(indexHeading(area.text()));
+      DiagnosticRules.all().stream()
+          .filter(rule -> rule.problemArea() == area)
+          .map(RunbooksTest::indexItem)
+          .sorted()
+          .forEach(index::append);
+    }
+    index.append(indexHeading("operator, changes, certificates and backups"));
     for (JsonNode alert : new YAMLMapper().readTree(FIXED_ALERTS.toFile())) {
-      String name = alert.path("alert").asText();
       String page = alert.at("/annotations/runbook_url").asText();
-      String firstLine = section(page, "Meaning").lines().findFirst().orElseThrow();
-      rows.put(name, indexRow(name, page, alert.at("/labels/severity").asText(), firstLine));
+      // The symptom follows the title and a blank line.
+      String symptom = Files.readAllLines(FOLDER.resolve(page)).get(2);
+      index.append(indexItem(alert.path("alert").asText(), page, symptom));
     }
-    for (DiagnosticRule rule : DiagnosticRules.all()) {
-      RuleDocumentation.alertName(rule).ifPresent(name -> rows.put(name, indexRow(name, rule)));
-    }
-    String table =
-        "| Alert | Severity | Meaning |\n|---|---|---|\n" + String.join("", rows.values());
-    new GeneratedBlock(FOLDER.resolve(INDEX), "alerts")
-        .assertUpToDate("\n" + table + "\n", getClass());
+    new GeneratedBlock(FOLDER.resolve(INDEX), "alerts").assertUpToDate(index + "\n", getClass());
   }
 
-  private static String indexRow(String alert, DiagnosticRule rule) {
-    String meaning = MessageMarkdown.of(RuleDocumentation.symptomSentence(rule)) + ".";
-    return indexRow(alert, rule.name() + ".md", RuleDocumentation.severity(rule), meaning);
+  private static String indexHeading(String text) {
+    return "\n## " + Character.toUpperCase(text.charAt(0)) + text.substring(1) + "\n\n";
   }
 
-  private static String indexRow(String alert, String page, String severity, String meaning) {
-    return "| [%s](%s) | %s | %s |\n".formatted(alert, page, severity, meaning);
+  private static String indexItem(DiagnosticRule rule) {
+    String name = RuleDocumentation.alertName(rule).orElse(rule.name() + " (no alert)");
+    String symptom = MessageMarkdown.of(RuleDocumentation.symptomSentence(rule)) + ".";
+    return indexItem(name, rule.name() + ".md", symptom);
   }
 
-  /** Returns the text below a heading of a runbook, up to the next heading. */
-  private static String section(String page, String title) throws IOException {
-    var section =
-        Pattern.compile("(?s)\n## " + title + "\n\n(.*?)\n## ")
-            .matcher(Files.readString(FOLDER.resolve(page)));
-    assertThat(section.find()).as("%s has the section %s", page, title).isTrue();
-    return section.group(1);
+  private static String indexItem(String name, String page, String symptom) {
+    return "- [%s](%s): %s\n".formatted(name, page, symptom);
   }
 
   @Test

@@ -4,14 +4,11 @@ import dev.quorate.ensemble.diagnosis.rule.DiagnosticRule;
 import dev.quorate.ensemble.diagnosis.rule.RoundingFormatter;
 import dev.quorate.ensemble.diagnosis.rule.Severity;
 import dev.quorate.ensemble.diagnosis.rule.ThresholdMeasure;
-import dev.quorate.ensemble.diagnosis.sample.LogSignature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -88,108 +85,58 @@ final class RuleDocumentation {
 
   /** Renders the rule's page in docs/runbooks. */
   static String runbook(DiagnosticRule rule) throws IOException {
-    var advice = rule.advice().withNames("<namespace>", "<name>", "<pod>");
     return """
     # %s
-
-    ## Meaning
-
-    %s
-    These read-only commands show the evidence and more details:
-
-    ```sh
-    kubectl zk doctor <name> -n <namespace>
-    %s
-    ```
-
-    ## Impact
-
-    %s
-    ## When the alert fires
 
     %s
     ## Steps
 
-    %s
+    Show the evidence and the affected pods:
+
+    ```sh
+    kubectl zk doctor <name> -n <namespace>
+    ```
+
     %s
 
-    ## Related problems
+    ## Alert
 
-    %s\
+    %s%s\
     """
         .formatted(
             rule.name(),
-            paragraph(symptomSentence(rule)),
-            advice.command(),
-            paragraph(advice.impact()),
-            firingConditions(rule),
-            paragraph("In short: " + advice.remedy()),
+            wrap(MessageMarkdown.of(symptomSentence(rule)) + "."),
             Files.readString(stepsFile(rule)).strip(),
-            relatedProblems(rule));
+            wrap(firingConditions(rule)),
+            possibleCauses(rule));
   }
 
   private static String firingConditions(DiagnosticRule rule) {
-    return item(
-            "Alert",
-            alertName(rule)
-                .map("`%s`"::formatted)
-                .orElse("none. `status.problems` and `kubectl zk doctor` show this problem"))
-        + item("Severity", severity(rule))
-        + item(
-            "Threshold",
-            threshold(rule)
-                .map(
-                    "%s. You can [change it](../concepts/diagnosis.md#change-a-threshold)"
-                        ::formatted)
-                .orElse(""))
-        + item(
-            "Delay",
-            delay(rule)
-                .map("the problem must last for %s"::formatted)
-                .orElse("none. The operator reports the problem as soon as it detects it"))
-        + item("Log messages that the operator quotes as evidence", logPhrases(rule));
+    return alertName(rule)
+            .map(alert -> "`%s`: %s.".formatted(alert, severity(rule)))
+            .orElse("This rule is informational and has no alert.")
+        + threshold(rule).map(" Threshold: %s."::formatted).orElse("")
+        + delay(rule).map(" Delay: %s."::formatted).orElse("");
   }
 
-  private static String logPhrases(DiagnosticRule rule) {
-    return Arrays.stream(LogSignature.values())
-        .filter(signature -> signature.ruleName().equals(rule.name()))
-        .flatMap(signature -> signature.phrases().stream())
-        .map(phrase -> "`" + phrase.strip() + "`")
-        .collect(Collectors.joining(", "));
-  }
-
-  private static String relatedProblems(DiagnosticRule rule) {
-    return item(
-            "Possible causes, which you should fix first",
-            links(other -> other.consequences().contains(rule.name())))
-        + item("Possible consequences", links(other -> rule.consequences().contains(other.name())))
-        + item("Other alerts", "see the [list of all alerts](README.md)");
-  }
-
-  private static String links(Predicate<DiagnosticRule> filter) {
-    return DiagnosticRules.all().stream()
-        .filter(filter)
-        .map(rule -> "[%1$s](%1$s.md)".formatted(rule.name()))
-        .collect(Collectors.joining(", "));
-  }
-
-  /** Renders a list item, or nothing if the text is empty. */
-  private static String item(String title, String text) {
-    return text.isEmpty() ? "" : wrap("- %s: %s.".formatted(title, text), "    ");
-  }
-
-  private static String paragraph(String sentence) {
-    return wrap(MessageMarkdown.of(sentence) + ".", "");
+  /** Renders a paragraph with the rules that can cause this one, or nothing if there are none. */
+  private static String possibleCauses(DiagnosticRule rule) {
+    String links =
+        DiagnosticRules.all().stream()
+            .filter(other -> other.consequences().contains(rule.name()))
+            .map(other -> "[%1$s](%1$s.md)".formatted(other.name()))
+            .collect(Collectors.joining(", "));
+    return links.isEmpty() ? "" : "\n" + wrap("Possible causes: " + links + ".");
   }
 
   /** Breaks text into lines, each of which ends with a line break. */
-  private static String wrap(String text, String nextIndent) {
+  private static String wrap(String text) {
     var wrapped = new StringBuilder();
     int lineStart = 0;
     for (String word : WORD.matcher(text).results().map(MatchResult::group).toList()) {
       if (wrapped.length() - lineStart + 1 + word.length() > PAGE_WIDTH) {
         lineStart = wrapped.length() + 1;
-        wrapped.append('\n').append(nextIndent);
+        wrapped.append('\n');
       } else if (!wrapped.isEmpty()) {
         wrapped.append(' ');
       }
