@@ -17,240 +17,80 @@ theme:
 markdown_extensions:
   - pymdownx.highlight
   - pymdownx.quotes: {callouts: true}
-  - pymdownx.superfences:
-      custom_fences: [{name: mermaid, class: mermaid}]
+  - pymdownx.superfences
   - tables
   - toc: {permalink: true, toc_depth: 3}
 nav:
   - Home:
       - Overview: README.md
       - Getting started: docs/getting-started.md
-      - All pages: docs/README.md
+      - Safety guarantees: docs/concepts/safety.md
+      - Glossary: docs/glossary.md
       - Changelog: CHANGELOG.md
       - Security policy: SECURITY.md
   - Install:
-      - "Install the operator": docs/install/install.md
-      - "Install the kubectl plugin": docs/install/cli.md
-      - "Watch only some namespaces": docs/install/namespaces.md
-      - "Air-gapped installation": docs/install/air-gapped.md
-      - "OpenShift, IPv6, service meshes": docs/install/platforms.md
-      - "GitOps: Flux, Argo CD, Terraform": docs/install/gitops.md
-      - "Verify a release": docs/install/verify-release.md
-      - "Upgrade the operator": docs/install/upgrade.md
-      - "Uninstall": docs/install/uninstall.md
+      - Operator and kubectl plugin: docs/install/install.md
+      - Air-gapped clusters, signatures: docs/install/air-gapped.md
+      - OpenShift, IPv6, service meshes: docs/install/platforms.md
+      - Flux, Argo CD, Terraform: docs/install/gitops.md
+      - Upgrade the operator: docs/install/upgrade.md
+      - Uninstall: docs/install/uninstall.md
   - How-to guides:
       - Common tasks: docs/how-to/README.md
-      - Plan and configure:
-          - "Sizing for production": docs/how-to/production.md
-          - "Large ensembles": docs/how-to/large-ensembles.md
-          - "Affinity, zones, tolerations": docs/how-to/scheduling.md
-          - "zoo.cfg, JVM and sidecars": docs/how-to/configure.md
       - Operate:
-          - "Scale": docs/how-to/scale.md
-          - "Upgrade ZooKeeper": docs/how-to/upgrade-zookeeper.md
-          - "Rolling restart": docs/how-to/rolling-restart.md
-          - "Wait for a change in a script": docs/how-to/wait.md
-          - "Storage: resize a PVC": docs/how-to/storage.md
-          - "Replace a member": docs/how-to/replace-member.md
-          - "Drain a node": docs/how-to/node-maintenance.md
-          - "Pause or stop": docs/how-to/pause.md
-          - "Delete an ensemble": docs/how-to/delete.md
-      - Connect applications:
-          - "Connect clients": docs/how-to/connect-clients.md
-          - "External access": docs/how-to/external-access.md
-          - "Users, ACLs and quotas": docs/how-to/users-and-acls.md
-      - Secure:
-          - "Enable TLS and mTLS": docs/how-to/tls.md
-          - "Enable SASL": docs/how-to/sasl.md
-          - "Enable Kerberos": docs/how-to/kerberos.md
-          - "Certificates and cert-manager": docs/how-to/certificates.md
-          - "Rotate the CA": docs/how-to/rotate-ca.md
-          - "Rotate passwords": docs/how-to/rotate-credentials.md
-          - "NetworkPolicy": docs/how-to/network-policies.md
-      - Back up and restore:
-          - "Back up": docs/how-to/backup.md
-          - "Backup storage: S3, IRSA, PVC": docs/how-to/backup-storage.md
-          - "Restore a backup": docs/how-to/restore.md
-          - "Point-in-time recovery (PITR)": docs/how-to/point-in-time-recovery.md
-          - Restore one subtree: docs/how-to/restore-subtree.md
-          - Fail over to a second Kubernetes cluster: docs/how-to/failover.md
-          - "Disaster recovery": docs/how-to/disaster-recovery.md
-      - Monitor:
-          - "Prometheus, Grafana and alerts": docs/how-to/monitoring.md
-          - "Webhook notifications": docs/how-to/notifications.md
-      - Migrate to Quorate:
-          - "Choose a method": docs/how-to/migrate.md
-          - "Adopt in place": docs/how-to/migrate-in-place.md
-          - "Solr and pravega": docs/how-to/solr-operator.md
-          - "Adopt with SASL or TLS": docs/how-to/migrate-secured.md
-          - "Migrate to new members": docs/how-to/migrate-new-members.md
-          - "Migrate offline": docs/how-to/migrate-offline.md
+          - Sizing and scheduling: docs/how-to/production.md
+          - zoo.cfg, JVM and sidecars: docs/how-to/configure.md
+          - Scale, replace a member: docs/how-to/scale.md
+          - Upgrade ZooKeeper: docs/how-to/upgrade-zookeeper.md
+          - Rolling restart: docs/how-to/rolling-restart.md
+          - Storage, resize a PVC: docs/how-to/storage.md
+          - Drain a node: docs/how-to/node-maintenance.md
+          - Pause, stop or delete: docs/how-to/delete.md
+          - Monitoring and alerts: docs/how-to/monitoring.md
+      - Connect and secure:
+          - Connect clients: docs/how-to/connect-clients.md
+          - Users, ACLs and passwords: docs/how-to/users-and-acls.md
+          - TLS and mTLS: docs/how-to/tls.md
+          - Certificates and CA rotation: docs/how-to/certificates.md
+          - SASL and Kerberos: docs/how-to/sasl.md
+          - NetworkPolicy: docs/how-to/network-policies.md
+      - Protect and move data:
+          - Back up: docs/how-to/backup.md
+          - Restore, point-in-time recovery: docs/how-to/restore.md
+          - Disaster recovery: docs/how-to/disaster-recovery.md
+          - Migrate to Quorate: docs/how-to/migrate.md
+          - Solr and pravega: docs/how-to/solr-operator.md
       - Example manifests: deploy/examples/README.md
   - Troubleshooting:
-      - "Find your symptom": docs/troubleshooting/README.md
-      - "Lost quorum": docs/troubleshooting/lost-quorum.md
-      - "MembersNotReady": docs/troubleshooting/members-not-ready.md
-      - "CrashLoopBackOff and exit codes": docs/troubleshooting/member-startup.md
-      - "A change is stuck": docs/troubleshooting/stuck-changes.md
-      - "Client errors": docs/troubleshooting/clients.md
-      - "Backups and restores": docs/troubleshooting/backups.md
-      - "The operator": docs/troubleshooting/operator.md
-  - Runbooks:
-      - docs/runbooks/README.md
-      - docs/runbooks/AuthFailures.md
-      - docs/runbooks/ClientsMissing.md
-      - docs/runbooks/ConfigDrift.md
-      - docs/runbooks/ConnectionChurn.md
-      - docs/runbooks/ConnectionImbalance.md
-      - docs/runbooks/ConnectionLimit.md
-      - docs/runbooks/ContainerRestarted.md
-      - docs/runbooks/CorruptData.md
-      - docs/runbooks/DataDivergence.md
-      - docs/runbooks/DataTooLarge.md
-      - docs/runbooks/DiskFilling.md
-      - docs/runbooks/DiskFull.md
-      - docs/runbooks/DiskHangs.md
-      - docs/runbooks/DivergingViews.md
-      - docs/runbooks/EphemeralSurge.md
-      - docs/runbooks/FewVoters.md
-      - docs/runbooks/FileDescriptors.md
-      - docs/runbooks/HeapFilling.md
-      - docs/runbooks/HeapPressure.md
-      - docs/runbooks/KilledForMemory.md
-      - docs/runbooks/LaggingMember.md
-      - docs/runbooks/LeaderFlapping.md
-      - docs/runbooks/LongPauses.md
-      - docs/runbooks/MemberMissing.md
-      - docs/runbooks/MemoryLimit.md
-      - docs/runbooks/NameUnresolved.md
-      - docs/runbooks/NoQuorum.md
-      - docs/runbooks/NotInPeerList.md
-      - docs/runbooks/OneFailureFromOutage.md
-      - docs/runbooks/OversizeData.md
-      - docs/runbooks/PeerUnreachable.md
-      - docs/runbooks/PendingSyncs.md
-      - docs/runbooks/ProbeFails.md
-      - docs/runbooks/ProbeSlow.md
-      - docs/runbooks/ProcessorLimit.md
-      - docs/runbooks/QuorateDown.md
-      - docs/runbooks/QuorateStranded.md
-      - docs/runbooks/QuotaNearlyUsed.md
-      - docs/runbooks/ReadOnlyMember.md
-      - docs/runbooks/RecordTooLarge.md
-      - docs/runbooks/RequestQueue.md
-      - docs/runbooks/SaslLoginFailures.md
-      - docs/runbooks/SessionsExpiring.md
-      - docs/runbooks/SlowElection.md
-      - docs/runbooks/SlowLogDisk.md
-      - docs/runbooks/SlowReads.md
-      - docs/runbooks/SlowSnapshots.md
-      - docs/runbooks/SlowSync.md
-      - docs/runbooks/SlowWrites.md
-      - docs/runbooks/SyncLoops.md
-      - docs/runbooks/ThrottlingActive.md
-      - docs/runbooks/TooManyNodes.md
-      - docs/runbooks/TooManyWatches.md
-      - docs/runbooks/UnrecoverableError.md
-      - docs/runbooks/VersionRisk.md
-      - docs/runbooks/WatchStorm.md
-      - docs/runbooks/ZookeeperBackupOverdue.md
-      - docs/runbooks/ZookeeperBlocked.md
-      - docs/runbooks/ZookeeperCertificateExpiring.md
-      - docs/runbooks/ZookeeperLogNotStored.md
-      - docs/runbooks/ZookeeperRestoreCheckFailing.md
-      - docs/runbooks/ZxidRollOver.md
-  - Concepts:
-      - "Safety guarantees": docs/concepts/safety.md
-      - "Member lifecycle": docs/concepts/member-lifecycle.md
-      - "Diagnosis": docs/concepts/diagnosis.md
-      - Glossary: docs/glossary.md
+      - Find your symptom: docs/troubleshooting/README.md
+      - Runbooks for alerts: docs/runbooks/README.md
+      - A pod does not start: docs/troubleshooting/member-startup.md
+      - A change is stuck: docs/troubleshooting/stuck-changes.md
+      - Client errors: docs/troubleshooting/clients.md
+      - Backups and restores: docs/troubleshooting/backups.md
+      - The operator: docs/troubleshooting/operator.md
   - Reference:
-      - "ZookeeperCluster": docs/reference/api.md
-      - "ZookeeperUser, ZookeeperZnode": docs/reference/api-applications.md
-      - "ZookeeperBackup and schedules": docs/reference/api-backups.md
-      - "Annotations": docs/reference/annotations.md
-      - "zoo.cfg keys": docs/reference/zoo-cfg.md
-      - "Conditions, reasons and events": docs/reference/status.md
-      - "Diagnostic rules": docs/reference/diagnostic-rules.md
-      - "kubectl zk": docs/reference/cli.md
-      - "Helm charts": docs/reference/helm.md
-      - "Operator settings": docs/reference/operator-settings.md
-      - "RBAC permissions": docs/reference/rbac.md
-      - "Metrics": docs/reference/metrics.md
-      - "Supported versions": docs/reference/compatibility.md
-      - "CVEs and known bugs": docs/reference/advisories.md
-      - "Performance": docs/reference/performance.md
+      - ZookeeperCluster: docs/reference/api.md
+      - Users and znodes: docs/reference/api-applications.md
+      - Backups and restores: docs/reference/api-backups.md
+      - Annotations: docs/reference/annotations.md
+      - zoo.cfg keys: docs/reference/zoo-cfg.md
+      - Conditions, reasons and events: docs/reference/status.md
+      - Diagnostic rules: docs/reference/diagnostic-rules.md
+      - kubectl zk: docs/reference/cli.md
+      - Operator settings: docs/reference/operator-settings.md
+      - RBAC permissions: docs/reference/rbac.md
+      - Metrics: docs/reference/metrics.md
+      - Supported versions and CVEs: docs/reference/compatibility.md
+      - Performance: docs/reference/performance.md
       - Helm values:
           - quorate: helm/quorate/README.md
           - quorate-crds: helm/quorate-crds/README.md
           - zookeeper-cluster: helm/zookeeper-cluster/README.md
   - Development:
-      - Overview: docs/development/README.md
+      - Tests and benchmarks: docs/development/README.md
       - Contributing: CONTRIBUTING.md
       - Architecture: docs/architecture.md
-      - Simulation: docs/development/simulation.md
-      - Benchmarks: docs/development/benchmarks.md
+      - Design decisions: docs/decisions.md
       - Local cluster: src/local/README.md
       - Test node: dev/node/README.md
-      - Decision records:
-          - docs/decisions/README.md
-          - docs/decisions/0001-one-control-loop.md
-          - docs/decisions/0002-in-process-api-server.md
-          - docs/decisions/0003-ready-condition.md
-          - docs/decisions/0004-optimistic-concurrency.md
-          - docs/decisions/0005-spec-validation.md
-          - docs/decisions/0006-leader-election.md
-          - docs/decisions/0008-pdb-eviction-policy.md
-          - docs/decisions/0009-quick-checks.md
-          - docs/decisions/0010-external-servers.md
-          - docs/decisions/0011-volume-expansion-and-storage-class.md
-          - docs/decisions/0012-observer-masters.md
-          - docs/decisions/0013-data-repair-and-pvc-deletion.md
-          - docs/decisions/0015-rolling-restarts.md
-          - docs/decisions/0016-canary.md
-          - docs/decisions/0017-concurrent-change-limit.md
-          - docs/decisions/0018-plan-approval.md
-          - docs/decisions/0019-diagnostic-rules.md
-          - docs/decisions/0020-background-diagnosis.md
-          - docs/decisions/0021-cli-design.md
-          - docs/decisions/0022-webhook-notifications.md
-          - docs/decisions/0023-generated-dashboards.md
-          - docs/decisions/0024-member-logs.md
-          - docs/decisions/0025-performance-probe.md
-          - docs/decisions/0026-data-divergence.md
-          - docs/decisions/0027-never-stop-at-two-voters.md
-          - docs/decisions/0028-script-changes-without-restarts.md
-          - docs/decisions/0029-empty-volume-check.md
-          - docs/decisions/0030-kubeconfig-parsing.md
-          - docs/decisions/0031-periodic-relists.md
-          - docs/decisions/0032-multiple-installations.md
-          - docs/decisions/0033-per-member-services.md
-          - docs/decisions/0034-long-running-readiness-probe.md
-          - docs/decisions/0035-tls-stages.md
-          - docs/decisions/0036-ca-rotation.md
-          - docs/decisions/0037-user-and-znode-controllers.md
-          - docs/decisions/0038-restore-and-recovery.md
-          - docs/decisions/0039-no-leadership-transfer.md
-          - docs/decisions/0040-admin-server-on-loopback.md
-          - docs/decisions/0041-tls-only-ensembles.md
-          - docs/decisions/0042-transaction-log-archive.md
-          - docs/decisions/0043-backup-pods.md
-          - docs/decisions/0044-one-minor-version-at-a-time.md
-          - docs/decisions/0045-disk-space-for-restore.md
-          - docs/decisions/0046-reused-service-addresses.md
-          - docs/decisions/0047-reproducible-images.md
-          - docs/decisions/0048-in-place-adoption.md
-          - docs/decisions/0049-migration-to-new-members.md
-          - docs/decisions/0051-two-api-versions.md
-          - docs/decisions/0053-stable-addresses.md
-          - docs/decisions/0054-fast-shutdown.md
-          - docs/decisions/0055-write-check.md
-          - docs/decisions/0056-jute-maxbuffer-extrasize.md
-          - docs/decisions/0057-deletion-protection.md
-          - docs/decisions/0058-startup-and-election-tuning.md
-          - docs/decisions/0059-write-pause-of-large-ensembles.md
-          - docs/decisions/0060-localhost-relay.md
-          - docs/decisions/0061-migration-commands.md
-          - docs/decisions/0062-sasl.md
-          - docs/decisions/0063-subtree-restore.md
-          - docs/decisions/0064-pravega-api.md
