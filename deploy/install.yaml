@@ -2850,7 +2850,7 @@ spec:
                         type: string
                       rules:
                         description: 'The auth_to_local rules for the first part of
-                          a principal, for example the one in docs/how-to/kerberos.md.
+                          a principal, for example the one in docs/how-to/sasl.md.
                           DEFAULT is always the last rule. Default: none. Changing
                           this field causes a rolling restart.'
                         items:

@@ -1,6 +1,6 @@
 # Publishes a tag such as v1.0.0: the images, the charts and the other files from dev/release, with signatures and provenance.
 # Two runners build the release, and it is published only if their files are identical.
-# docs/install/verify-release.md explains how to verify it.
+# docs/install/air-gapped.md explains how to verify it.
 name: Release
 on:
   push:

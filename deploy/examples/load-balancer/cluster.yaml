@@ -1,6 +1,6 @@
 # Clients outside the Kubernetes cluster connect through an internal load balancer, which picks any ready member. The
 # traffic is plaintext, so list only your clients' networks, or set spec.tls.clients: Required. See
-# docs/how-to/external-access.md.
+# docs/how-to/connect-clients.md.
 apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperCluster
 metadata:

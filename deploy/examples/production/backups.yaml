@@ -1,5 +1,5 @@
 # Takes a backup every night at 01:00 and stores it on a PVC. An S3 bucket outside the Kubernetes cluster is safer: set
-# storage.s3 instead of storage.claimName. See docs/how-to/backup-storage.md.
+# storage.s3 instead of storage.claimName. See docs/how-to/backup.md.
 apiVersion: zookeeper.quorate.dev/v1beta1
 kind: ZookeeperBackupSchedule
 metadata:

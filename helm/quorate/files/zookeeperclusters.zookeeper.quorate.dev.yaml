@@ -1509,7 +1509,7 @@ spec:
                         maxLength: 512
                         type: string
                       rules:
-                        description: "The auth_to_local rules for the first part of a principal, for example the one in docs/how-to/kerberos.md. DEFAULT is always the last rule. Default: none. Changing this field causes a rolling restart."
+                        description: "The auth_to_local rules for the first part of a principal, for example the one in docs/how-to/sasl.md. DEFAULT is always the last rule. Default: none. Changing this field causes a rolling restart."
                         items:
                           type: string
                         maxItems: 50

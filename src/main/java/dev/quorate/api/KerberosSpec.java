@@ -33,7 +33,7 @@ public record KerberosSpec(
         KerberosNames names,
     @JsonPropertyDescription(
             "The auth_to_local rules for the first part of a principal, for example"
-                + " the one in docs/how-to/kerberos.md. DEFAULT is always the last rule. Default: none.")
+                + " the one in docs/how-to/sasl.md. DEFAULT is always the last rule. Default: none.")
         @Size(max = 50)
         @Change(Cost.ROLLING_RESTART)
         List<String> rules) {}

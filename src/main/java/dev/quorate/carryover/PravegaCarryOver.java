@@ -126,7 +126,7 @@ public final class PravegaCarryOver {
     if (!settings.securityKeys().isEmpty()) {
       blockers.add(
           ("The ensemble uses SASL or TLS (%s), which this takeover would disable. Adopt it with its credentials instead"
-                  + " (docs/how-to/migrate-secured.md), or remove these settings if no client needs them.")
+                  + " (docs/how-to/migrate.md#adopt-with-sasl-or-tls), or remove these settings if no client needs them.")
               .formatted(String.join(", ", settings.securityKeys())));
     }
     pod.unreadableJvmVariables()

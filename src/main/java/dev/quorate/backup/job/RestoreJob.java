@@ -140,7 +140,7 @@ public record RestoreJob(
 
   /**
    * Sets aside the existing data. Called only after the backup is downloaded and verified. The
-   * start script deletes this data after a week.
+   * start script deletes this data once it is a week old.
    */
   private void setAside() throws IOException {
     var name = "set-aside-" + SET_ASIDE_TIME_FORMAT.format(clock.instant());

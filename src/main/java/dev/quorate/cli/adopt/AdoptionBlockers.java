@@ -25,7 +25,7 @@ final class AdoptionBlockers {
   private static final ZooKeeperVersion MIN_VERSION = new ZooKeeperVersion(3, 6, 0);
 
   private static final String IMPORT_OFFLINE =
-      "import its data offline (docs/how-to/migrate-offline.md)";
+      "import its data offline (docs/how-to/migrate.md#migrate-offline)";
 
   private AdoptionBlockers() {}
 

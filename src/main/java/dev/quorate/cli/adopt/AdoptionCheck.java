@@ -97,7 +97,7 @@ public record AdoptionCheck(
     List<String> warnings = new ArrayList<>();
     warnings.add(
         "Members present a copy of the source's certificate to clients, and nothing renews that copy. Replace it before it expires"
-            + " (docs/how-to/migrate-secured.md).");
+            + " (docs/how-to/migrate.md#adopt-with-sasl-or-tls).");
     if (source.settings().find("ssl.clientAuth").orElse("need").equalsIgnoreCase("need")) {
       warnings.add(
           "The source's TLS port requires a client certificate, but members also accept clients without one there, as on the"

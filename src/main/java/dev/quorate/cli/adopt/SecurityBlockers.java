@@ -39,8 +39,8 @@ final class SecurityBlockers {
     }
     if (!mode.inPlace() && !settings.securityKeys().isEmpty()) {
       blockers.add(
-          ("The source uses SASL or TLS (%s), so it can only be adopted in place (docs/how-to/migrate-secured.md). If that is not"
-                  + " possible, disable both on the source, or import its data offline (docs/how-to/migrate-offline.md).")
+          ("The source uses SASL or TLS (%s), so it can only be adopted in place (docs/how-to/migrate.md#adopt-with-sasl-or-tls). If that is not"
+                  + " possible, disable both on the source, or import its data offline (docs/how-to/migrate.md#migrate-offline).")
               .formatted(String.join(", ", settings.securityKeys())));
     } else if (!source.credentials().problems().isEmpty()) {
       blockers.addAll(source.credentials().problems());

@@ -78,7 +78,7 @@ public record SessionAccess(int port, Login login) {
         .orElseThrow(() ->
             new CommandException(
                 ("Cannot authenticate as the superuser: the Secret %s is missing or"
-                        + " has no password. See docs/how-to/rotate-credentials.md.")
+                        + " has no password. See docs/how-to/users-and-acls.md.")
                     .formatted(secretName)));
   }
 

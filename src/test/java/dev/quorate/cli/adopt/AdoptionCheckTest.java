@@ -91,7 +91,7 @@ class AdoptionCheckTest {
                 .blockers())
         .first()
         .asString()
-        .contains("migrate-offline.md");
+        .contains("migrate.md#migrate-offline");
   }
 
   @ParameterizedTest

@@ -105,7 +105,7 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
         () -> SavedObjects.secret(steps, names).delete());
     steps.conclude(
         names.cluster()
-            + " runs with its previous StatefulSet again. Before you apply its old manifests, read \"After a rollback\" in docs/how-to/migrate-in-place.md.");
+            + " runs with its previous StatefulSet again. Before you apply its old manifests, read \"After a rollback\" in docs/how-to/migrate.md#adopt-in-place.");
   }
 
   private void requireNotFinishedOrRedirected() {

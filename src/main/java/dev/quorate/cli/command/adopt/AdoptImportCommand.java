@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
       "Convert a server's data directory into a backup file.",
       "Reads the snapshots and transaction logs of one stopped server (ZooKeeper 3.4 or later),"
           + " and writes a file for 'kubectl zk restore'. Rejects damaged or incomplete input."
-          + " Does not change the input or connect to Kubernetes. See docs/how-to/migrate-offline.md."
+          + " Does not change the input or connect to Kubernetes. See docs/how-to/migrate.md#migrate-offline."
     },
     footerHeading = "%nExamples:%n",
     footer = {

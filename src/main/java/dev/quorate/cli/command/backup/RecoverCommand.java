@@ -288,7 +288,7 @@ public final class RecoverCommand implements Callable<Integer> {
                         : "members stop",
                     chosen),
             "  - The previous data of the other members stays on their"
-                + " volumes for a week, or until they need the disk space.",
+                + " volumes for at least a week, or until they need the disk space.",
             "  - Writes that only the lost members had are lost. You"
                 + " cannot find out whether such writes exist."));
     if (results.size() > 1 && results.values().stream().anyMatch(r -> !r.wasInspected())) {

@@ -316,7 +316,7 @@ public final class RestoreCommand implements Callable<Integer> {
             : "  - All later writes are lost.",
         "  - All members stop, and client sessions are closed. One member"
             + " starts from the backup, and the others copy it.",
-        "  - The current data stays on the members' volumes for a week, or until they need the disk space.");
+        "  - The current data stays on the members' volumes for at least a week, or until they need the disk space.");
   }
 
   private Integer restoreFromFile() throws InterruptedException {
