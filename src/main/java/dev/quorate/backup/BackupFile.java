@@ -34,18 +34,16 @@ public final class BackupFile {
 
   private BackupFile(Path file, MemberCapacityCheck capacity) throws IOException {
     this.file = file;
-    summary =
-        new Scan() {
-          @Override
-          void visit(String path, DataNode node, List<ACL> acl) {
-            snapshotSize += ZNODE_BYTES + path.getBytes(StandardCharsets.UTF_8).length;
-            snapshotSize += node.getData() == null ? 0 : node.getData().length;
-            capacity.add(path, node, acl);
-            if (PortableDataTree.isEphemeral(node)) {
-              parentsOfEphemerals.add(path.substring(0, path.lastIndexOf('/')));
-            }
+    ZnodeVisitor measure =
+        (path, node, acl) -> {
+          snapshotSize += ZNODE_BYTES + path.getBytes(StandardCharsets.UTF_8).length;
+          snapshotSize += node.getData() == null ? 0 : node.getData().length;
+          capacity.add(path, node, acl);
+          if (PortableDataTree.isEphemeral(node)) {
+            parentsOfEphemerals.add(path.substring(0, path.lastIndexOf('/')));
           }
-        }.run(file);
+        };
+    summary = new Scan(_ -> {}, measure).run(file);
   }
 
   /**
@@ -63,7 +61,7 @@ public final class BackupFile {
    * @throws IOException if they differ; the file is then deleted
    */
   public static void verify(Path file, DataSummary written) throws IOException {
-    if (!new Scan().run(file).equals(written)) {
+    if (!new Scan(_ -> {}, (_, _, _) -> {}).run(file).equals(written)) {
       Files.delete(file);
       throw new IOException(
           "verification failed: the backup file differs from the data that was written to it");
@@ -88,47 +86,53 @@ public final class BackupFile {
 
   private void copyWithoutSessions(OutputArchive out, long zxid) throws IOException {
     out.writeInt(0, "sessions");
-    new Scan() {
-      @Override
-      void visitAcls(ReferenceCountedACLCache acls) throws IOException {
-        acls.serialize(out);
-      }
-
-      @Override
-      void visit(String path, DataNode node, List<ACL> acl) throws IOException {
-        if (parentsOfEphemerals.contains(path)) {
-          node.stat.setPzxid(zxid);
-        }
-        if (!isEphemeral(node)) {
-          out.writeString(path, "path");
-          out.writeRecord(node, "node");
-        }
-      }
-    }.run(file);
+    ZnodeVisitor copy =
+        (path, node, _) -> {
+          if (parentsOfEphemerals.contains(path)) {
+            node.stat.setPzxid(zxid);
+          }
+          if (!PortableDataTree.isEphemeral(node)) {
+            out.writeString(path, "path");
+            out.writeRecord(node, "node");
+          }
+        };
+    new Scan(acls -> acls.serialize(out), copy).run(file);
     out.writeString(END_MARKER, "path");
   }
 
+  private interface AclTableVisitor {
+    void visit(ReferenceCountedACLCache acls) throws IOException;
+  }
+
+  private interface ZnodeVisitor {
+    void visit(String path, DataNode node, List<ACL> acl) throws IOException;
+  }
+
   /** Reads a backup like a tree does, but keeps only the number and the digest of the znodes. */
-  private static class Scan extends PortableDataTree {
+  private static final class Scan extends PortableDataTree {
+    private final AclTableVisitor aclTableVisitor;
+    private final ZnodeVisitor znodeVisitor;
+
     /** A tree counts its root twice. */
     private int znodeCount = 1;
 
     private long digest;
+
+    Scan(AclTableVisitor aclTableVisitor, ZnodeVisitor znodeVisitor) {
+      this.aclTableVisitor = aclTableVisitor;
+      this.znodeVisitor = znodeVisitor;
+    }
 
     DataSummary run(Path file) throws IOException {
       readBackup(file);
       return new DataSummary(lastProcessedZxid, znodeCount, digest);
     }
 
-    void visitAcls(ReferenceCountedACLCache acls) throws IOException {}
-
-    void visit(String path, DataNode node, List<ACL> acl) throws IOException {}
-
     @Override
     public void deserialize(InputArchive archive, String tag) throws IOException {
       var acls = new ReferenceCountedACLCache();
       acls.deserialize(archive);
-      visitAcls(acls);
+      aclTableVisitor.visit(acls);
       var digester = new NodeHashMapImpl(new DigestCalculator());
       for (var path = archive.readString("path");
           !path.equals(END_MARKER);
@@ -141,7 +145,7 @@ public final class BackupFile {
         digest += digester.getDigest();
         digester.clear();
         znodeCount++;
-        visit(path, node, acls.convertLong(aclNumber));
+        znodeVisitor.visit(path, node, acls.convertLong(aclNumber));
       }
     }
 

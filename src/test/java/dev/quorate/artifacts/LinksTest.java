@@ -26,7 +26,9 @@ class LinksTest {
   private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} +(.+)$");
   private static final Pattern CODE = Pattern.compile("(?ms)^ *```.*?^ *```|`[^`\n]*`");
 
-  /** An edit of this script would restart every ensemble, so it keeps naming a page that has moved. */
+  /**
+   * An edit of this script would restart every ensemble, so it keeps naming a page that has moved.
+   */
   private static final Path FROZEN_SCRIPT =
       Path.of("src/main/resources/dev/quorate/desired/counted/start.sh.txt");
 

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Shows that each {@link Safeguard} is needed: the same search finds no violation with all of them,
- * and the shortest path to a violation without one. See docs/development/README.md for what
- * each prevents.
+ * and the shortest path to a violation without one. See docs/development/README.md for what each
+ * prevents.
  */
 @Tag("slow")
 class SafeguardTest {

@@ -59,14 +59,12 @@ final class HeadlineBench {
     withEnsembles(resultTable, MILLION, this::measureBackupAndRestore);
   }
 
-  /** Needs the three workers of the test node. */
+  /** Needs the three workers of the test node. A timeout dominates, so one size is enough. */
   void measureNodeLoss(ResultTable resultTable) throws Exception {
-    for (int size : SMALL_SIZES) {
-      withEnsembles(
-          resultTable,
-          size,
-          () -> compareWritePause("the leader's node disappears", this::disconnectLeader));
-    }
+    withEnsembles(
+        resultTable,
+        SMALL_SIZES.getFirst(),
+        () -> compareWritePause("the leader's node disappears", this::disconnectLeader));
   }
 
   private void withEnsembles(ResultTable resultTable, int size, Step measurement) throws Exception {

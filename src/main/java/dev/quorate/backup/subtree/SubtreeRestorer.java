@@ -30,7 +30,7 @@ record SubtreeRestorer(SubtreeSession session, SubtreeTask task, Sleeper sleeper
   private static final int MAX_LISTED_PATH_BYTES = 200;
   private static final int MAX_LISTED_IDENTITIES = 10;
 
-  /** A cautious rate for the estimate; see docs/reference/performance.md. */
+  /** A cautious rate for the estimate. */
   private static final int WRITES_PER_SECOND = 1000;
 
   SubtreeRestorer(SubtreeSession session, SubtreeTask task, Sleeper sleeper) {

@@ -15,9 +15,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the webhook payload, and checks that the monitoring page shows what is actually sent.
- */
+/** Tests the webhook payload, and checks that the monitoring page shows what is actually sent. */
 class NotificationsPageTest {
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final Instant NOON = Instant.parse("2026-07-01T12:00:00.250Z");
