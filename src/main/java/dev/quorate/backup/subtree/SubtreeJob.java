@@ -141,7 +141,7 @@ public record SubtreeJob(
         .max(Comparator.comparing(StoredBackup::zxid, Long::compareUnsigned))
         .orElseThrow(() ->
             new IOException(
-                "the transaction log archive does not cover %s; use a time after %s"
+                "the transaction log archive does not cover %s; use a time after %s, within a range that kubectl zk backups lists as restorable"
                     .formatted(until, earliest)));
   }
 

@@ -85,7 +85,7 @@ final class AdoptImportCommand implements Callable<Integer> {
   private void print(DataImport.Result result, Path target) {
     var out = context.out();
     out.printf(
-        "Wrote %s: %d znodes, up to zxid 0x%x. The file was loaded again and verified.%n",
+        "Wrote %s: %d znodes, up to zxid 0x%x. The file was read back and verified.%n",
         target, result.summary().znodeCount(), result.summary().zxid());
     out.printf(
         "Snapshot: %s%n",

@@ -113,7 +113,7 @@ public final class BackupCommand implements Callable<Integer> {
       context
           .out()
           .printf(
-              "Wrote %s: %d znodes, up to zxid 0x%x. The file was loaded again and verified.%n",
+              "Wrote %s: %d znodes, up to zxid 0x%x. The file was read back and verified.%n",
               target, summary.znodeCount(), summary.zxid());
       return ExitCode.OK;
     } catch (IOException e) {
