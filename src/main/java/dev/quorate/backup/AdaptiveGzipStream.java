@@ -14,7 +14,7 @@ final class AdaptiveGzipStream extends GZIPOutputStream {
   private static final int SAMPLE_BYTES = 256 * 1024;
   private static final int STORED_BYTES = 15 * SAMPLE_BYTES;
 
-  /** The paths and metadata of znodes shrink, so even random values get below 100%. */
+  /** Compression continues if a sample shrinks to this share. Random values reach about 0.75. */
   private static final double WORST_USEFUL_RATIO = 0.7;
 
   private boolean isCompressing = true;

@@ -43,7 +43,7 @@ public final class BackupFile {
             parentsOfEphemerals.add(path.substring(0, path.lastIndexOf('/')));
           }
         };
-    summary = new Scan(_ -> {}, measure).run(file);
+    summary = summarize(file, measure);
   }
 
   /**
@@ -61,7 +61,7 @@ public final class BackupFile {
    * @throws IOException if they differ; the file is then deleted
    */
   public static void verify(Path file, DataSummary written) throws IOException {
-    if (!new Scan(_ -> {}, (_, _, _) -> {}).run(file).equals(written)) {
+    if (!summarize(file, (_, _, _) -> {}).equals(written)) {
       Files.delete(file);
       throw new IOException(
           "verification failed: the backup file differs from the data that was written to it");
@@ -96,7 +96,7 @@ public final class BackupFile {
             out.writeRecord(node, "node");
           }
         };
-    new Scan(acls -> acls.serialize(out), copy).run(file);
+    new Scan(acls -> acls.serialize(out), copy).read(file);
     out.writeString(END_MARKER, "path");
   }
 
@@ -108,24 +108,20 @@ public final class BackupFile {
     void visit(String path, DataNode node, List<ACL> acl) throws IOException;
   }
 
-  /** Reads a backup like a tree does, but keeps only the number and the digest of the znodes. */
-  private static final class Scan extends PortableDataTree {
+  private static DataSummary summarize(Path file, ZnodeVisitor visitor) throws IOException {
+    var scan = new DigestScan(visitor);
+    scan.readBackup(file);
+    return DataSummary.of(scan);
+  }
+
+  /** Keeps no znodes. It is a tree, because ZooKeeper's reader of snapshots needs one. */
+  private static class Scan extends PortableDataTree {
     private final AclTableVisitor aclTableVisitor;
     private final ZnodeVisitor znodeVisitor;
-
-    /** A tree counts its root twice. */
-    private int znodeCount = 1;
-
-    private long digest;
 
     Scan(AclTableVisitor aclTableVisitor, ZnodeVisitor znodeVisitor) {
       this.aclTableVisitor = aclTableVisitor;
       this.znodeVisitor = znodeVisitor;
-    }
-
-    DataSummary run(Path file) throws IOException {
-      readBackup(file);
-      return new DataSummary(lastProcessedZxid, znodeCount, digest);
     }
 
     @Override
@@ -133,7 +129,6 @@ public final class BackupFile {
       var acls = new ReferenceCountedACLCache();
       acls.deserialize(archive);
       aclTableVisitor.visit(acls);
-      var digester = new NodeHashMapImpl(new DigestCalculator());
       for (var path = archive.readString("path");
           !path.equals(END_MARKER);
           path = archive.readString("path")) {
@@ -141,17 +136,41 @@ public final class BackupFile {
         long aclNumber = archive.readLong("acl");
         var node = new DataNode(data, aclNumber, new StatPersisted());
         archive.readRecord(node.stat, "stat");
-        digester.put(path, node);
-        digest += digester.getDigest();
-        digester.clear();
-        znodeCount++;
-        znodeVisitor.visit(path, node, acls.convertLong(aclNumber));
+        visit(path, node, acls.convertLong(aclNumber));
       }
+    }
+
+    void visit(String path, DataNode node, List<ACL> acl) throws IOException {
+      znodeVisitor.visit(path, node, acl);
+    }
+  }
+
+  /** Also computes the number and the digest of the znodes. */
+  private static final class DigestScan extends Scan {
+    private final NodeHashMapImpl digester = new NodeHashMapImpl(new DigestCalculator());
+
+    /** Starts at 1, because a real tree counts the root both as "" and as "/". */
+    private int znodeCount = 1;
+
+    DigestScan(ZnodeVisitor znodeVisitor) {
+      super(_ -> {}, znodeVisitor);
+    }
+
+    @Override
+    void visit(String path, DataNode node, List<ACL> acl) throws IOException {
+      digester.postChange(path, node);
+      znodeCount++;
+      super.visit(path, node, acl);
+    }
+
+    @Override
+    public int getNodeCount() {
+      return znodeCount;
     }
 
     @Override
     public long getTreeDigest() {
-      return digest;
+      return digester.getDigest();
     }
   }
 }

@@ -57,7 +57,7 @@ public final class DataImport {
     checkTarget(paths, target);
     boolean keepsTarget = false;
     try {
-      // A separate method holds the data, so that only one copy is in memory during verification.
+      // A separate method holds the data, so that its memory is free during the verification.
       var result = write(files, target, allowsSnapshotOnly);
       BackupFile.verify(target, result.summary());
       keepsTarget = true;

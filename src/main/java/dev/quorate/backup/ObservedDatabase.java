@@ -2,13 +2,12 @@ package dev.quorate.backup;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Optional;
 import org.apache.jute.InputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
@@ -17,8 +16,8 @@ import org.apache.zookeeper.txn.TxnHeader;
 
 /**
  * The database of a backup observer. The leader sends a fuzzy snapshot, which ZooKeeper does not
- * always complete correctly. Usually the result can be shown to be exact, and then a backup need
- * not load the observer's files again.
+ * always complete correctly. Usually the result can be shown to be exact, and then a backup needs
+ * no snapshot file from the observer.
  */
 public class ObservedDatabase extends ZKDatabase {
   public ObservedDatabase(FileTxnSnapLog files) {
@@ -35,10 +34,11 @@ public class ObservedDatabase extends ZKDatabase {
     return ((CheckedTree) dataTree).isExact();
   }
 
-  /** Like {@link OfflineDatabase#writeBackup}. */
+  /** Like {@link OfflineDatabase#writeBackup}, for a temporary file. */
   public DataSummary writeBackup(Path file) throws IOException {
     var summary = DataSummary.of(dataTree);
-    SnapshotWriter.of(dataTree, sessionsWithTimeouts).writeGzipped(file, Optional.of(summary));
+    SnapshotWriter.of(dataTree, sessionsWithTimeouts)
+        .writeGzipped(file, Optional.of(summary), false);
     return summary;
   }
 
@@ -46,6 +46,7 @@ public class ObservedDatabase extends ZKDatabase {
     private volatile boolean isSnapshotUsable;
     private volatile long newestSnapshotZxid;
     private volatile boolean matchesLastDigest = true;
+    private boolean hasMatchedOnce;
 
     /**
      * A snapshot lacks the ACLs that were first used while it was written. No digest shows that.
@@ -53,19 +54,18 @@ public class ObservedDatabase extends ZKDatabase {
     @Override
     public void deserialize(InputArchive archive, String tag) throws IOException {
       super.deserialize(archive, tag);
-      boolean hasAllAcls = true;
-      long newest = 0;
-      for (var paths = new ArrayDeque<>(List.of("")); !paths.isEmpty(); ) {
-        var path = paths.pop();
-        var node = getNode(path);
-        hasAllAcls &= PortableDataTree.hasKnownAcl(this, node);
-        if (!path.equals(ZooDefs.CONFIG_NODE)) {
-          newest = Math.max(newest, Math.max(node.stat.getMzxid(), node.stat.getPzxid()));
-        }
-        node.getChildren().forEach(child -> paths.push(path + "/" + child));
+      isSnapshotUsable = true;
+      PortableDataTree.forEachZnode(this, this::checkLoadedZnode);
+    }
+
+    private void checkLoadedZnode(String path, DataNode node) {
+      if (!PortableDataTree.hasKnownAcl(this, node)) {
+        isSnapshotUsable = false;
       }
-      newestSnapshotZxid = newest;
-      isSnapshotUsable = hasAllAcls;
+      long zxid = Math.max(node.stat.getMzxid(), node.stat.getPzxid());
+      if (zxid > newestSnapshotZxid && !path.equals(ZooDefs.CONFIG_NODE)) {
+        newestSnapshotZxid = zxid;
+      }
     }
 
     /** The children belong to a later znode with the same path, and would be detached from it. */
@@ -78,14 +78,18 @@ public class ObservedDatabase extends ZKDatabase {
       super.deleteNode(path, zxid);
     }
 
-    /** ZooKeeper calls this after each transaction. */
+    /**
+     * ZooKeeper calls this after each transaction, and logs a mismatch as an error. Mismatches are
+     * normal until the transactions have completed the fuzzy snapshot.
+     */
     @Override
     public boolean compareDigest(TxnHeader header, Record transaction, TxnDigest digest) {
       matchesLastDigest =
           digest != null
               && digest.getVersion() == PortableDataTree.DIGEST_VERSION
               && digest.getTreeDigest() == getTreeDigest();
-      return super.compareDigest(header, transaction, digest);
+      hasMatchedOnce |= matchesLastDigest;
+      return !hasMatchedOnce || super.compareDigest(header, transaction, digest);
     }
 
     boolean isExact() {

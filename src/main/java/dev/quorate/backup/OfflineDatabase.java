@@ -115,13 +115,13 @@ public final class OfflineDatabase {
    * @return the summary to verify the file against
    */
   public DataSummary writeBackup(Path file) throws IOException {
-    writer().writeGzipped(file, Optional.of(summary()));
+    writer().writeGzipped(file, Optional.of(summary()), true);
     return summary();
   }
 
   /** Writes the snapshot of {@link #writeMemberFiles} into a new gzip file. */
   public void writeGzippedMemberSnapshot(Path file) throws IOException {
-    writer().writeGzipped(file, Optional.empty());
+    writer().writeGzipped(file, Optional.empty(), true);
   }
 
   private SnapshotWriter writer() {
@@ -196,7 +196,8 @@ public final class OfflineDatabase {
   /** Compares the data with the limits of a member. */
   public MemberCapacityCheck measure(MemberLimits limits) {
     var capacity = new MemberCapacityCheck(limits);
-    tree.forEachZnode((path, node) -> capacity.add(path, node, tree.getACL(node)));
+    PortableDataTree.forEachZnode(
+        tree, (path, node) -> capacity.add(path, node, tree.getACL(node)));
     return capacity;
   }
 

@@ -6,10 +6,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.zip.Adler32;
-import java.util.zip.CheckedInputStream;
+import java.util.function.BiConsumer;
 import java.util.zip.GZIPInputStream;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.InputArchive;
@@ -43,7 +44,7 @@ class PortableDataTree extends DataTree {
 
   /** Reads a snapshot, which may be compressed. */
   void read(Path file) throws IOException {
-    try (var stream = new CheckedInputStream(open(file), new Adler32())) {
+    try (var stream = new BufferedChecksumStream(open(file))) {
       var archive = BinaryInputArchive.getArchive(stream);
       FileSnap.deserialize(this, sessionTimeouts, archive);
       SnapStream.checkSealIntegrity(stream, archive);
@@ -76,19 +77,28 @@ class PortableDataTree extends DataTree {
 
   private static InputStream open(Path file) throws IOException {
     if (file.toString().endsWith(".snappy")) {
-      return new BufferedInputStream(SnapStream.getInputStream(file.toFile()));
+      return SnapStream.getInputStream(file.toFile());
     }
     var plain = new BufferedInputStream(Files.newInputStream(file), BUFFER_SIZE);
     try {
       plain.mark(2);
       boolean isGzipped = plain.read() == 0x1f && plain.read() == 0x8b;
       plain.reset();
-      return isGzipped
-          ? new BufferedInputStream(new GZIPInputStream(plain, BUFFER_SIZE), BUFFER_SIZE)
-          : plain;
+      return isGzipped ? new GZIPInputStream(plain, BUFFER_SIZE) : plain;
     } catch (IOException e) {
       plain.close();
       throw e;
+    }
+  }
+
+  /** Visits all znodes, parents first. */
+  static void forEachZnode(DataTree tree, BiConsumer<String, DataNode> visitor) {
+    var paths = new ArrayDeque<>(List.of(""));
+    while (!paths.isEmpty()) {
+      var path = paths.pop();
+      var node = tree.getNode(path);
+      visitor.accept(path.isEmpty() ? "/" : path, node);
+      node.getChildren().forEach(child -> paths.push(path + "/" + child));
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.quorate.backup;
 
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,21 +47,13 @@ final class ReplayedDataTree extends PortableDataTree {
 
   /** Visits all znodes outside {@code /zookeeper}, parents first. */
   void forEachApplicationZnode(BiConsumer<String, DataNode> visitor) {
-    forEachZnode((path, node) -> {
-      if (!isSystemPath(path)) {
-        visitor.accept(path, node);
-      }
-    });
-  }
-
-  void forEachZnode(BiConsumer<String, DataNode> visitor) {
-    var paths = new ArrayDeque<>(List.of(""));
-    while (!paths.isEmpty()) {
-      var path = paths.pop();
-      var node = getNode(path);
-      visitor.accept(path.isEmpty() ? "/" : path, node);
-      node.getChildren().forEach(child -> paths.push(path + "/" + child));
-    }
+    forEachZnode(
+        this,
+        (path, node) -> {
+          if (!isSystemPath(path)) {
+            visitor.accept(path, node);
+          }
+        });
   }
 
   private static boolean isSystemPath(String path) {
@@ -79,11 +70,13 @@ final class ReplayedDataTree extends PortableDataTree {
   void prepareReplay(long endZxid) throws IOException {
     snapshotEndZxid = endZxid;
     compare(recordedZxid() == lastProcessedZxid ? recordedDigest() : null, false);
-    forEachZnode((path, node) -> {
-      if (!hasKnownAcl(this, node)) {
-        pathsWithUnknownAcl.add(path);
-      }
-    });
+    forEachZnode(
+        this,
+        (path, node) -> {
+          if (!hasKnownAcl(this, node)) {
+            pathsWithUnknownAcl.add(path);
+          }
+        });
     // All unknown numbers must be released before the placeholder is assigned one of them.
     replaceUnknownAcls(null);
     replaceUnknownAcls(UNKNOWN_ACL);

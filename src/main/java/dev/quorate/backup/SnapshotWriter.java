@@ -43,14 +43,21 @@ record SnapshotWriter(Content content) {
         archive -> SerializeUtils.serializeSnapshot(tree, archive, sessionTimeouts));
   }
 
-  /** Writes a new gzip file. With a summary it is a backup, and otherwise a member's snapshot. */
-  void writeGzipped(Path file, Optional<DataSummary> summary) throws IOException {
+  /**
+   * Writes a new gzip file. With a summary it is a backup, and otherwise a member's snapshot.
+   *
+   * @param isDurable whether the file must survive a power failure; a temporary file need not
+   */
+  void writeGzipped(Path file, Optional<DataSummary> summary, boolean isDurable)
+      throws IOException {
     // The file contains all application data, so only its owner may read it.
     try (var out = OwnerOnlyFiles.create(file);
         var gzip = new AdaptiveGzipStream(Channels.newOutputStream(out), BUFFER_SIZE)) {
       write(gzip, summary);
       gzip.finish();
-      out.force(true);
+      if (isDurable) {
+        out.force(true);
+      }
     }
   }
 
@@ -66,19 +73,23 @@ record SnapshotWriter(Content content) {
   }
 
   void write(OutputStream out, Optional<DataSummary> summary) throws IOException {
-    var buffer = new BufferedOutputStream(out, BUFFER_SIZE);
-    var stream = new CheckedOutputStream(buffer, new Adler32());
-    var archive = BinaryOutputArchive.getArchive(stream);
+    // The buffer comes before the checksum, which is slow for the few bytes of one field.
+    var stream = new CheckedOutputStream(out, new Adler32());
+    var buffer = new BufferedOutputStream(stream, BUFFER_SIZE);
+    var archive = BinaryOutputArchive.getArchive(buffer);
     new FileHeader(FileSnap.SNAP_MAGIC, SNAPSHOT_VERSION, DEFAULT_DB_ID)
         .serialize(archive, "fileheader");
     content.writeTo(archive);
+    buffer.flush();
     SnapStream.sealStream(stream, archive);
     if (summary.isPresent()) {
       archive.writeLong(summary.get().zxid(), "zxid");
       archive.writeInt(PortableDataTree.DIGEST_VERSION, "digestVersion");
       archive.writeLong(summary.get().digest(), "digest");
+      buffer.flush();
       SnapStream.sealStream(stream, archive);
       archive.writeLong(summary.get().zxid(), "lastZxid");
+      buffer.flush();
       SnapStream.sealStream(stream, archive);
     }
     buffer.flush();

@@ -44,12 +44,14 @@ final class BackupObserver implements AutoCloseable {
   private static final class ObserverMain extends QuorumPeerMain {
     private final InstantSource clock;
     private final Optional<Instant> lastContact;
+    private final boolean savesSnapshots;
     private volatile Exception failure;
     private volatile GapDetectingPeer peer;
 
-    ObserverMain(InstantSource clock, Optional<Instant> lastContact) {
+    ObserverMain(InstantSource clock, Optional<Instant> lastContact, boolean savesSnapshots) {
       this.clock = clock;
       this.lastContact = lastContact;
+      this.savesSnapshots = savesSnapshots;
     }
 
     void run(QuorumPeerConfig config) {
@@ -62,7 +64,7 @@ final class BackupObserver implements AutoCloseable {
 
     @Override
     protected QuorumPeer getQuorumPeer() throws SaslException {
-      peer = new GapDetectingPeer(lastContact, clock);
+      peer = new GapDetectingPeer(lastContact, clock, savesSnapshots);
       return peer;
     }
 
@@ -84,24 +86,25 @@ final class BackupObserver implements AutoCloseable {
    * @param address the address at which members can reach this pod
    * @param dataDir the data directory; empty, or with data to continue from
    * @param lastContact when this data was last up to date; empty if there is no data
+   * @param savesSnapshots whether the data directory must be loadable afterward
    */
   static BackupObserver start(
       BackupTask task,
       String address,
       Path dataDir,
       InstantSource clock,
-      Optional<Instant> lastContact)
+      Optional<Instant> lastContact,
+      boolean savesSnapshots)
       throws IOException {
     // The format of the leader's transactions depends on it. ZooKeeper reads the property only
-    // once,
-    // which may have been before the configuration is parsed.
+    // once, which may have been before the configuration is parsed.
     ZooKeeperServer.setCloseSessionTxnEnabled(
         Boolean.parseBoolean(task.settings().getOrDefault("closeSessionTxn.enabled", "true")));
     Optional.ofNullable(task.settings().get(BackupTask.JAAS_FILE_SETTING))
         .ifPresent(file -> System.setProperty("java.security.auth.login.config", file));
     return new BackupObserver(
         buildConfig(task.servers(), task.settings(), address, dataDir),
-        new ObserverMain(clock, lastContact));
+        new ObserverMain(clock, lastContact, savesSnapshots));
   }
 
   /**

@@ -13,7 +13,6 @@ import dev.quorate.model.Sleeper;
 import dev.quorate.model.job.RestoreParameters;
 import dev.quorate.model.job.RestoreResult;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -127,7 +126,7 @@ public record BackupReader(
       var backupRepository = new BackupRepository(store, key, work);
       var backup = selector().selectNewest(backupRepository);
       var capacity = new MemberCapacityCheck(request.limits());
-      var file = BackupFile.open(download(backupRepository, backup), capacity);
+      var file = BackupFile.open(backupRepository.fetch(backup), capacity);
       capacity.check(request.keepsTimedNodes());
       return new Restorable(
           new RestoreResult(backup.name(), backup.takenAt(), file.summary().zxid(), null, false),
@@ -168,18 +167,8 @@ public record BackupReader(
 
   private LoadedBackup read(BackupRepository backupRepository, StoredBackup backup)
       throws IOException {
-    var plain = download(backupRepository, backup);
-    var offlineDatabase = OfflineDatabase.loadFromBackup(plain);
-    Files.delete(plain);
-    return new LoadedBackup(backup, offlineDatabase, false);
-  }
-
-  private static Path download(BackupRepository backupRepository, StoredBackup backup)
-      throws IOException {
-    var plain = backupRepository.work().resolve("backup");
-    Files.deleteIfExists(plain);
-    backupRepository.read(backup, plain);
-    return plain;
+    return new LoadedBackup(
+        backup, backupRepository.read(backup, OfflineDatabase::loadFromBackup), false);
   }
 
   /** The log archive does not reach the target time. */

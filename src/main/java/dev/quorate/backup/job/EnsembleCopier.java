@@ -20,6 +20,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 import org.apache.zookeeper.Version;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,25 +53,75 @@ record EnsembleCopier(
   StoredBackup copyAndStore(
       BackupRepository backupRepository, String name, Path dataDir, Boolean isLogBase)
       throws IOException, InterruptedException {
-    var observed = copyFromLeader(dataDir);
-    var taken = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+    var copy = isLogBase == null ? copyForBackup(dataDir) : copyThroughFiles(dataDir);
     var plain = work.resolve("plain");
-    var summary = writeAndVerify(check(observed, dataDir, isLogBase != null), plain);
-    LOG.info(
-        "verified the backup: {} znodes, last zxid 0x{}",
-        summary.znodeCount(),
-        Long.toHexString(summary.zxid()));
-    var size = ByteSize.format(Files.size(plain));
-    try (var _ = new BackupProgress(BackupStep.UPLOAD, () -> size)) {
-      return store(backupRepository, name, encrypt(plain), new Contents(summary, taken, isLogBase));
+    Files.deleteIfExists(plain);
+    DataSummary summary;
+    try (var _ =
+        new BackupProgress(
+            BackupStep.WRITE, () -> ByteSize.format(plain.toFile().length()) + " so far")) {
+      summary = copy.writer().writeBackup(plain);
     }
+    return verifyAndStore(
+        backupRepository, name, plain, new Contents(summary, copy.taken(), isLogBase));
+  }
+
+  /** The data of the ensemble at one time. */
+  private record Copy(BackupWriter writer, Instant taken) {}
+
+  private interface BackupWriter {
+    DataSummary writeBackup(Path file) throws IOException;
   }
 
   /** What the manifest records about the data. */
   private record Contents(DataSummary summary, Instant taken, Boolean isLogBase) {}
 
-  private ObservedDatabase copyFromLeader(Path dataDir) throws IOException, InterruptedException {
-    try (var observer = BackupObserver.start(task, address, dataDir, clock, Optional.empty());
+  /**
+   * Tries the fast way first. Deletes the observer's files, to limit the disk usage on the node.
+   */
+  private Copy copyForBackup(Path dataDir) throws IOException, InterruptedException {
+    boolean hasDigests =
+        Boolean.parseBoolean(task.settings().getOrDefault("digest.enabled", "true"));
+    var fast = hasDigests ? copyToMemory(dataDir) : Optional.<Copy>empty();
+    var copy = fast.isPresent() ? fast.get() : copyThroughFiles(dataDir);
+    Directories.deleteRecursively(dataDir);
+    return copy;
+  }
+
+  /** Returns empty unless the digests show that the observer's tree is exact. */
+  private Optional<Copy> copyToMemory(Path dataDir) throws IOException, InterruptedException {
+    var observed = observe(dataDir, false);
+    try (var _ = new BackupProgress(BackupStep.LOAD, () -> observed.getNodeCount() + " znodes")) {
+      if (observed.isExact()) {
+        return Optional.of(new Copy(observed::writeBackup, now()));
+      }
+    }
+    LOG.info(
+        "copying the data again, because concurrent writes may have made the first copy inexact");
+    observed.clear(); // The heap has room for one tree only.
+    Directories.deleteRecursively(dataDir);
+    return Optional.empty();
+  }
+
+  /** Works for any fuzzy snapshot, and leaves the files from which a log archive continues. */
+  private Copy copyThroughFiles(Path dataDir) throws IOException, InterruptedException {
+    var observed = observe(dataDir, true);
+    var taken = now();
+    int znodes = observed.getNodeCount();
+    observed.clear();
+    try (var _ = new BackupProgress(BackupStep.LOAD, () -> znodes + " znodes")) {
+      return new Copy(OfflineDatabase.loadFromMember(dataDir)::writeBackup, taken);
+    }
+  }
+
+  private Instant now() {
+    return clock.instant().truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  private ObservedDatabase observe(Path dataDir, boolean savesSnapshots)
+      throws IOException, InterruptedException {
+    try (var observer =
+            BackupObserver.start(task, address, dataDir, clock, Optional.empty(), savesSnapshots);
         var _ =
             new BackupProgress(BackupStep.COPY, () -> observer.znodeCount() + " znodes so far")) {
       observer.awaitData(syncTimeout);
@@ -77,42 +129,39 @@ record EnsembleCopier(
     }
   }
 
-  private interface BackupWriter {
-    DataSummary writeBackup(Path file) throws IOException;
-  }
-
-  /**
-   * Chooses the data to write. A log archive continues from the observer's files, so its base
-   * backup must come from them. Otherwise they are deleted, to limit the disk usage on the node.
-   */
-  private static BackupWriter check(ObservedDatabase observed, Path dataDir, boolean isLogBase)
-      throws IOException {
-    int znodes = observed.getNodeCount();
-    try (var _ = new BackupProgress(BackupStep.LOAD, () -> znodes + " znodes")) {
-      BackupWriter writer = observed::writeBackup;
-      if (isLogBase || !observed.isExact()) {
-        observed.clear(); // The heap has room for one tree only.
-        writer = OfflineDatabase.loadFromMember(dataDir)::writeBackup;
+  /** Uploads the file while it is verified. The backup exists only after both have succeeded. */
+  private StoredBackup verifyAndStore(
+      BackupRepository backupRepository, String name, Path plain, Contents contents)
+      throws IOException, InterruptedException {
+    var summary = contents.summary();
+    var data = encrypt(plain);
+    var size = ByteSize.format(Files.size(data));
+    try (var executor = Executors.newSingleThreadExecutor()) {
+      var upload =
+          executor.submit(() -> backupRepository.upload(name, data, describe(data, contents)));
+      try (var _ = new BackupProgress(BackupStep.VERIFY, () -> summary.znodeCount() + " znodes")) {
+        BackupFile.verify(plain, summary);
       }
-      if (!isLogBase) {
-        Directories.deleteRecursively(dataDir);
+      LOG.info(
+          "verified the backup: {} znodes, last zxid 0x{}",
+          summary.znodeCount(),
+          Long.toHexString(summary.zxid()));
+      try (var _ = new BackupProgress(BackupStep.UPLOAD, () -> size)) {
+        var backup = upload.get();
+        if (key.isPresent()) {
+          Files.delete(plain);
+        }
+        backupRepository.complete(backup, data);
+        Files.delete(data);
+        LOG.info("uploaded backup {}: {} bytes", name, backup.backupManifest().size());
+        return backup;
       }
-      return writer;
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof IOException cause) {
+        throw cause;
+      }
+      throw new IllegalStateException(e);
     }
-  }
-
-  private static DataSummary writeAndVerify(BackupWriter writer, Path file) throws IOException {
-    Files.deleteIfExists(file);
-    DataSummary summary;
-    try (var _ =
-        new BackupProgress(
-            BackupStep.WRITE, () -> ByteSize.format(file.toFile().length()) + " so far")) {
-      summary = writer.writeBackup(file);
-    }
-    try (var _ = new BackupProgress(BackupStep.VERIFY, () -> summary.znodeCount() + " znodes")) {
-      BackupFile.verify(file, summary);
-    }
-    return summary;
   }
 
   /** Returns the file to store. */
@@ -122,31 +171,22 @@ record EnsembleCopier(
     }
     var encrypted = work.resolve("encrypted");
     key.get().encrypt(plain, encrypted);
-    Files.delete(plain);
     return encrypted;
   }
 
-  private StoredBackup store(
-      BackupRepository backupRepository, String name, Path data, Contents contents)
-      throws IOException {
-    var summary = contents.summary();
-    var backupManifest =
-        new BackupManifest(
-            task.cluster(),
-            task.uid(),
-            task.history(),
-            task.schedule(),
-            contents.taken().toString(),
-            Long.toHexString(summary.zxid()),
-            summary.znodeCount(),
-            Version.getVersion(),
-            Files.size(data),
-            BackupRepository.sha256(data),
-            key.map(BackupKey::fingerprint).orElse(null),
-            contents.isLogBase());
-    var backup = backupRepository.save(name, data, backupManifest);
-    Files.delete(data);
-    LOG.info("uploaded backup {}: {} bytes", name, backupManifest.size());
-    return backup;
+  private BackupManifest describe(Path data, Contents contents) throws IOException {
+    return new BackupManifest(
+        task.cluster(),
+        task.uid(),
+        task.history(),
+        task.schedule(),
+        contents.taken().toString(),
+        Long.toHexString(contents.summary().zxid()),
+        contents.summary().znodeCount(),
+        Version.getVersion(),
+        Files.size(data),
+        BackupRepository.sha256(data),
+        key.map(BackupKey::fingerprint).orElse(null),
+        contents.isLogBase());
   }
 }

@@ -3,16 +3,20 @@ package dev.quorate.backup.job;
 import dev.quorate.backup.HistoryEpochs;
 import dev.quorate.backup.ObservedDatabase;
 import dev.quorate.zookeeper.LogUploadRequest;
+import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.security.sasl.SaslException;
 import org.apache.jute.Record;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.ZKDatabase;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.txn.TxnDigest;
 import org.apache.zookeeper.txn.TxnHeader;
@@ -25,6 +29,7 @@ import org.apache.zookeeper.txn.TxnHeader;
  */
 final class GapDetectingPeer extends QuorumPeer {
   private final InstantSource clock;
+  private final boolean savesSnapshots;
 
   /** When the peer last had contact with a leader of its history; empty while it has no data. */
   private volatile Optional<Instant> lastContact;
@@ -40,9 +45,33 @@ final class GapDetectingPeer extends QuorumPeer {
    *
    * @param lastContact when its data was last up to date; empty for a peer that starts without data
    */
-  GapDetectingPeer(Optional<Instant> lastContact, InstantSource clock) throws SaslException {
+  GapDetectingPeer(Optional<Instant> lastContact, InstantSource clock, boolean savesSnapshots)
+      throws SaslException {
     this.lastContact = lastContact;
     this.clock = clock;
+    this.savesSnapshots = savesSnapshots;
+  }
+
+  @Override
+  public void setTxnFactory(FileTxnSnapLog files) {
+    try {
+      super.setTxnFactory(
+          savesSnapshots ? files : new LogWithoutSnapshots(files.getSnapDir().getParentFile()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Skips the snapshot that ZooKeeper writes after it has received the leader's data. */
+  private static final class LogWithoutSnapshots extends FileTxnSnapLog {
+    LogWithoutSnapshots(File dataDir) throws IOException {
+      super(dataDir, dataDir);
+    }
+
+    @Override
+    public File save(DataTree tree, ConcurrentHashMap<Long, Integer> sessions, boolean sync) {
+      return getSnapDir();
+    }
   }
 
   /**

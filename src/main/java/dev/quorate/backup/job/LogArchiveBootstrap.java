@@ -86,11 +86,7 @@ record LogArchiveBootstrap(
     if (backup.isEmpty()) {
       return Optional.empty();
     }
-    var plain = log.work().resolve("plain");
-    Files.deleteIfExists(plain);
-    backupRepository.read(backup.get(), plain);
-    var offlineDatabase = OfflineDatabase.loadFromBackup(plain);
-    Files.delete(plain);
+    var offlineDatabase = backupRepository.read(backup.get(), OfflineDatabase::loadFromBackup);
     new PointInTimeReplayer(log, segments, log.work()).replay(offlineDatabase);
     var files = Files.createDirectories(dataDir.resolve("version-2"));
     offlineDatabase.writeMemberFiles(files, offlineDatabase.epoch());

@@ -135,7 +135,12 @@ public record LogArchiveJob(
         new ArchiveScanner(task, work, progress.clock()).startReporting(startPosition.zxid());
     try (var observer =
         BackupObserver.start(
-            task, address, dataDir, progress.clock(), Optional.of(startPosition.lastContact()))) {
+            task,
+            address,
+            dataDir,
+            progress.clock(),
+            Optional.of(startPosition.lastContact()),
+            true)) {
       uploadLock.acquire();
       try {
         uploadUntilStopped(observer, uploader, store, shouldStop);

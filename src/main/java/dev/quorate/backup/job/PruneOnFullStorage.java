@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +37,11 @@ record PruneOnFullStorage(BackupStorageBackend delegate, Runnable prune)
   @Override
   public boolean get(String name, Path target) throws IOException {
     return delegate.get(name, target);
+  }
+
+  @Override
+  public Optional<Path> locate(String name, Path scratch) throws IOException {
+    return delegate.locate(name, scratch);
   }
 
   @Override

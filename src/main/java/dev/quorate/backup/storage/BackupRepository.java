@@ -33,6 +33,7 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
   private static final String DATA_SUFFIX = ".snapshot.gz";
   private static final String ENCRYPTED_SUFFIX = ".cms";
   private static final String MANIFEST_SUFFIX = ".json";
+  private static final String FETCHED_FILE = "backup";
   private static final Pattern DATA_NAME =
       Pattern.compile(
           "(?<file>.+)"
@@ -96,49 +97,89 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
     }
   }
 
+  /** Uploads and completes a backup. */
+  public StoredBackup save(String name, Path data, BackupManifest backupManifest)
+      throws IOException {
+    return complete(upload(name, data, backupManifest), data);
+  }
+
   /**
-   * Uploads a backup, and verifies it by downloading it again.
+   * Uploads the data of a backup, which is not listed before it is {@linkplain #complete complete}.
    *
    * @param backupManifest must have the size and checksum of the data file
    */
-  public StoredBackup save(String name, Path data, BackupManifest backupManifest)
+  public StoredBackup upload(String name, Path data, BackupManifest backupManifest)
       throws IOException {
     var backup = new StoredBackup(StoredBackup.file(name, backupManifest.uid()), backupManifest);
     storage.put(dataName(backup), data);
-    var downloaded = work.resolve("returned");
-    downloadAndVerify(backup, downloaded);
-    Files.delete(downloaded);
+    return backup;
+  }
+
+  /**
+   * Reads the uploaded data back to compare it with the local file, and then stores the manifest.
+   */
+  public StoredBackup complete(StoredBackup backup, Path data) throws IOException {
+    var scratch = work.resolve("stored");
+    if (Files.mismatch(locate(backup, scratch), data) != -1) {
+      throw corrupt(backup);
+    }
+    Files.deleteIfExists(scratch);
     var file = work.resolve("manifest");
-    JSON.writerWithDefaultPrettyPrinter().writeValue(file.toFile(), backupManifest);
+    JSON.writerWithDefaultPrettyPrinter().writeValue(file.toFile(), backup.backupManifest());
     storage.put(backup.file() + MANIFEST_SUFFIX, file);
     Files.delete(file);
     return backup;
   }
 
-  private void downloadAndVerify(StoredBackup backup, Path target) throws IOException {
-    if (!storage.get(dataName(backup), target)) {
-      throw new IOException(
-          "file %s is missing from the backup storage".formatted(dataName(backup)));
+  private Path locate(StoredBackup backup, Path scratch) throws IOException {
+    return storage
+        .locate(dataName(backup), scratch)
+        .orElseThrow(() ->
+            new IOException(
+                "file %s is missing from the backup storage".formatted(dataName(backup))));
+  }
+
+  private Path locateAndVerify(StoredBackup backup, Path scratch) throws IOException {
+    var file = locate(backup, scratch);
+    if (Files.size(file) != backup.backupManifest().size()
+        || !sha256(file).equals(backup.backupManifest().sha256())) {
+      throw corrupt(backup);
     }
-    if (Files.size(target) != backup.backupManifest().size()
-        || !sha256(target).equals(backup.backupManifest().sha256())) {
-      throw new IOException(
-          "file %s in the backup storage is corrupt: its size or checksum differs from the manifest"
-              .formatted(dataName(backup)));
+    return file;
+  }
+
+  private static IOException corrupt(StoredBackup backup) {
+    return new IOException(
+        "file %s in the backup storage is corrupt: its size or checksum differs from the manifest"
+            .formatted(dataName(backup)));
+  }
+
+  /** Reads the file of a backup, without changing it. */
+  public interface DataReader<T> {
+    T read(Path file) throws IOException;
+  }
+
+  /** Passes the {@linkplain #fetch data} of a backup to the reader, and deletes its local copy. */
+  public <T> T read(StoredBackup backup, DataReader<T> reader) throws IOException {
+    try {
+      return reader.read(fetch(backup));
+    } finally {
+      Files.deleteIfExists(work.resolve(FETCHED_FILE));
     }
   }
 
   /**
-   * Downloads and decrypts the data of a backup.
+   * Returns a file with the decrypted data of a backup. It may be the stored file itself, so the
+   * caller must neither change nor delete it.
    *
-   * @param target must not exist
    * @throws IOException also if the data is corrupt or needs a different key
    */
-  public void read(StoredBackup backup, Path target) throws IOException {
+  public Path fetch(StoredBackup backup) throws IOException {
+    var target = work.resolve(FETCHED_FILE);
+    Files.deleteIfExists(target);
     var fingerprint = backup.backupManifest().key();
     if (fingerprint == null) {
-      downloadAndVerify(backup, target);
-      return;
+      return locateAndVerify(backup, target);
     }
     if (key.filter(candidate -> candidate.canDecrypt(fingerprint)).isEmpty()) {
       throw new IOException(
@@ -147,10 +188,10 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
               .formatted(
                   backup.name(), fingerprint, key.map(BackupKey::fingerprint).orElse("none")));
     }
-    var stored = work.resolve("stored");
-    downloadAndVerify(backup, stored);
-    key.get().decrypt(stored, target);
-    Files.delete(stored);
+    var scratch = work.resolve("stored");
+    key.get().decrypt(locateAndVerify(backup, scratch), target);
+    Files.deleteIfExists(scratch);
+    return target;
   }
 
   public void delete(StoredBackup backup) throws IOException {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A flat store of named files for backups and log archives, such as an S3 bucket or a directory.
@@ -24,6 +25,16 @@ public interface BackupStorageBackend extends AutoCloseable {
    * @return whether the file exists
    */
   boolean get(String name, Path target) throws IOException;
+
+  /**
+   * Returns a local file with the content, which the caller must not change; empty if it does not
+   * exist. A mounted storage returns its own file, which saves a copy.
+   *
+   * @param scratch where to download the file if necessary
+   */
+  default Optional<Path> locate(String name, Path scratch) throws IOException {
+    return get(name, scratch) ? Optional.of(scratch) : Optional.empty();
+  }
 
   /** Returns all file names, in no particular order. */
   List<String> list() throws IOException;

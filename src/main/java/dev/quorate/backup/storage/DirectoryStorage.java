@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -111,6 +112,11 @@ public final class DirectoryStorage implements BackupStorageBackend {
     } catch (NoSuchFileException _) {
       return false;
     }
+  }
+
+  @Override
+  public Optional<Path> locate(String name, Path scratch) {
+    return Optional.of(directory.resolve(name)).filter(file -> !Files.notExists(file));
   }
 
   @Override

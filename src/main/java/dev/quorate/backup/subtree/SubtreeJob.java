@@ -154,10 +154,7 @@ public record SubtreeJob(
   private Optional<StoredBackup> replayFrom(
       StoredBackup backup, BackupRepository repository, SubtreeHistory history)
       throws IOException, InterruptedException {
-    var file = work.resolve("backup");
-    repository.read(backup, file);
-    var database = OfflineDatabase.loadFromBackup(file);
-    Files.delete(file);
+    var database = repository.read(backup, OfflineDatabase::loadFromBackup);
     if (history.hasPassedTargetTime()) {
       history.continueAfterGap(database.tree());
     }

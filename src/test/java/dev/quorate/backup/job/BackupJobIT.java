@@ -32,6 +32,8 @@ import org.apache.curator.framework.api.transaction.CuratorOp;
 import org.apache.curator.retry.RetryOneTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Takes backups from real servers under write load, and restores them onto a new member. */
 class BackupJobIT {
@@ -79,10 +81,13 @@ class BackupJobIT {
     client.transaction().forOperations(nodes);
   }
 
-  @Test
-  void backupIsConsistentDespiteConcurrentWrites() throws Exception {
+  /** Without the leader's digests, the job cannot trust its first copy, and takes a second one. */
+  @ParameterizedTest
+  @ValueSource(strings = {"digest.enabled=true", "digest.enabled=false"})
+  void backupIsConsistentDespiteConcurrentWrites(String setting) throws Exception {
     var key = Optional.of(BackupKey.parse("0123456789abcdef".repeat(4)));
-    try (var ensemble = BareEnsemble.of(ZooKeeperDistribution.defaultRelease(), 3, 0).start();
+    try (var ensemble =
+            BareEnsemble.of(ZooKeeperDistribution.defaultRelease(), 3, 0, setting).start();
         var client =
             CuratorFrameworkFactory.newClient(
                 ensemble.server(1).host() + ":2181", new RetryOneTime(100))) {

@@ -18,7 +18,7 @@ class GapDetectingPeerTest {
   private static final Instant NOW = Instant.parse("2026-12-20T01:00:00Z");
 
   private static GapDetectingPeer peer() throws IOException {
-    return new GapDetectingPeer(Optional.of(NOW), InstantSource.fixed(NOW));
+    return new GapDetectingPeer(Optional.of(NOW), InstantSource.fixed(NOW), true);
   }
 
   @Test

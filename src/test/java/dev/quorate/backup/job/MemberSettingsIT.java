@@ -67,8 +67,8 @@ class MemberSettingsIT {
     var backupRepository =
         new BackupRepository(new DirectoryStorage(work.resolve("store")), Optional.empty(), work);
     source.backUp(backupRepository, "one", "team/zk", Instant.EPOCH);
-    backupRepository.read(backupRepository.list().getFirst(), work.resolve("backup"));
-    return OfflineDatabase.loadFromBackup(work.resolve("backup"));
+    return backupRepository.read(
+        backupRepository.list().getFirst(), OfflineDatabase::loadFromBackup);
   }
 
   private static Path data(ZooKeeperProcess server) {
@@ -157,7 +157,7 @@ class MemberSettingsIT {
       var member = folder.resolve("member");
       try (var observer =
               BackupObserver.start(
-                  task, address, member, InstantSource.system(), Optional.empty());
+                  task, address, member, InstantSource.system(), Optional.empty(), true);
           var client = client(server)) {
         observer.awaitData(Duration.ofMinutes(1));
         for (int i = 0; i < 10; i++) {

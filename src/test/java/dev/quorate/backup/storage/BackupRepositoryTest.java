@@ -131,18 +131,47 @@ class BackupRepositoryTest {
   }
 
   @Test
+  void uploadThatArrivesChangedIsNeverListed() throws IOException {
+    var repository = repository(new DirectoryStorage(stored));
+    var backup = repository.upload("one", data, backupManifest());
+    Files.writeString(stored.resolve(DATA), "as ZooKeeper has Written it");
+
+    assertThatThrownBy(() -> repository.complete(backup, data)).hasMessageContaining("is corrupt");
+    assertThat(repository.list()).isEmpty();
+  }
+
+  @Test
+  void readingAMountedBackupNeitherCopiesNorDeletesIt() throws IOException {
+    var repository = repository(new DirectoryStorage(stored));
+    var backup = repository.save("one", data, backupManifest());
+
+    Path read = repository.read(backup, file -> file);
+
+    assertThat(read).isEqualTo(stored.resolve(DATA)).hasSameBinaryContentAs(data);
+  }
+
+  @Test
+  void readingARemoteBackupLeavesNoCopy() throws IOException {
+    var remote = new FailingStorage(new DirectoryStorage(stored), new AtomicInteger(100));
+    var backup = repository(remote).save("one", data, backupManifest());
+
+    Path read = repository(remote).read(backup, file -> file);
+
+    assertThat(read).doesNotExist();
+    assertThat(stored.resolve(DATA)).exists();
+  }
+
+  @Test
   void modifiedOrMissingFileIsRejected() throws IOException {
     var repository = repository(new DirectoryStorage(stored));
     var backup = repository.save("one", data, backupManifest());
-    var target = folder.resolve("fetched");
-    repository.read(backup, target);
-    assertThat(target).hasSameBinaryContentAs(data);
+    assertThat(repository.fetch(backup)).hasSameBinaryContentAs(data);
 
     Files.writeString(stored.resolve(DATA), "as ZooKeeper has Written it");
-    assertThatThrownBy(() -> repository.read(backup, target))
+    assertThatThrownBy(() -> repository.fetch(backup))
         .hasMessageContaining("its size or checksum differs from the manifest");
     Files.delete(stored.resolve(DATA));
-    assertThatThrownBy(() -> repository.read(backup, target))
+    assertThatThrownBy(() -> repository.fetch(backup))
         .hasMessageContaining("is missing from the backup storage");
     Files.writeString(stored.resolve("one.uid.json"), "{");
     assertThatThrownBy(() -> repository.find("one", "uid"))
@@ -175,9 +204,8 @@ class BackupRepositoryTest {
             null,
             null));
     assertThat(repository.find("nightly")).hasSize(2);
-    var target = folder.resolve("fetched");
-    repository.read(repository.find("nightly", "uid").orElseThrow(), target);
-    assertThat(target).hasSameBinaryContentAs(data);
+    assertThat(repository.fetch(repository.find("nightly", "uid").orElseThrow()))
+        .hasSameBinaryContentAs(data);
   }
 
   /** Their file names contain no uid. */
@@ -190,7 +218,7 @@ class BackupRepositoryTest {
 
     var backup = repository.find("one", "uid").orElseThrow();
     assertThat(backup.name()).isEqualTo("one");
-    repository.read(backup, folder.resolve("fetched"));
+    assertThat(repository.fetch(backup)).hasSameBinaryContentAs(data);
     assertThat(repository.list()).containsExactly(backup);
     assertThat(repository.find("one", "another")).isEmpty();
   }
