@@ -8,6 +8,7 @@ import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 import dev.quorate.runtime.client.ApiConnectivityLogger;
 import java.io.IOException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,7 +25,15 @@ final class LibraryWarningFilter extends Filter<ILoggingEvent> {
     boolean alreadyReported =
         isLibraryWarning(event)
             && causes(event).anyMatch(t -> t.getThrowable() instanceof IOException);
-    return alreadyReported ? FilterReply.DENY : FilterReply.NEUTRAL;
+    return alreadyReported || isCanceledElectionRequest(event)
+        ? FilterReply.DENY
+        : FilterReply.NEUTRAL;
+  }
+
+  /** A backup observer restarts its election when it learns the ensemble's configuration. */
+  private static boolean isCanceledElectionRequest(ILoggingEvent event) {
+    return event.getLoggerName().endsWith(".QuorumCnxManager")
+        && causes(event).anyMatch(t -> t.getThrowable() instanceof RejectedExecutionException);
   }
 
   static boolean isLibraryWarning(ILoggingEvent event) {

@@ -32,6 +32,7 @@ public final class LogSetup {
       List.of(
           "org.apache.zookeeper.server.ServerCnxnFactory",
           "org.apache.zookeeper.server.persistence.FileTxnSnapLog",
+          "org.apache.zookeeper.server.quorum.Learner",
           "org.apache.zookeeper.server.quorum.QuorumCnxManager",
           "org.apache.zookeeper.server.quorum.QuorumPeer",
           "org.apache.zookeeper.server.quorum.QuorumPeerConfig");

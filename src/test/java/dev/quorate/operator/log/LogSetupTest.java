@@ -12,12 +12,14 @@ import ch.qos.logback.core.spi.FilterReply;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.operator.config.OperatorConfig;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.KeyValuePair;
 
@@ -86,6 +88,19 @@ class LogSetupTest {
     assertThat(encode(new TextLogEncoder(), event))
         .contains(
             "java.lang.IllegalStateException: broken\n\tat dev.quorate.operator.log.LogSetupTest");
+  }
+
+  @Test
+  void onlyTheCanceledElectionRequestOfAnObserverIsDropped() {
+    var logger = "org.apache.zookeeper.server.quorum.QuorumCnxManager";
+    var canceled =
+        event(logger, Level.ERROR, "Exception while submitting quorum connection request");
+    canceled.setThrowableProxy(new ThrowableProxy(new RejectedExecutionException()));
+    var failed = event(logger, Level.ERROR, "Exception while listening");
+    failed.setThrowableProxy(new ThrowableProxy(new IOException("Address already in use")));
+
+    assertThat(new LibraryWarningFilter().decide(canceled)).isEqualTo(FilterReply.DENY);
+    assertThat(new LibraryWarningFilter().decide(failed)).isEqualTo(FilterReply.NEUTRAL);
   }
 
   @Test
