@@ -24,6 +24,7 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -38,6 +39,9 @@ import java.util.stream.Stream;
 
 /** Converts a member's Kubernetes pod to {@link PodFacts}. */
 final class PodReader {
+  /** Covers most elections. Kubernetes rounds the time of a condition down to a whole second. */
+  private static final Duration RECENT_FAILURE = Duration.ofSeconds(3);
+
   private static final String ZONE = "topology.kubernetes.io/zone";
 
   private static final Pattern JUTE_MAX_BUFFER =
@@ -224,6 +228,18 @@ final class PodReader {
 
   static int restarts(ContainerStatus container) {
     return container.getRestartCount() == null ? 0 : container.getRestartCount();
+  }
+
+  /**
+   * The readiness probe ends with its container, so a crash makes the pod unready long before the
+   * kubelet reports the exit. Ignores a time in the future, so that the wrong clock of a node
+   * cannot prolong the result.
+   */
+  static boolean hasJustFailed(Pod pod, Instant now) {
+    return pod.getMetadata().getDeletionTimestamp() == null
+        && conditionSince(pod, "Ready", "False")
+            .filter(time -> !time.isAfter(now) && time.plus(RECENT_FAILURE).isAfter(now))
+            .isPresent();
   }
 
   static Optional<Exit> lastExit(ContainerStatus container) {

@@ -115,6 +115,17 @@ public final class StateCollector {
             || Set.copyOf(cached).equals(Set.copyOf(previous.objects())));
   }
 
+  /**
+   * Whether the informer cache shows that this pod became unready a moment ago, without being
+   * deleted.
+   */
+  public boolean hasJustFailed(ResourceNames resourceNames, String pod, Context<?> context) {
+    return ClusterObjectReader.readCached(resourceNames, context)
+        .get(Pod.class, pod)
+        .filter(cached -> PodReader.hasJustFailed(cached, clock.instant()))
+        .isPresent();
+  }
+
   private ObservedState buildState(
       ResourceNames resourceNames,
       ObservationRequest request,

@@ -1,7 +1,6 @@
 package dev.quorate.ensemble.plan;
 
 import dev.quorate.ensemble.desired.DesiredResources;
-import dev.quorate.ensemble.state.DataComparisonResult;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.ensemble.state.health.MemberHealth;
@@ -26,9 +25,9 @@ public record PlanInput(
     DesiredResources desired,
     SortedMap<MemberId, MemberHealth> health,
     ChangeSlot slot,
-    DataComparisonResult dataComparison) {
+    RecentObservations recent) {
 
-  /** Creates an input without any result of a data comparison. */
+  /** Creates an input without recent observations. */
   public PlanInput(
       Ensemble ensemble,
       ObservedState state,
@@ -37,15 +36,7 @@ public record PlanInput(
       DesiredResources desired,
       SortedMap<MemberId, MemberHealth> health,
       ChangeSlot slot) {
-    this(
-        ensemble,
-        state,
-        formationState,
-        topology,
-        desired,
-        health,
-        slot,
-        DataComparisonResult.NONE);
+    this(ensemble, state, formationState, topology, desired, health, slot, RecentObservations.NONE);
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.plan;
 
 import dev.quorate.ensemble.state.DataComparisonResult;
+import dev.quorate.model.MemberId;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -8,21 +9,23 @@ import java.util.Optional;
 /**
  * Planner input that comes from monitoring the ensemble over time instead of from its current
  * state, such as how fast its volumes fill up. A freshly started operator may have none of it, so
- * no disruption is ever derived from it.
+ * every decision must be safe without it.
  *
  * @param fillingPvcs the PVCs that will be full soon, each with its size in bytes when that was
  *     detected
  * @param lastElection the time of the last leader election that the operator did not cause
  * @param dataComparison the results of comparing the members' data
+ * @param firstReady when each member was first ready at its current IP address
  */
 public record RecentObservations(
     Map<String, Long> fillingPvcs,
     Optional<Instant> lastElection,
-    DataComparisonResult dataComparison) {
+    DataComparisonResult dataComparison,
+    Map<MemberId, Instant> firstReady) {
   public static final RecentObservations NONE = new RecentObservations(Map.of(), Optional.empty());
 
-  /** Creates observations without any result of a data comparison. */
+  /** Creates observations that concern no single member. */
   public RecentObservations(Map<String, Long> fillingPvcs, Optional<Instant> lastElection) {
-    this(fillingPvcs, lastElection, DataComparisonResult.NONE);
+    this(fillingPvcs, lastElection, DataComparisonResult.NONE, Map.of());
   }
 }

@@ -105,7 +105,7 @@ public final class Planner {
             render.apply(ensemble, topology.orElseThrow()),
             builder.health(),
             slot,
-            recentObservations.dataComparison());
+            recentObservations);
     var blockers = DecisionOrder.failedPrecondition(input);
     if (blockers.isEmpty()) {
       return decide(input, evaluation.evaluate(input), builder, recentObservations);
@@ -147,7 +147,7 @@ public final class Planner {
         render.apply(input.ensemble(), topology),
         input.health(),
         input.slot(),
-        input.dataComparison());
+        input.recent());
   }
 
   /** Returns a plan without actions that still reports the members' health. */

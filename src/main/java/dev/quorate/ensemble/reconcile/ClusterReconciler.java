@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.reconcile;
 
+import dev.quorate.api.QuorumStatus;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.monitor.RequeueDelay;
@@ -55,6 +56,7 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
   private final PerClusterState memory = new PerClusterState();
   private final SteadyStateCache idleClusters = new SteadyStateCache(memory);
   private final VolumeExpansionCheck expansionCheck = new VolumeExpansionCheck(memory);
+  private final FirstReadyTimes firstReadyTimes = new FirstReadyTimes(memory);
   private final RequeueDelay requeueDelay;
   private final ChangeSlots slots;
   private final RepeatedActionTracker repeatedActionTracker;
@@ -114,10 +116,23 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
         cluster,
         context,
         latest -> {
+          if (hasLeaderJustFailed(latest, context)) {
+            return ReconcileGuard.retrySoon();
+          }
           var diagnosis = components.sampler().diagnosisResult(ResourceID.fromResource(latest));
           return quickCheck(latest, diagnosis, context)
               .orElseGet(() -> runSteps(latest, diagnosis, context));
         });
+  }
+
+  /** The probes and writes of a reconciliation would slow the election down (decision 58). */
+  private boolean hasLeaderJustFailed(ZookeeperCluster cluster, Context<ZookeeperCluster> context) {
+    return Optional.ofNullable(statusStep.latest(cluster))
+        .map(ZookeeperClusterStatus::quorum)
+        .map(QuorumStatus::leader)
+        .filter(leader ->
+            components.stateCollector().hasJustFailed(resourceNames(cluster), leader, context))
+        .isPresent();
   }
 
   private UpdateControl<ZookeeperCluster> runSteps(
@@ -149,7 +164,7 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
                     cluster,
                     valid.ensemble(),
                     observation.state(),
-                    recentObservations(cluster, previousStatus, diagnosis));
+                    recentObservations(cluster, previousStatus, diagnosis, observation.state()));
             var allowed =
                 requests
                     .recordPlan(plan)
@@ -196,11 +211,16 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
   }
 
   private RecentObservations recentObservations(
-      ZookeeperCluster cluster, ZookeeperClusterStatus previousStatus, DiagnosisResult diagnosis) {
+      ZookeeperCluster cluster,
+      ZookeeperClusterStatus previousStatus,
+      DiagnosisResult diagnosis,
+      ObservedState state) {
+    var id = ResourceID.fromResource(cluster);
     return new RecentObservations(
         diagnosis.fillingPvcs(),
         LeaderHistory.lastUnplannedElection(previousStatus),
-        components.sampler().comparisonResult(ResourceID.fromResource(cluster)));
+        components.sampler().comparisonResult(id),
+        firstReadyTimes.update(id, state));
   }
 
   /**

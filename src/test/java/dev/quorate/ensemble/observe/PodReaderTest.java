@@ -7,6 +7,8 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -14,6 +16,32 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PodReaderTest {
+  /** The readiness changed at 12:00:05. */
+  @ParameterizedTest
+  @CsvSource({
+    "False, null, 12:00:05, true",
+    "False, null, 12:00:07, true",
+    "False, null, 12:00:08, false",
+    "False, null, 12:00:04, false",
+    "True, null, 12:00:05, false",
+    "False, 2026-07-01T12:00:30Z, 12:00:05, false"
+  })
+  void failureIsRecentForThreeSecondsUnlessThePodWasDeleted(
+      String ready, String deleted, String now, boolean isRecent) {
+    var pod =
+        new KubernetesSerialization()
+            .unmarshal(
+                """
+                metadata: {name: zk-0, deletionTimestamp: %s}
+                status: {conditions: [{type: Ready, status: '%s', lastTransitionTime: '2026-07-01T12:00:05Z'}]}
+                """
+                    .formatted(deleted, ready),
+                Pod.class);
+
+    assertThat(PodReader.hasJustFailed(pod, Instant.parse("2026-07-01T" + now + "Z")))
+        .isEqualTo(isRecent);
+  }
+
   /**
    * The server started at 12:00:05. Readiness that ended at or before that time belongs to the
    * previous run.

@@ -272,7 +272,8 @@ class CanaryCheckTest {
 
   private Plan planWithComparison(DataComparisonResult data) {
     var state = withTotals(soaked(), 1, totals(1, 1, 9)).build();
-    return steps.plan(THREE, state, new RecentObservations(Map.of(), Optional.empty(), data));
+    return steps.plan(
+        THREE, state, new RecentObservations(Map.of(), Optional.empty(), data, Map.of()));
   }
 
   @Test

@@ -89,6 +89,10 @@ public final class PlannerFixture {
     return describeSteps(planner.plan(ensemble, state));
   }
 
+  List<String> nextSteps(Ensemble ensemble, ObservedState state, RecentObservations recent) {
+    return describeSteps(plan(ensemble, state, recent));
+  }
+
   private static List<String> describeSteps(Plan plan) {
     return Stream.concat(
             plan.actions().stream().filter(Action::isDisruptive).map(PlannerFixture::describe),

@@ -3,14 +3,18 @@ package dev.quorate.ensemble.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.RecentObservations;
+import dev.quorate.ensemble.state.DataComparisonResult;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts.Load;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -164,6 +168,43 @@ class RollingRestartTest {
         .containsExactly("wait for ClientsSettling");
     assertThat(next(three, withLoad(second, 3, now.minusSeconds(31), 0)))
         .containsExactly("evict zk-1");
+  }
+
+  /** A long election makes all members unready, but changes no address. */
+  @Test
+  void doesNotWaitAgainForAnAddressThatClientsAlreadyKnow() {
+    var three = Ensembles.three();
+    var now = ObservedStates.NOW;
+    var justNow = now.minusSeconds(20);
+    var state =
+        withLoad(withLoad(settled(outdatedExcept(three, 1, 3)), 1, justNow, 0), 3, justNow, 0)
+            .build();
+
+    assertThat(steps.nextSteps(three, state, firstReady(now.minusSeconds(29))))
+        .containsExactly("wait for ClientsSettling");
+    assertThat(steps.nextSteps(three, state, firstReady(now.minusSeconds(31))))
+        .containsExactly("evict zk-1");
+  }
+
+  private static RecentObservations firstReady(Instant time) {
+    return new RecentObservations(
+        Map.of(), Optional.empty(), DataComparisonResult.NONE, Map.of(new MemberId(1), time));
+  }
+
+  @Test
+  void waitsForTheNewAddressOfAPodThatAnotherContainerKeepsUnready() {
+    var three = Ensembles.three();
+    var justNow = ObservedStates.NOW.minusSeconds(20);
+    var states =
+        withLoad(settled(outdatedExcept(three, 1, 3)), 1, justNow, 0)
+            .change(
+                3,
+                member -> {
+                  member.readySince = Optional.empty();
+                  member.runningSince = Optional.of(justNow);
+                });
+
+    assertThat(next(three, states)).containsExactly("wait for ClientsSettling");
   }
 
   private static ObservedStates withSessions(ObservedStates states, Instant readySince, long all) {

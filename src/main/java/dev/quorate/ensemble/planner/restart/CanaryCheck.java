@@ -88,7 +88,7 @@ public record CanaryCheck(PlanInput input, ObservedMember member, List<ObservedM
 
   private Optional<String> checkDivergence() {
     return Optional.of("the data of %s differs from the data of the majority".formatted(podName()))
-        .filter(_ -> input.dataComparison().diverged().contains(member.id()));
+        .filter(_ -> input.recent().dataComparison().diverged().contains(member.id()));
   }
 
   /**
@@ -100,7 +100,7 @@ public record CanaryCheck(PlanInput input, ObservedMember member, List<ObservedM
             "the member reports digest mismatches, and its data has not"
                 + " been compared with the other members yet")
         .filter(_ -> CanaryMetric.hasDigestMismatches(member))
-        .filter(_ -> !input.dataComparison().cleared().contains(member.id()));
+        .filter(_ -> !input.recent().dataComparison().cleared().contains(member.id()));
   }
 
   private Optional<Blocker> checkSoakComplete() {

@@ -5,6 +5,7 @@ import static dev.quorate.ensemble.state.StableAddressFacts.DNS_CACHE_TTL;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedMember;
+import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.PodDnsMode;
 import dev.quorate.model.Reason;
@@ -57,11 +58,16 @@ public final class DnsCacheGuard {
     return time.plus(DNS_CACHE_TTL).isAfter(input.state().now());
   }
 
+  /** A member is ready only after its name resolves to its address. */
   private static boolean isAddressOlderThanTtl(PlanInput input, ObservedMember member) {
-    return member
-        .pod()
-        .flatMap(facts -> facts.readiness().readySince())
-        .filter(since -> isWithinCacheTtl(since, input))
-        .isEmpty();
+    return Optional.ofNullable(input.recent().firstReady().get(member.id()))
+        .or(() -> member.pod().map(DnsCacheGuard::servingSince))
+        .filter(since -> !isWithinCacheTtl(since, input))
+        .isPresent();
+  }
+
+  /** Another container can keep the pod unready while the server already serves. */
+  private static Instant servingSince(PodFacts pod) {
+    return pod.readiness().readySince().or(pod.process()::runningSince).orElse(pod.createdAt());
   }
 }
