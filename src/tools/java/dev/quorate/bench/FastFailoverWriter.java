@@ -46,6 +46,10 @@ final class FastFailoverWriter implements AutoCloseable {
     return gaps.total(since, SHORTEST_PAUSE);
   }
 
+  Duration longestPause(Instant since) {
+    return gaps.longest(since);
+  }
+
   void awaitWrite() {
     var now = Instant.now();
     BenchAwait.until("a write", () -> gaps.hasWriteAfter(now));

@@ -1,7 +1,9 @@
 package dev.quorate.bench;
 
+import com.sun.management.OperatingSystemMXBean;
 import dev.quorate.model.ServerMode;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -23,6 +25,9 @@ final class HeadlineBench {
   private static final List<Integer> SMALL_SIZES = List.of(10_000, 100_000);
   private static final int MILLION = 1_000_000;
   private static final int WARM_UP_SNAPSHOTS = 2;
+  private static final int MEMORY_MEBIBYTES = 2500;
+  private static final int INIT_LIMIT = 30;
+  private static final double QUIET_CPU_LOAD = 0.3;
 
   /** The delay keeps the CPU time of kubectl and of its connection out of the election. */
   private static final String KILL_SERVER =
@@ -45,41 +50,48 @@ final class HeadlineBench {
   }
 
   void measureOnOneNode(ResultTable resultTable) throws Exception {
-    for (int size : SMALL_SIZES) {
-      withEnsembles(
-          resultTable,
-          size,
-          () -> {
+    withEnsembles(
+        resultTable,
+        () -> {
+          for (int size : SMALL_SIZES) {
+            growTo(size);
             compareWritePause("the leader's process is killed", this::killLeader);
-            if (size == SMALL_SIZES.getLast()) {
-              compareWritePause("rolling restart", (ensemble, _) -> ensemble.rollingRestart());
-            }
-          });
-    }
-    withEnsembles(resultTable, MILLION, this::measureBackupAndRestore);
+          }
+          compareWritePause("rolling restart", (ensemble, _) -> ensemble.rollingRestart());
+          growTo(MILLION);
+          measureBackupAndRestore();
+        });
   }
 
-  /** Needs the three workers of the test node. A timeout dominates, so one size is enough. */
+  /** Needs the three workers of the test node. */
   void measureNodeLoss(ResultTable resultTable) throws Exception {
     withEnsembles(
         resultTable,
-        SMALL_SIZES.getFirst(),
-        () -> compareWritePause("the leader's node disappears", this::disconnectLeader));
+        () -> {
+          for (int size : SMALL_SIZES) {
+            growTo(size);
+            compareWritePause("the leader's node disappears", this::disconnectLeader);
+          }
+        });
   }
 
-  private void withEnsembles(ResultTable resultTable, int size, Step measurement) throws Exception {
+  private void withEnsembles(ResultTable resultTable, Step measurement) throws Exception {
     table = resultTable;
-    znodes = size;
     try (var installed = InstalledCluster.open()) {
       cluster = installed;
       quorate = new QuorateEnsemble(cluster, "quorate");
       plain = new PlainStatefulSet(cluster, "plain");
-      for (var ensemble : List.of(quorate, plain)) {
-        ensemble.create(size == MILLION ? 2500 : 1024, size == MILLION ? 30 : 10);
-        TreeFiller.fill(ensemble.addresses().getFirst(), size);
-      }
+      quorate.create(MEMORY_MEBIBYTES, INIT_LIMIT);
+      plain.create(MEMORY_MEBIBYTES, INIT_LIMIT);
       measurement.run();
     }
+  }
+
+  private void growTo(int size) throws Exception {
+    for (var ensemble : List.of(quorate, plain)) {
+      TreeFiller.fill(ensemble.addresses().getFirst(), znodes, size);
+    }
+    znodes = size;
   }
 
   private void measureBackupAndRestore() throws Exception {
@@ -94,7 +106,7 @@ final class HeadlineBench {
     plain.delete();
     compare(
         "Downtime of a restore",
-        () -> writePause(quorate, (_, _) -> quorate.restore("backup-1")),
+        this::restoreDowntime,
         "restart of one member",
         this::restartFollower);
   }
@@ -162,6 +174,9 @@ final class HeadlineBench {
   }
 
   private void killLeader(SizedEnsemble ensemble, FastFailoverWriter writer) {
+    // The previous run leaves work behind, such as the JIT compilation in a restarted server.
+    var machine = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    BenchAwait.untilWithSlowPolling("a quiet machine", () -> machine.getCpuLoad() < QUIET_CPU_LOAD);
     var leader = ensemble.awaitPod(ServerMode.LEADER);
     cluster.runKubectl("exec", leader, "-c", "zookeeper", "--", "bash", "-c", KILL_SERVER);
     writer.awaitPause();
@@ -186,6 +201,17 @@ final class HeadlineBench {
   private static void worker(String command, String node) throws IOException, InterruptedException {
     if (new ProcessBuilder("dev/node/worker", command, node).inheritIO().start().waitFor() != 0) {
       throw new IOException("dev/node/worker failed; start the node with QUORATE_WORKERS=3");
+    }
+  }
+
+  /** Returns the time in which no member serves. */
+  private Duration restoreDowntime() {
+    try (var writer = new FastFailoverWriter(quorate.addresses())) {
+      writer.awaitWrite();
+      var start = Instant.now();
+      quorate.restore("backup-1");
+      writer.awaitWrite();
+      return writer.longestPause(start);
     }
   }
 

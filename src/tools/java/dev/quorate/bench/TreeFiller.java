@@ -31,11 +31,11 @@ final class TreeFiller {
   private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
   private final AtomicInteger failure = new AtomicInteger();
 
-  TreeFiller(ZooKeeper client) {
+  private TreeFiller(ZooKeeper client) {
     this.client = client;
   }
 
-  static ZooKeeper connect(String address) throws IOException {
+  private static ZooKeeper connect(String address) throws IOException {
     var client = new ZooKeeper(address, SESSION_TIMEOUT_MILLIS, _ -> {});
     BenchAwait.until("a session", () -> client.getState().isConnected());
     return client;
@@ -50,18 +50,20 @@ final class TreeFiller {
     return (number - 1) % GROUP_SIZE == 0 ? group : "%s/block-%012d".formatted(group, number);
   }
 
-  static void fill(String address, int znodes)
+  /** Creates the znodes with numbers in the range, whose ends must be multiples of 100. */
+  static void fill(String address, int from, int to)
       throws IOException, InterruptedException, KeeperException {
     var client = connect(address);
     try {
-      new TreeFiller(client).create(znodes, TreeFiller::path);
+      new TreeFiller(client).create(to - from, number -> path(from + number));
     } finally {
       client.close();
     }
   }
 
   /** The count must be a multiple of 100. */
-  void create(int count, IntFunction<String> path) throws InterruptedException, KeeperException {
+  private void create(int count, IntFunction<String> path)
+      throws InterruptedException, KeeperException {
     for (int first = 0; first < count; first += BATCH_SIZE) {
       inFlight.acquire(BATCH_WEIGHT);
       client.multi(batch(first, path), (code, _, _, _) -> finish(code, BATCH_WEIGHT), null);
