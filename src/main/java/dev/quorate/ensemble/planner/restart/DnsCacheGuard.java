@@ -61,13 +61,13 @@ public final class DnsCacheGuard {
   /** A member is ready only after its name resolves to its address. */
   private static boolean isAddressOlderThanTtl(PlanInput input, ObservedMember member) {
     return Optional.ofNullable(input.recent().firstReady().get(member.id()))
-        .or(() -> member.pod().map(DnsCacheGuard::servingSince))
-        .filter(since -> !isWithinCacheTtl(since, input))
-        .isPresent();
+        .or(() -> member.pod().flatMap(DnsCacheGuard::servingSince))
+        .filter(since -> isWithinCacheTtl(since, input))
+        .isEmpty();
   }
 
   /** Another container can keep the pod unready while the server already serves. */
-  private static Instant servingSince(PodFacts pod) {
-    return pod.readiness().readySince().or(pod.process()::runningSince).orElse(pod.createdAt());
+  private static Optional<Instant> servingSince(PodFacts pod) {
+    return pod.readiness().readySince().or(pod.process()::runningSince);
   }
 }
