@@ -231,15 +231,16 @@ final class PodReader {
   }
 
   /**
-   * The readiness probe ends with its container, so a crash makes the pod unready long before the
-   * kubelet reports the exit. Ignores a time in the future, so that the wrong clock of a node
-   * cannot prolong the result.
+   * Returns how much longer the pod's failure counts as recent. The readiness probe ends with its
+   * container, so a crash makes the pod unready long before the kubelet reports the exit. A time in
+   * the future comes from a wrong clock, and is ignored.
    */
-  static boolean hasJustFailed(Pod pod, Instant now) {
-    return pod.getMetadata().getDeletionTimestamp() == null
-        && conditionSince(pod, "Ready", "False")
-            .filter(time -> !time.isAfter(now) && time.plus(RECENT_FAILURE).isAfter(now))
-            .isPresent();
+  static Duration remainingFailureTime(Pod pod, Instant now) {
+    return conditionSince(pod, "Ready", "False")
+        .filter(time -> pod.getMetadata().getDeletionTimestamp() == null && !time.isAfter(now))
+        .map(time -> Duration.between(now, time.plus(RECENT_FAILURE)))
+        .filter(Duration::isPositive)
+        .orElse(Duration.ZERO);
   }
 
   static Optional<Exit> lastExit(ContainerStatus container) {

@@ -23,6 +23,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -116,14 +117,15 @@ public final class StateCollector {
   }
 
   /**
-   * Whether the informer cache shows that this pod became unready a moment ago, without being
-   * deleted.
+   * Returns the rest of the first seconds after a pod has failed; otherwise zero. Sends no
+   * requests.
    */
-  public boolean hasJustFailed(ResourceNames resourceNames, String pod, Context<?> context) {
+  public Duration remainingFailureTime(
+      ResourceNames resourceNames, String pod, Context<?> context) {
     return ClusterObjectReader.readCached(resourceNames, context)
         .get(Pod.class, pod)
-        .filter(cached -> PodReader.hasJustFailed(cached, clock.instant()))
-        .isPresent();
+        .map(cached -> PodReader.remainingFailureTime(cached, clock.instant()))
+        .orElse(Duration.ZERO);
   }
 
   private ObservedState buildState(

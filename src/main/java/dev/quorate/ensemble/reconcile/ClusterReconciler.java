@@ -111,14 +111,12 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
 
   @Override
   public UpdateControl<ZookeeperCluster> reconcile(
-      ZookeeperCluster cluster, Context<ZookeeperCluster> context) {
+      ZookeeperCluster cluster, Context<ZookeeperCluster> context) throws InterruptedException {
+    Thread.sleep(timeLeftForElection(cluster, context));
     return guard.run(
         cluster,
         context,
         latest -> {
-          if (hasLeaderJustFailed(latest, context)) {
-            return ReconcileGuard.retrySoon();
-          }
           var diagnosis = components.sampler().diagnosisResult(ResourceID.fromResource(latest));
           return quickCheck(latest, diagnosis, context)
               .orElseGet(() -> runSteps(latest, diagnosis, context));
@@ -126,13 +124,16 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
   }
 
   /** The probes and writes of a reconciliation would slow the election down (decision 58). */
-  private boolean hasLeaderJustFailed(ZookeeperCluster cluster, Context<ZookeeperCluster> context) {
+  private Duration timeLeftForElection(
+      ZookeeperCluster cluster, Context<ZookeeperCluster> context) {
     return Optional.ofNullable(statusStep.latest(cluster))
         .map(ZookeeperClusterStatus::quorum)
         .map(QuorumStatus::leader)
-        .filter(leader ->
-            components.stateCollector().hasJustFailed(resourceNames(cluster), leader, context))
-        .isPresent();
+        .map(leader ->
+            components
+                .stateCollector()
+                .remainingFailureTime(resourceNames(cluster), leader, context))
+        .orElse(Duration.ZERO);
   }
 
   private UpdateControl<ZookeeperCluster> runSteps(

@@ -19,15 +19,15 @@ class PodReaderTest {
   /** The readiness changed at 12:00:05. */
   @ParameterizedTest
   @CsvSource({
-    "False, null, 12:00:05, true",
-    "False, null, 12:00:07, true",
-    "False, null, 12:00:08, false",
-    "False, null, 12:00:04, false",
-    "True, null, 12:00:05, false",
-    "False, 2026-07-01T12:00:30Z, 12:00:05, false"
+    "False, null, 12:00:05, 3",
+    "False, null, 12:00:07, 1",
+    "False, null, 12:00:08, 0",
+    "False, null, 12:00:04, 0",
+    "True, null, 12:00:05, 0",
+    "False, 2026-07-01T12:00:30Z, 12:00:05, 0"
   })
   void failureIsRecentForThreeSecondsUnlessThePodWasDeleted(
-      String ready, String deleted, String now, boolean isRecent) {
+      String ready, String deleted, String now, int secondsLeft) {
     var pod =
         new KubernetesSerialization()
             .unmarshal(
@@ -38,8 +38,8 @@ class PodReaderTest {
                     .formatted(deleted, ready),
                 Pod.class);
 
-    assertThat(PodReader.hasJustFailed(pod, Instant.parse("2026-07-01T" + now + "Z")))
-        .isEqualTo(isRecent);
+    assertThat(PodReader.remainingFailureTime(pod, Instant.parse("2026-07-01T" + now + "Z")))
+        .hasSeconds(secondsLeft);
   }
 
   /**
