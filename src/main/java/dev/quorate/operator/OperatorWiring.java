@@ -208,6 +208,7 @@ public final class OperatorWiring {
       SharedDependencies dependencies, PerformanceProbe performance, EnsembleCache ensembles) {
     return new ClusterReconciler.ProcessContext(
         dependencies.installation(),
+        Thread::sleep,
         dependencies.onStaleCache(),
         (namespace, name) -> {
           dependencies.meters().remove(namespace, name);

@@ -22,6 +22,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.Sleeper;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -53,6 +54,7 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
 
   private final ReconcilerComponents components;
   private final Settings settings;
+  private final Sleeper sleeper;
   private final PerClusterState memory = new PerClusterState();
   private final SteadyStateCache idleClusters = new SteadyStateCache(memory);
   private final VolumeExpansionCheck expansionCheck = new VolumeExpansionCheck(memory);
@@ -86,12 +88,16 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
    *     manages
    */
   public record ProcessContext(
-      String installation, Runnable forceRelist, BiConsumer<String, String> onOwnedElsewhere) {}
+      String installation,
+      Sleeper sleeper,
+      Runnable forceRelist,
+      BiConsumer<String, String> onOwnedElsewhere) {}
 
   public ClusterReconciler(
       ReconcilerComponents components, Settings settings, ProcessContext process) {
     this.components = components;
     this.settings = settings;
+    this.sleeper = process.sleeper();
     this.requeueDelay = new RequeueDelay(settings.rejectedSpecInterval(), Math::random);
     this.slots = new ChangeSlots(settings.concurrentChanges(), System::nanoTime);
     this.repeatedActionTracker =
@@ -112,7 +118,7 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
   @Override
   public UpdateControl<ZookeeperCluster> reconcile(
       ZookeeperCluster cluster, Context<ZookeeperCluster> context) throws InterruptedException {
-    Thread.sleep(timeLeftForElection(cluster, context));
+    sleeper.sleep(timeLeftForElection(cluster, context));
     return guard.run(
         cluster,
         context,
