@@ -1,14 +1,10 @@
 package dev.quorate.backup;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.apache.jute.InputArchive;
-import org.apache.jute.OutputArchive;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.StatPersisted;
 import org.apache.zookeeper.server.DataNode;
@@ -21,29 +17,14 @@ import org.apache.zookeeper.server.ReferenceCountedACLCache;
  * tree of an {@link OfflineDatabase}, and is enough unless transactions have to be replayed.
  */
 public final class BackupFile {
-  /** The bytes of a znode in a snapshot, without its path and data. */
-  private static final int ZNODE_BYTES = 76;
-
-  /** Follows the last znode. The path of the root is empty. */
-  private static final String END_MARKER = "/";
-
   private final Path file;
-  private final Set<String> parentsOfEphemerals = new HashSet<>();
-  private final DataSummary summary;
-  private long snapshotSize;
+  private final SessionRemover sessionRemover = new SessionRemover();
+  private final Scan scan;
 
-  private BackupFile(Path file, MemberCapacityCheck capacity) throws IOException {
+  private BackupFile(Path file, ZnodeVisitor visitor) throws IOException {
     this.file = file;
-    ZnodeVisitor measure =
-        (path, node, acl) -> {
-          snapshotSize += ZNODE_BYTES + path.getBytes(StandardCharsets.UTF_8).length;
-          snapshotSize += node.getData() == null ? 0 : node.getData().length;
-          capacity.add(path, node, acl);
-          if (PortableDataTree.isEphemeral(node)) {
-            parentsOfEphemerals.add(path.substring(0, path.lastIndexOf('/')));
-          }
-        };
-    summary = summarize(file, measure);
+    scan = new Scan(visitor, sessionRemover);
+    scan.readBackup(file);
   }
 
   /**
@@ -52,7 +33,7 @@ public final class BackupFile {
    * @throws IOException if the file is damaged or is not a backup
    */
   public static BackupFile open(Path file, MemberCapacityCheck capacity) throws IOException {
-    return new BackupFile(file, capacity);
+    return new BackupFile(file, capacity::add);
   }
 
   /**
@@ -61,7 +42,7 @@ public final class BackupFile {
    * @throws IOException if they differ; the file is then deleted
    */
   public static void verify(Path file, DataSummary written) throws IOException {
-    if (!summarize(file, (_, _, _) -> {}).equals(written)) {
+    if (!new BackupFile(file, (_, _, _) -> {}).summary().equals(written)) {
       Files.delete(file);
       throw new IOException(
           "verification failed: the backup file differs from the data that was written to it");
@@ -69,98 +50,68 @@ public final class BackupFile {
   }
 
   public DataSummary summary() {
-    return summary;
+    return DataSummary.of(scan);
   }
 
-  /** Returns the bytes that the znodes need in a member's snapshot. */
+  /** Returns the bytes that the data needs in a member's snapshot. */
   public long snapshotSize() {
-    return snapshotSize;
+    return sessionRemover.remainingBytes();
   }
 
   /** Has the same result as {@link OfflineDatabase#writeNewHistory}. */
   public void writeNewHistory(Path directory, long epoch) throws IOException {
     long zxid = epoch << Integer.SIZE;
-    new SnapshotWriter(archive -> copyWithoutSessions(archive, zxid))
-        .writeMemberFiles(directory, zxid, epoch);
-  }
-
-  private void copyWithoutSessions(OutputArchive out, long zxid) throws IOException {
-    out.writeInt(0, "sessions");
-    ZnodeVisitor copy =
-        (path, node, _) -> {
-          if (parentsOfEphemerals.contains(path)) {
-            node.stat.setPzxid(zxid);
-          }
-          if (!PortableDataTree.isEphemeral(node)) {
-            out.writeString(path, "path");
-            out.writeRecord(node, "node");
-          }
-        };
-    new Scan(acls -> acls.serialize(out), copy).read(file);
-    out.writeString(END_MARKER, "path");
-  }
-
-  private interface AclTableVisitor {
-    void visit(ReferenceCountedACLCache acls) throws IOException;
+    try (var in = PortableDataTree.open(file)) {
+      new SnapshotWriter(out -> sessionRemover.copy(in, out, zxid))
+          .writeMemberFiles(directory, zxid, epoch);
+    }
   }
 
   private interface ZnodeVisitor {
-    void visit(String path, DataNode node, List<ACL> acl) throws IOException;
+    void visit(String path, DataNode node, List<ACL> acl);
   }
 
-  private static DataSummary summarize(Path file, ZnodeVisitor visitor) throws IOException {
-    var scan = new DigestScan(visitor);
-    scan.readBackup(file);
-    return DataSummary.of(scan);
-  }
+  /**
+   * Computes the number and the digest of the znodes, but keeps none. It is a tree, because
+   * ZooKeeper's reader of snapshots needs one.
+   */
+  private static final class Scan extends PortableDataTree {
+    /** Follows the last znode. The path of the root is empty. */
+    private static final String END_MARKER = "/";
 
-  /** Keeps no znodes. It is a tree, because ZooKeeper's reader of snapshots needs one. */
-  private static class Scan extends PortableDataTree {
-    private final AclTableVisitor aclTableVisitor;
-    private final ZnodeVisitor znodeVisitor;
-
-    Scan(AclTableVisitor aclTableVisitor, ZnodeVisitor znodeVisitor) {
-      this.aclTableVisitor = aclTableVisitor;
-      this.znodeVisitor = znodeVisitor;
-    }
-
-    @Override
-    public void deserialize(InputArchive archive, String tag) throws IOException {
-      var acls = new ReferenceCountedACLCache();
-      acls.deserialize(archive);
-      aclTableVisitor.visit(acls);
-      for (var path = archive.readString("path");
-          !path.equals(END_MARKER);
-          path = archive.readString("path")) {
-        var data = archive.readBuffer("data");
-        long aclNumber = archive.readLong("acl");
-        var node = new DataNode(data, aclNumber, new StatPersisted());
-        archive.readRecord(node.stat, "stat");
-        visit(path, node, acls.convertLong(aclNumber));
-      }
-    }
-
-    void visit(String path, DataNode node, List<ACL> acl) throws IOException {
-      znodeVisitor.visit(path, node, acl);
-    }
-  }
-
-  /** Also computes the number and the digest of the znodes. */
-  private static final class DigestScan extends Scan {
+    private final ZnodeVisitor visitor;
+    private final SessionRemover sessionRemover;
     private final NodeHashMapImpl digester = new NodeHashMapImpl(new DigestCalculator());
 
     /** Starts at 1, because a real tree counts the root both as "" and as "/". */
     private int znodeCount = 1;
 
-    DigestScan(ZnodeVisitor znodeVisitor) {
-      super(_ -> {}, znodeVisitor);
+    Scan(ZnodeVisitor visitor, SessionRemover sessionRemover) {
+      this.visitor = visitor;
+      this.sessionRemover = sessionRemover;
     }
 
     @Override
-    void visit(String path, DataNode node, List<ACL> acl) throws IOException {
-      digester.postChange(path, node);
-      znodeCount++;
-      super.visit(path, node, acl);
+    public void deserialize(InputArchive archive, String tag) throws IOException {
+      sessionRemover.startTree(position());
+      var acls = new ReferenceCountedACLCache();
+      acls.deserialize(archive);
+      while (true) {
+        long start = position();
+        var path = archive.readString("path");
+        if (path.equals(END_MARKER)) {
+          sessionRemover.endTree(position());
+          return;
+        }
+        var data = archive.readBuffer("data");
+        long aclNumber = archive.readLong("acl");
+        var node = new DataNode(data, aclNumber, new StatPersisted());
+        archive.readRecord(node.stat, "stat");
+        digester.postChange(path, node);
+        znodeCount++;
+        sessionRemover.addZnode(path, isEphemeral(node), start, position());
+        visitor.visit(path, node, acls.convertLong(aclNumber));
+      }
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.zip.Checksum;
  */
 final class BufferedChecksumStream extends CheckedInputStream {
   private final byte[] buffer = new byte[PortableDataTree.BUFFER_SIZE];
+  private long bufferStart;
   private int summed;
   private int position;
   private int limit;
@@ -45,9 +46,15 @@ final class BufferedChecksumStream extends CheckedInputStream {
     return checksum;
   }
 
+  /** Returns the number of bytes that were read, without those that are only buffered. */
+  long position() {
+    return bufferStart + position;
+  }
+
   private boolean hasMore() throws IOException {
     if (position == limit) {
       getChecksum();
+      bufferStart += limit;
       limit = Math.max(0, in.read(buffer));
       position = 0;
       summed = 0;

@@ -34,11 +34,10 @@ public class ObservedDatabase extends ZKDatabase {
     return ((CheckedTree) dataTree).isExact();
   }
 
-  /** Like {@link OfflineDatabase#writeBackup}, for a temporary file. */
+  /** Like {@link OfflineDatabase#writeBackup}, but the file need not survive a power failure. */
   public DataSummary writeBackup(Path file) throws IOException {
     var summary = DataSummary.of(dataTree);
-    SnapshotWriter.of(dataTree, sessionsWithTimeouts)
-        .writeGzipped(file, Optional.of(summary), false);
+    SnapshotWriter.of(dataTree, sessionsWithTimeouts).writeGzipped(file, Optional.of(summary));
     return summary;
   }
 

@@ -4,9 +4,11 @@ import dev.quorate.model.job.MemberLimits;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -115,13 +117,16 @@ public final class OfflineDatabase {
    * @return the summary to verify the file against
    */
   public DataSummary writeBackup(Path file) throws IOException {
-    writer().writeGzipped(file, Optional.of(summary()), true);
+    writer().writeGzipped(file, Optional.of(summary()));
+    try (var written = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      written.force(true);
+    }
     return summary();
   }
 
   /** Writes the snapshot of {@link #writeMemberFiles} into a new gzip file. */
   public void writeGzippedMemberSnapshot(Path file) throws IOException {
-    writer().writeGzipped(file, Optional.empty(), true);
+    writer().writeGzipped(file, Optional.empty());
   }
 
   private SnapshotWriter writer() {

@@ -39,12 +39,14 @@ class PortableDataTree extends DataTree {
   }
 
   private final Map<Long, Integer> sessionTimeouts = new ConcurrentHashMap<>();
+  private BufferedChecksumStream source;
   private long recordedZxid;
   private TxnDigest recordedDigest;
 
   /** Reads a snapshot, which may be compressed. */
   void read(Path file) throws IOException {
     try (var stream = new BufferedChecksumStream(open(file))) {
+      source = stream;
       var archive = BinaryInputArchive.getArchive(stream);
       FileSnap.deserialize(this, sessionTimeouts, archive);
       SnapStream.checkSealIntegrity(stream, archive);
@@ -75,7 +77,13 @@ class PortableDataTree extends DataTree {
     }
   }
 
-  private static InputStream open(Path file) throws IOException {
+  /** Returns how many uncompressed bytes of the file have been read. */
+  long position() {
+    return source.position();
+  }
+
+  /** Opens a snapshot, and decompresses it if necessary. */
+  static InputStream open(Path file) throws IOException {
     if (file.toString().endsWith(".snappy")) {
       return SnapStream.getInputStream(file.toFile());
     }

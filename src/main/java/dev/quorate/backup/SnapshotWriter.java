@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.zip.Adler32;
 import java.util.zip.CheckedOutputStream;
 import org.apache.jute.BinaryOutputArchive;
-import org.apache.jute.OutputArchive;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.FileHeader;
 import org.apache.zookeeper.server.persistence.FileSnap;
@@ -35,29 +34,21 @@ record SnapshotWriter(Content content) {
 
   /** Writes the sessions, the ACLs and the znodes. */
   interface Content {
-    void writeTo(OutputArchive archive) throws IOException;
+    void writeTo(OutputStream out) throws IOException;
   }
 
   static SnapshotWriter of(DataTree tree, Map<Long, Integer> sessionTimeouts) {
-    return new SnapshotWriter(
-        archive -> SerializeUtils.serializeSnapshot(tree, archive, sessionTimeouts));
+    return new SnapshotWriter(out ->
+        SerializeUtils.serializeSnapshot(
+            tree, BinaryOutputArchive.getArchive(out), sessionTimeouts));
   }
 
-  /**
-   * Writes a new gzip file. With a summary it is a backup, and otherwise a member's snapshot.
-   *
-   * @param isDurable whether the file must survive a power failure; a temporary file need not
-   */
-  void writeGzipped(Path file, Optional<DataSummary> summary, boolean isDurable)
-      throws IOException {
+  /** Writes a new gzip file. With a summary it is a backup, and otherwise a member's snapshot. */
+  void writeGzipped(Path file, Optional<DataSummary> summary) throws IOException {
     // The file contains all application data, so only its owner may read it.
     try (var out = OwnerOnlyFiles.create(file);
         var gzip = new AdaptiveGzipStream(Channels.newOutputStream(out), BUFFER_SIZE)) {
       write(gzip, summary);
-      gzip.finish();
-      if (isDurable) {
-        out.force(true);
-      }
     }
   }
 
@@ -76,22 +67,19 @@ record SnapshotWriter(Content content) {
     // The buffer comes before the checksum, which is slow for the few bytes of one field.
     var stream = new CheckedOutputStream(out, new Adler32());
     var buffer = new BufferedOutputStream(stream, BUFFER_SIZE);
-    var archive = BinaryOutputArchive.getArchive(buffer);
     new FileHeader(FileSnap.SNAP_MAGIC, SNAPSHOT_VERSION, DEFAULT_DB_ID)
-        .serialize(archive, "fileheader");
-    content.writeTo(archive);
+        .serialize(BinaryOutputArchive.getArchive(buffer), "fileheader");
+    content.writeTo(buffer);
     buffer.flush();
-    SnapStream.sealStream(stream, archive);
+    var trailer = BinaryOutputArchive.getArchive(stream);
+    SnapStream.sealStream(stream, trailer);
     if (summary.isPresent()) {
-      archive.writeLong(summary.get().zxid(), "zxid");
-      archive.writeInt(PortableDataTree.DIGEST_VERSION, "digestVersion");
-      archive.writeLong(summary.get().digest(), "digest");
-      buffer.flush();
-      SnapStream.sealStream(stream, archive);
-      archive.writeLong(summary.get().zxid(), "lastZxid");
-      buffer.flush();
-      SnapStream.sealStream(stream, archive);
+      trailer.writeLong(summary.get().zxid(), "zxid");
+      trailer.writeInt(PortableDataTree.DIGEST_VERSION, "digestVersion");
+      trailer.writeLong(summary.get().digest(), "digest");
+      SnapStream.sealStream(stream, trailer);
+      trailer.writeLong(summary.get().zxid(), "lastZxid");
+      SnapStream.sealStream(stream, trailer);
     }
-    buffer.flush();
   }
 }

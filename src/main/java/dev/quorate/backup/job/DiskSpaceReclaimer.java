@@ -63,7 +63,8 @@ record DiskSpaceReclaimer(Path data, Path log, FreeSpaceProbe freeSpace) {
     }
   }
 
-  private boolean lacksSpace(long size) throws IOException {
+  /** Whether the volume has no room for a snapshot of this size and a new transaction log. */
+  boolean lacksSpace(long size) throws IOException {
     return freeSpace.usableBytes(data) < size + RESERVE_BYTES;
   }
 

@@ -75,7 +75,7 @@ public record RestoreJob(
     var backup =
         new BackupReader(task.wanted(), key, clock, sleeper)
             .prepare(Files.createDirectory(scratch));
-    new DiskSpaceReclaimer(data, Path.of(task.log())).ensureFreeSpace(backup.snapshotSize());
+    diskSpace().ensureFreeSpace(backup.snapshotSize());
     Files.createDirectory(work);
     install(backup, work);
     Files.createFile(doneMarker);
@@ -172,6 +172,9 @@ public record RestoreJob(
     long epoch = nextEpoch(backup.result().lastZxid());
     var files = Files.createDirectory(work.resolve(DATABASE_DIR));
     backup.writer().writeNewHistory(files, epoch);
+    if (!diskSpace().lacksSpace(backup.snapshotSize())) {
+      protectFromOverwriting(files, epoch);
+    }
     var conf = Files.createDirectory(work.resolve(CONF_DIR));
     Files.writeString(conf.resolve("started-as"), "state=member\n");
     Files.writeString(conf.resolve(RESTORED_MARKER), clusterUid() + "\n");
@@ -194,6 +197,19 @@ public record RestoreJob(
     Files.move(files, data.resolve(DATABASE_DIR));
     Files.createDirectories(log.resolve(DATABASE_DIR));
     Files.move(conf, data.resolve(CONF_DIR));
+  }
+
+  private DiskSpaceReclaimer diskSpace() {
+    return new DiskSpaceReclaimer(Path.of(task.data()), Path.of(task.log()));
+  }
+
+  /**
+   * The new leader first writes a snapshot with the same zxid, and a crash meanwhile would destroy
+   * the only copy of the data. A leading zero gives that copy another name, but the same zxid.
+   */
+  private static void protectFromOverwriting(Path files, long epoch) throws IOException {
+    var zxid = Long.toHexString(epoch << Integer.SIZE);
+    Files.move(files.resolve("snapshot." + zxid), files.resolve("snapshot.0" + zxid));
   }
 
   /** Flushes the files, so that they survive a power failure. */

@@ -1,10 +1,13 @@
 package dev.quorate.backup.job;
 
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.TxnLogFiles;
 import dev.quorate.backup.storage.BackupKey;
+import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.model.job.BackupTask;
@@ -12,6 +15,7 @@ import dev.quorate.model.job.StorageLocation;
 import dev.quorate.testing.BareEnsemble;
 import dev.quorate.testing.Eventually;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +34,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.transaction.CuratorOp;
 import org.apache.curator.retry.RetryOneTime;
+import org.apache.zookeeper.server.persistence.Util;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -169,6 +174,37 @@ class BackupJobIT {
     assertThat(member.volume().resolve("conf/history")).hasContent(historyId);
     member.restoreInPlace(historyId);
     assertThat(member.listSetAside()).hasSize(1);
+  }
+
+  /** A new leader writes a snapshot before it serves, which takes seconds for much data. */
+  @Test
+  void restoredDataSurvivesACrashDuringTheFirstSnapshot() throws Exception {
+    var source = new FakeServerLog(folder);
+    source.create("/restored", Instant.EPOCH);
+    try (var store = BackupStorageFactory.open(storageLocation());
+        var ensemble = BareEnsemble.of(ZooKeeperDistribution.defaultRelease(), 1, 0)) {
+      var repository = new BackupRepository(store, Optional.empty(), folder);
+      source.backUp(repository, "one", "team/zk", Instant.EPOCH);
+      var member = new RestoreJobFixture(folder, storageLocation());
+      member.restore(Optional.empty());
+      var server = ensemble.server(1);
+      var files = server.directory().resolve("data/version-2");
+      Files.move(member.volume().resolve("version-2"), files);
+      long zxid = TxnLogFiles.zxidOf(TxnLogFiles.listByZxid(files, "snapshot.").getFirst());
+
+      ensemble.start();
+      server.kill();
+      try (var snapshot = FileChannel.open(files.resolve(Util.makeSnapshotName(zxid)), WRITE)) {
+        snapshot.truncate(snapshot.size() / 2);
+      }
+      ensemble.start();
+
+      try (var client =
+          CuratorFrameworkFactory.newClient(server.host() + ":2181", new RetryOneTime(100))) {
+        client.start();
+        assertThat(client.getChildren().forPath("/")).contains("restored");
+      }
+    }
   }
 
   @Test
