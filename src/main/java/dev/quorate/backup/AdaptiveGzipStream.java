@@ -14,7 +14,10 @@ final class AdaptiveGzipStream extends GZIPOutputStream {
   private static final int SAMPLE_BYTES = 256 * 1024;
   private static final int STORED_BYTES = 15 * SAMPLE_BYTES;
 
-  /** Compression continues if a sample shrinks to this share. Random values reach about 0.75. */
+  /**
+   * Compression continues if a sample shrinks to this share of its size. Znodes with random values
+   * shrink to about 0.75, because only their paths and metadata are compressible.
+   */
   private static final double WORST_USEFUL_RATIO = 0.7;
 
   private boolean isCompressing = true;

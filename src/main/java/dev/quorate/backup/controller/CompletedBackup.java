@@ -52,7 +52,7 @@ record CompletedBackup(BackupResult result, Instant takenAt, String node) {
     parts.add(
         result.found()
             ? "found in the backup storage, taken at " + takenAt
-            : "%d znodes, verified by loading the backup".formatted(backupManifest.nodes()));
+            : "%d znodes, verified by reading the backup back".formatted(backupManifest.nodes()));
     if (Duration.between(takenAt, Instant.parse(backupManifest.taken()))
             .abs()
             .compareTo(REPORTED_CLOCK_SKEW)

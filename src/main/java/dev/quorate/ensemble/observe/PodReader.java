@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 /** Converts a member's Kubernetes pod to {@link PodFacts}. */
 final class PodReader {
   /** Covers most elections. Kubernetes rounds the time of a condition down to a whole second. */
-  private static final Duration RECENT_FAILURE = Duration.ofSeconds(3);
+  private static final Duration ELECTION_TIME = Duration.ofSeconds(3);
 
   private static final String ZONE = "topology.kubernetes.io/zone";
 
@@ -231,14 +231,14 @@ final class PodReader {
   }
 
   /**
-   * Returns how much longer the pod's failure counts as recent. The readiness probe ends with its
-   * container, so a crash makes the pod unready long before the kubelet reports the exit. A time in
-   * the future comes from a wrong clock, and is ignored.
+   * Returns how much longer the election may last if this pod is a leader that has failed. The
+   * readiness probe ends with its container, so a crash makes the pod unready long before the
+   * kubelet reports the exit. A time in the future comes from a wrong clock, and is ignored.
    */
-  static Duration remainingFailureTime(Pod pod, Instant now) {
+  static Duration remainingElectionTime(Pod pod, Instant now) {
     return conditionSince(pod, "Ready", "False")
         .filter(time -> pod.getMetadata().getDeletionTimestamp() == null && !time.isAfter(now))
-        .map(time -> Duration.between(now, time.plus(RECENT_FAILURE)))
+        .map(time -> Duration.between(now, time.plus(ELECTION_TIME)))
         .filter(Duration::isPositive)
         .orElse(Duration.ZERO);
   }

@@ -117,14 +117,15 @@ public final class StateCollector {
   }
 
   /**
-   * Returns the rest of the first seconds after a pod has failed; otherwise zero. Sends no
-   * requests.
+   * Returns how much longer the election after this leader's failure may last; zero if its pod has
+   * not just failed. Sends no requests.
    */
-  public Duration remainingFailureTime(
-      ResourceNames resourceNames, String pod, Context<?> context) {
-    return ClusterObjectReader.readCached(resourceNames, context)
-        .get(Pod.class, pod)
-        .map(cached -> PodReader.remainingFailureTime(cached, clock.instant()))
+  public Duration remainingElectionTime(String leaderPod, Context<?> context) {
+    return context
+        .getSecondaryResourcesAsStream(Pod.class)
+        .filter(pod -> pod.getMetadata().getName().equals(leaderPod))
+        .findFirst()
+        .map(pod -> PodReader.remainingElectionTime(pod, clock.instant()))
         .orElse(Duration.ZERO);
   }
 

@@ -7,7 +7,6 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -29,16 +28,16 @@ class PodReaderTest {
   void failureIsRecentForThreeSecondsUnlessThePodWasDeleted(
       String ready, String deleted, String now, int secondsLeft) {
     var pod =
-        new KubernetesSerialization()
-            .unmarshal(
-                """
-                metadata: {name: zk-0, deletionTimestamp: %s}
-                status: {conditions: [{type: Ready, status: '%s', lastTransitionTime: '2026-07-01T12:00:05Z'}]}
-                """
-                    .formatted(deleted, ready),
-                Pod.class);
+        Yaml.parse(
+            Pod.class,
+            """
+            metadata: {name: zk-0, deletionTimestamp: %s}
+            status: {conditions: [{type: Ready, status: '%s', lastTransitionTime: '2026-07-01T12:00:05Z'}]}
+            """,
+            deleted,
+            ready);
 
-    assertThat(PodReader.remainingFailureTime(pod, Instant.parse("2026-07-01T" + now + "Z")))
+    assertThat(PodReader.remainingElectionTime(pod, Instant.parse("2026-07-01T" + now + "Z")))
         .hasSeconds(secondsLeft);
   }
 

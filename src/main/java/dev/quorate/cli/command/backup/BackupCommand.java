@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 
 /**
  * The {@code backup} command. Copies the data of one member to a local file, and verifies the file
- * by loading it again.
+ * by reading it back.
  */
 @Command(
     name = "backup",
