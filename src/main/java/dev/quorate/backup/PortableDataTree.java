@@ -1,6 +1,7 @@
 package dev.quorate.backup;
 
 import java.io.BufferedInputStream;
+import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +34,13 @@ class PortableDataTree extends DataTree {
   /** With the default buffer size, one gigabyte needs two million system calls. */
   static final int BUFFER_SIZE = 1 << 16;
 
+  /**
+   * A field is read before any checksum shows that its length is damaged, and must not exhaust the
+   * heap. Like a server, the reader accepts twice this size.
+   */
+  private static final int MAX_FIELD_BYTES =
+      (int) Math.min(BinaryInputArchive.maxBuffer, Runtime.getRuntime().maxMemory() / 8);
+
   static {
     // Without this property, the ephemeral owner field of a TTL znode is read as a session ID.
     System.setProperty("zookeeper.extendedTypesEnabled", "true");
@@ -47,7 +55,8 @@ class PortableDataTree extends DataTree {
   void read(Path file) throws IOException {
     try (var stream = new BufferedChecksumStream(open(file))) {
       source = stream;
-      var archive = BinaryInputArchive.getArchive(stream);
+      var archive =
+          new BinaryInputArchive(new DataInputStream(stream), MAX_FIELD_BYTES, MAX_FIELD_BYTES);
       FileSnap.deserialize(this, sessionTimeouts, archive);
       SnapStream.checkSealIntegrity(stream, archive);
       if (readDigest(archive)) {

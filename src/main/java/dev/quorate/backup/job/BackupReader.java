@@ -126,7 +126,7 @@ public record BackupReader(
       var backupRepository = new BackupRepository(store, key, work);
       var backup = selector().selectNewest(backupRepository);
       var capacity = new MemberCapacityCheck(request.limits());
-      var file = BackupFile.open(backupRepository.fetch(backup), capacity);
+      var file = backupRepository.fetch(backup, data -> BackupFile.open(data, capacity));
       capacity.check(request.keepsTimedNodes());
       return new Restorable(
           new RestoreResult(backup.name(), backup.takenAt(), file.summary().zxid(), null, false),

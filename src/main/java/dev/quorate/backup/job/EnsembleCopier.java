@@ -1,5 +1,6 @@
 package dev.quorate.backup.job;
 
+import dev.quorate.backup.BackgroundTask;
 import dev.quorate.backup.BackupFile;
 import dev.quorate.backup.DataSummary;
 import dev.quorate.backup.Directories;
@@ -20,8 +21,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import org.apache.zookeeper.Version;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -132,13 +131,12 @@ record EnsembleCopier(
   /** Uploads the file while it is verified. The backup exists only after both have succeeded. */
   private StoredBackup verifyAndStore(
       BackupRepository backupRepository, String name, Path plain, Contents contents)
-      throws IOException, InterruptedException {
+      throws IOException {
     var summary = contents.summary();
     var data = encrypt(plain);
     var size = ByteSize.format(Files.size(data));
-    try (var executor = Executors.newSingleThreadExecutor()) {
-      var upload =
-          executor.submit(() -> backupRepository.upload(name, data, describe(data, contents)));
+    try (var upload =
+        BackgroundTask.start(() -> backupRepository.upload(name, data, describe(data, contents)))) {
       try (var _ = new BackupProgress(BackupStep.VERIFY, () -> summary.znodeCount() + " znodes")) {
         BackupFile.verify(plain, summary);
       }
@@ -147,7 +145,7 @@ record EnsembleCopier(
           summary.znodeCount(),
           Long.toHexString(summary.zxid()));
       try (var _ = new BackupProgress(BackupStep.UPLOAD, () -> size)) {
-        var backup = upload.get();
+        var backup = upload.await();
         if (key.isPresent()) {
           Files.delete(plain);
         }
@@ -156,11 +154,6 @@ record EnsembleCopier(
         LOG.info("uploaded backup {}: {} bytes", name, backup.backupManifest().size());
         return backup;
       }
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof IOException cause) {
-        throw cause;
-      }
-      throw new IllegalStateException(e);
     }
   }
 

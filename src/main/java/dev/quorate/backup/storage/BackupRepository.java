@@ -1,6 +1,7 @@
 package dev.quorate.backup.storage;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.quorate.backup.BackgroundTask;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -97,12 +98,6 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
     }
   }
 
-  /** Uploads and completes a backup. */
-  public StoredBackup save(String name, Path data, BackupManifest backupManifest)
-      throws IOException {
-    return complete(upload(name, data, backupManifest), data);
-  }
-
   /**
    * Uploads the data of a backup, which is not listed before it is {@linkplain #complete complete}.
    *
@@ -139,47 +134,56 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
                 "file %s is missing from the backup storage".formatted(dataName(backup))));
   }
 
-  private Path locateAndVerify(StoredBackup backup, Path scratch) throws IOException {
-    var file = locate(backup, scratch);
-    if (Files.size(file) != backup.backupManifest().size()
-        || !sha256(file).equals(backup.backupManifest().sha256())) {
-      throw corrupt(backup);
-    }
-    return file;
-  }
-
   private static IOException corrupt(StoredBackup backup) {
     return new IOException(
         "file %s in the backup storage is corrupt: its size or checksum differs from the manifest"
             .formatted(dataName(backup)));
   }
 
-  /** Reads the file of a backup, without changing it. */
+  /** Reads the decrypted data of a backup. The file may be the stored one, and must not change. */
   public interface DataReader<T> {
     T read(Path file) throws IOException;
   }
 
-  /** Passes the {@linkplain #fetch data} of a backup to the reader, and deletes its local copy. */
+  /** Like {@link #fetch}, and then deletes the local copy. */
   public <T> T read(StoredBackup backup, DataReader<T> reader) throws IOException {
     try {
-      return reader.read(fetch(backup));
+      return fetch(backup, reader);
     } finally {
       Files.deleteIfExists(work.resolve(FETCHED_FILE));
     }
   }
 
   /**
-   * Returns a file with the decrypted data of a backup. It may be the stored file itself, so the
-   * caller must neither change nor delete it.
+   * Passes the data of a backup to the reader, which may see it before its checksum is verified.
+   * The file exists until the next backup is fetched.
    *
    * @throws IOException also if the data is corrupt or needs a different key
    */
-  public Path fetch(StoredBackup backup) throws IOException {
+  public <T> T fetch(StoredBackup backup, DataReader<T> reader) throws IOException {
     var target = work.resolve(FETCHED_FILE);
     Files.deleteIfExists(target);
+    var decryptionKey = findKey(backup);
+    if (decryptionKey.isEmpty()) {
+      return readAndVerify(backup, locate(backup, target), reader);
+    }
+    var scratch = work.resolve("stored");
+    readAndVerify(
+        backup,
+        locate(backup, scratch),
+        stored -> {
+          decryptionKey.get().decrypt(stored, target);
+          return target;
+        });
+    Files.deleteIfExists(scratch);
+    return reader.read(target);
+  }
+
+  /** Returns empty if the backup is not encrypted. */
+  private Optional<BackupKey> findKey(StoredBackup backup) throws IOException {
     var fingerprint = backup.backupManifest().key();
     if (fingerprint == null) {
-      return locateAndVerify(backup, target);
+      return Optional.empty();
     }
     if (key.filter(candidate -> candidate.canDecrypt(fingerprint)).isEmpty()) {
       throw new IOException(
@@ -188,10 +192,28 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
               .formatted(
                   backup.name(), fingerprint, key.map(BackupKey::fingerprint).orElse("none")));
     }
-    var scratch = work.resolve("stored");
-    key.get().decrypt(locateAndVerify(backup, scratch), target);
-    Files.deleteIfExists(scratch);
-    return target;
+    return key;
+  }
+
+  /** Computes the checksum while the reader runs, because both take seconds for a large backup. */
+  private static <T> T readAndVerify(StoredBackup backup, Path stored, DataReader<T> reader)
+      throws IOException {
+    var manifest = backup.backupManifest();
+    try (var isIntact =
+        BackgroundTask.start(() ->
+            Files.size(stored) == manifest.size() && sha256(stored).equals(manifest.sha256()))) {
+      try {
+        var result = reader.read(stored);
+        if (isIntact.await()) {
+          return result;
+        }
+      } catch (IOException e) {
+        if (isIntact.await()) {
+          throw e;
+        }
+      }
+      throw corrupt(backup);
+    }
   }
 
   public void delete(StoredBackup backup) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.backup.storage.BackupManifest;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.DirectoryStorage;
+import dev.quorate.backup.storage.TestBackups;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.model.job.ArchiveCoverage;
 import dev.quorate.model.job.ArchiveCoverage.Range;
@@ -54,7 +55,8 @@ class ArchiveScannerTest {
             BackupRepository.sha256(data),
             null,
             null);
-    new BackupRepository(storage, Optional.empty(), folder).save("b" + taken, data, manifest);
+    TestBackups.save(
+        new BackupRepository(storage, Optional.empty(), folder), "b" + taken, data, manifest);
   }
 
   private void segment(String history, long after, long last, int complete) throws IOException {

@@ -9,6 +9,7 @@ import dev.quorate.backup.storage.BackupStorageBackend;
 import dev.quorate.backup.storage.DirectoryStorage;
 import dev.quorate.backup.storage.StorageFullException;
 import dev.quorate.backup.storage.StoredBackup;
+import dev.quorate.backup.storage.TestBackups;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.testing.RequiresPosix;
 import java.io.IOException;
@@ -37,7 +38,7 @@ class BackupPrunerTest {
   private StoredBackup saveBackup(String name, int daysAgo, long zxid, String schedule, Boolean log)
       throws IOException {
     var backupManifest = manifest(name, daysAgo, zxid, schedule, log);
-    return repository().save(name, folder.resolve("data"), backupManifest);
+    return TestBackups.save(repository(), name, folder.resolve("data"), backupManifest);
   }
 
   private BackupManifest manifest(String name, int daysAgo, long zxid, String schedule, Boolean log)
@@ -158,8 +159,8 @@ class BackupPrunerTest {
             () ->
                 new BackupPruner(repository(), retention)
                     .pruneBeforeUpload(new StoredBackup(name, next)));
-    return new BackupRepository(store, Optional.empty(), folder)
-        .save(name, folder.resolve("data"), next);
+    return TestBackups.save(
+        new BackupRepository(store, Optional.empty(), folder), name, folder.resolve("data"), next);
   }
 
   @Test

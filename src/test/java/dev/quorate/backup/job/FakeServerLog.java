@@ -3,6 +3,7 @@ package dev.quorate.backup.job;
 import dev.quorate.backup.OfflineDatabase;
 import dev.quorate.backup.storage.BackupManifest;
 import dev.quorate.backup.storage.BackupRepository;
+import dev.quorate.backup.storage.TestBackups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +93,8 @@ final class FakeServerLog {
             tree, sessions, files.resolve("snapshot." + Long.toHexString(zxid())).toFile(), false);
     var plain = data.resolve("plain");
     int nodes = OfflineDatabase.loadFromMember(data).writeBackup(plain).znodeCount();
-    backupRepository.save(
+    TestBackups.save(
+        backupRepository,
         name,
         plain,
         new BackupManifest(

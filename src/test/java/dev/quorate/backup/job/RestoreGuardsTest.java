@@ -4,15 +4,20 @@ import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.quorate.BackupMain;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.DirectoryStorage;
 import dev.quorate.backup.storage.TransactionLogArchive;
+import dev.quorate.local.process.ProcessWaiter;
 import dev.quorate.model.JvmSettings;
+import dev.quorate.model.job.BackupEnvVar;
 import dev.quorate.model.job.MemberLimits;
 import dev.quorate.model.job.RestoreParameters;
 import dev.quorate.model.job.StorageLocation;
+import dev.quorate.model.job.TaskJson;
 import dev.quorate.testing.RequiresPosix;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.server.persistence.FileSnap;
 import org.apache.zookeeper.txn.CloseSessionTxn;
 import org.apache.zookeeper.txn.CreateTxn;
 import org.apache.zookeeper.txn.DeleteTxn;
@@ -128,6 +134,32 @@ class RestoreGuardsTest {
         .isThrownBy(() -> read(null, hours(4)))
         .withMessageContainingAll("/large has 8193 bytes", "8192", "jute.maxbuffer: \"1048576\"");
     assertThat(read(null, hours(6))).doesNotContain("large");
+  }
+
+  /** The file is parsed before its checksum is known. */
+  @Test
+  void damagedLengthIsReportedAsCorruptionAndNotAsAFullHeap() throws Exception {
+    var damaged = ByteBuffer.allocate(28).putInt(FileSnap.SNAP_MAGIC).putInt(24, 1_000_000_000);
+    Files.write(folder.resolve("store/nightly.team.snapshot.gz"), damaged.array());
+    var message = folder.resolve("termination-log");
+    var trial =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx64m",
+                "-Djute.maxbuffer=1073741823",
+                "-Djava.io.tmpdir=" + folder,
+                "-Dquorate.termination.log=" + message,
+                "-cp",
+                System.getProperty("java.class.path"),
+                BackupMain.class.getName(),
+                "try")
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    var request = new RestoreParameters(storageLocation(), null, null, false);
+    trial.environment().put(BackupEnvVar.TASK.variableName(), TaskJson.write(request));
+
+    assertThat(ProcessWaiter.awaitExit(trial.start())).isOne();
+    assertThat(message).content().contains("is corrupt");
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.quorate.backup.OfflineDatabase;
 import dev.quorate.backup.storage.BackupManifest;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.DirectoryStorage;
+import dev.quorate.backup.storage.TestBackups;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.model.job.BackupTask;
 import dev.quorate.model.job.RestoreParameters;
@@ -280,7 +281,8 @@ final class SimulatedHistory {
             BackupRepository.sha256(plain),
             null,
             isLogBase);
-    var saved = backupRepository().save("backup-" + directoryCount, plain, backupManifest);
+    var saved =
+        TestBackups.save(backupRepository(), "backup-" + directoryCount, plain, backupManifest);
     firstBackup = firstBackup == null ? saved.name() : firstBackup;
     return data;
   }

@@ -93,7 +93,7 @@ class BackupRepositoryTest {
   @Test
   void dataWithoutAManifestIsDeletedOnceNoJobCanStillBeWritingIt() throws IOException {
     var store = new DirectoryStorage(stored);
-    repository(store).save("good", data, backupManifest());
+    TestBackups.save(repository(store), "good", data, backupManifest());
     for (var name : List.of("old.uid", "new.uid", "old.of-others", "old.uid.x")) {
       Files.writeString(stored.resolve(name + ".snapshot.gz"), "data");
     }
@@ -120,12 +120,12 @@ class BackupRepositoryTest {
     var store = new DirectoryStorage(stored);
     for (int requests = 0; requests < 3; requests++) {
       var failing = repository(new FailingStorage(store, new AtomicInteger(requests)));
-      assertThatThrownBy(() -> failing.save("one", data, backupManifest()))
+      assertThatThrownBy(() -> TestBackups.save(failing, "one", data, backupManifest()))
           .hasMessage("No space left on device");
       assertThat(repository(store).find("one", "uid")).isEmpty();
       assertThat(repository(store).list()).isEmpty();
     }
-    repository(store).save("one", data, backupManifest());
+    TestBackups.save(repository(store), "one", data, backupManifest());
     assertThat(repository(store).find("one", "uid").orElseThrow().backupManifest())
         .isEqualTo(backupManifest());
   }
@@ -143,7 +143,7 @@ class BackupRepositoryTest {
   @Test
   void readingAMountedBackupNeitherCopiesNorDeletesIt() throws IOException {
     var repository = repository(new DirectoryStorage(stored));
-    var backup = repository.save("one", data, backupManifest());
+    var backup = TestBackups.save(repository, "one", data, backupManifest());
 
     Path read = repository.read(backup, file -> file);
 
@@ -153,7 +153,7 @@ class BackupRepositoryTest {
   @Test
   void readingARemoteBackupLeavesNoCopy() throws IOException {
     var remote = new FailingStorage(new DirectoryStorage(stored), new AtomicInteger(100));
-    var backup = repository(remote).save("one", data, backupManifest());
+    var backup = TestBackups.save(repository(remote), "one", data, backupManifest());
 
     Path read = repository(remote).read(backup, file -> file);
 
@@ -162,16 +162,30 @@ class BackupRepositoryTest {
   }
 
   @Test
-  void modifiedOrMissingFileIsRejected() throws IOException {
+  void errorOfTheReaderIsReportedOnlyForAnIntactFile() throws IOException {
     var repository = repository(new DirectoryStorage(stored));
-    var backup = repository.save("one", data, backupManifest());
-    assertThat(repository.fetch(backup)).hasSameBinaryContentAs(data);
+    var backup = TestBackups.save(repository, "one", data, backupManifest());
+    BackupRepository.DataReader<Path> failing =
+        _ -> {
+          throw new IOException("not a snapshot");
+        };
+    assertThatThrownBy(() -> repository.fetch(backup, failing)).hasMessage("not a snapshot");
 
     Files.writeString(stored.resolve(DATA), "as ZooKeeper has Written it");
-    assertThatThrownBy(() -> repository.fetch(backup))
+    assertThatThrownBy(() -> repository.fetch(backup, failing)).hasMessageContaining("is corrupt");
+  }
+
+  @Test
+  void modifiedOrMissingFileIsRejected() throws IOException {
+    var repository = repository(new DirectoryStorage(stored));
+    var backup = TestBackups.save(repository, "one", data, backupManifest());
+    assertThat(repository.<Path>fetch(backup, file -> file)).hasSameBinaryContentAs(data);
+
+    Files.writeString(stored.resolve(DATA), "as ZooKeeper has Written it");
+    assertThatThrownBy(() -> repository.fetch(backup, file -> file))
         .hasMessageContaining("its size or checksum differs from the manifest");
     Files.delete(stored.resolve(DATA));
-    assertThatThrownBy(() -> repository.fetch(backup))
+    assertThatThrownBy(() -> repository.fetch(backup, file -> file))
         .hasMessageContaining("is missing from the backup storage");
     Files.writeString(stored.resolve("one.uid.json"), "{");
     assertThatThrownBy(() -> repository.find("one", "uid"))
@@ -182,12 +196,13 @@ class BackupRepositoryTest {
   @Test
   void backupsOfTwoEnsemblesWithTheSameNameAreKeptApart() throws IOException {
     var repository = repository(new DirectoryStorage(stored));
-    repository.save("nightly", data, backupManifest());
+    TestBackups.save(repository, "nightly", data, backupManifest());
     assertThat(repository.find("nightly", "another")).isEmpty();
 
     var other = Files.writeString(folder.resolve("other"), "data of another ensemble");
     var own = backupManifest();
-    repository.save(
+    TestBackups.save(
+        repository,
         "nightly",
         other,
         new BackupManifest(
@@ -204,7 +219,8 @@ class BackupRepositoryTest {
             null,
             null));
     assertThat(repository.find("nightly")).hasSize(2);
-    assertThat(repository.fetch(repository.find("nightly", "uid").orElseThrow()))
+    assertThat(
+            repository.<Path>fetch(repository.find("nightly", "uid").orElseThrow(), file -> file))
         .hasSameBinaryContentAs(data);
   }
 
@@ -212,13 +228,13 @@ class BackupRepositoryTest {
   @Test
   void readsBackupsOfEarlierReleases() throws IOException {
     var repository = repository(new DirectoryStorage(stored));
-    repository.save("one", data, backupManifest());
+    TestBackups.save(repository, "one", data, backupManifest());
     Files.move(stored.resolve(DATA), stored.resolve("one.snapshot.gz"));
     Files.move(stored.resolve("one.uid.json"), stored.resolve("one.json"));
 
     var backup = repository.find("one", "uid").orElseThrow();
     assertThat(backup.name()).isEqualTo("one");
-    assertThat(repository.fetch(backup)).hasSameBinaryContentAs(data);
+    assertThat(repository.<Path>fetch(backup, file -> file)).hasSameBinaryContentAs(data);
     assertThat(repository.list()).containsExactly(backup);
     assertThat(repository.find("one", "another")).isEmpty();
   }
