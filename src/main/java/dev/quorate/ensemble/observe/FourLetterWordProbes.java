@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.model.MemberId;
@@ -160,11 +161,17 @@ public final class FourLetterWordProbes implements ServerProbes {
       Function<String, T> onFailure) {
     Map<MemberId, Future<T>> futures = new LinkedHashMap<>();
     Map<MemberId, T> results = new TreeMap<>();
-    pods.forEach((id, pod) ->
-        pod.ip()
-            .ifPresentOrElse(
-                ip -> futures.put(id, executor.submit(() -> query.apply(pod, ip))),
-                () -> results.put(id, onFailure.apply("the pod has no IP address yet"))));
+    pods.forEach((id, pod) -> {
+      if (pod.ip().isEmpty()) {
+        results.put(id, onFailure.apply("the pod has no IP address yet"));
+      } else if (pod.terminating()
+          && pod.process().container() instanceof ContainerState.Terminated) {
+        // The pod's status keeps its address, but a connection to it would only time out.
+        results.put(id, onFailure.apply("the pod is terminating, and its server has exited"));
+      } else {
+        futures.put(id, executor.submit(() -> query.apply(pod, pod.ip().get())));
+      }
+    });
     futures.forEach((id, future) -> results.put(id, await(future, onFailure)));
     return results;
   }

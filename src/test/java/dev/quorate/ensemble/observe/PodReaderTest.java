@@ -185,7 +185,7 @@ class PodReaderTest {
   }
 
   /** Reads the pod as the informer cache stores it. */
-  private static PodFacts read(String metadata, String specOrStatus) {
+  static PodFacts read(String metadata, String specOrStatus) {
     var pod =
         Yaml.parse(
             Pod.class,
