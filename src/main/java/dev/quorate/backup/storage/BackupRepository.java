@@ -168,13 +168,8 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
       return readAndVerify(backup, locate(backup, target), reader);
     }
     var scratch = work.resolve("stored");
-    readAndVerify(
-        backup,
-        locate(backup, scratch),
-        stored -> {
-          decryptionKey.get().decrypt(stored, target);
-          return target;
-        });
+    var verified = readAndVerify(backup, locate(backup, scratch), stored -> stored);
+    decryptionKey.get().decrypt(verified, target);
     Files.deleteIfExists(scratch);
     return reader.read(target);
   }
