@@ -7,9 +7,10 @@ import dev.quorate.ensemble.diagnosis.sample.Thresholds;
 import dev.quorate.model.MemberId;
 import dev.quorate.testing.ObservedStates;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
-/** Evaluates a single diagnostic rule on two samples that are one minute apart. */
+/** Evaluates a single diagnostic rule on samples that are one minute apart. */
 final class RuleEvaluations {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -21,9 +22,17 @@ final class RuleEvaluations {
    */
   static Evaluation evaluate(
       String rule, EnsembleSampleBuilder before, EnsembleSampleBuilder now, int memberId) {
-    var samples =
-        RecentSamples.first(before.buildAt(ObservedStates.NOW.minus(MINUTE)))
-            .next(now.buildAt(ObservedStates.NOW));
+    return evaluate(rule, List.of(before, now), memberId);
+  }
+
+  /** Evaluates the rule on any number of samples, oldest first. */
+  static Evaluation evaluate(String rule, List<EnsembleSampleBuilder> history, int memberId) {
+    var time = ObservedStates.NOW.minus(MINUTE.multipliedBy(history.size() - 1L));
+    var samples = RecentSamples.first(history.getFirst().buildAt(time));
+    for (var sample : history.subList(1, history.size())) {
+      time = time.plus(MINUTE);
+      samples = samples.next(sample.buildAt(time));
+    }
     var diagnosticRule = DiagnosticRules.findByName(rule).orElseThrow();
     var member =
         diagnosticRule.check().isPerMember()

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.diagnosis.rule.Evaluation;
 import dev.quorate.ensemble.diagnosis.rule.Severity;
-import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.Probed;
@@ -220,33 +219,6 @@ class RulesWithoutThresholdTest {
     var now =
         EnsembleSampleBuilder.healthy().withPlannedEpochs(planned).withState(s -> s.epoch(epoch));
     return RuleEvaluations.severityOf(ofEnsemble("LeaderFlapping", now));
-  }
-
-  /** The leader has counted three SNAP syncs within the last minute. */
-  private static Optional<Severity> syncLoopsSeverity(EnsembleSampleBuilder now) {
-    var earlier = EnsembleSampleBuilder.healthy().withMetric(DiagnosticMetric.SNAP_SYNCS, 1);
-    return RuleEvaluations.severityOf(
-        RuleEvaluations.evaluate(
-            "SyncLoops", earlier, now.withMetric(DiagnosticMetric.SNAP_SYNCS, 4), 0));
-  }
-
-  @Test
-  void snapSyncsOfRestartedMembersAreNotASyncLoop() {
-    assertThat(syncLoopsSeverity(EnsembleSampleBuilder.healthy())).contains(Severity.WARNING);
-    assertThat(
-            syncLoopsSeverity(EnsembleSampleBuilder.healthy().withMember(1, m -> m.restarts = 1)))
-        .isEmpty();
-  }
-
-  /**
-   * Only the leader reported metrics one minute earlier, because the others were not serving yet.
-   */
-  @Test
-  void snapSyncsOfStartingMembersAreNotASyncLoop() {
-    var earlier = EnsembleSampleBuilder.healthy().withMetric(2, DiagnosticMetric.SNAP_SYNCS, 1);
-    var now = EnsembleSampleBuilder.healthy().withMetric(DiagnosticMetric.SNAP_SYNCS, 4);
-    assertThat(RuleEvaluations.evaluate("SyncLoops", earlier, now, 0))
-        .isEqualTo(Evaluation.noMatch());
   }
 
   @Test

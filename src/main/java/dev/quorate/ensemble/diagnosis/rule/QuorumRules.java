@@ -97,7 +97,7 @@ public final class QuorumRules {
               .firesWhen(
                   ConsecutiveSamples.FIRST_SAMPLE.withWindow(WINDOW),
                   ThresholdMeasure.ofLeader(
-                          "SNAP syncs in 10 minutes, excluding those after restarts",
+                          "SNAP syncs in 10 minutes, excluding those for restarts and backups",
                           "",
                           QuorumRules::unexpectedSnapSyncs)
                       .above(2),
@@ -302,14 +302,19 @@ public final class QuorumRules {
 
   /**
    * Allows one SNAP sync for each member that started in the window, because a rolling restart may
-   * need one per member.
+   * need one per member. The leader also counts the syncs of backup pods, which are recognized
+   * because no member synced at that time. When an external voter synced is unknown.
    */
   private static OptionalDouble unexpectedSnapSyncs(RecentSamples samples, MemberSample leader) {
     var snapSyncs = samples.increase(leader, DiagnosticMetric.SNAP_SYNCS, WINDOW);
     long needed = samples.countMembersStartedDuring(leader, DiagnosticMetric.SNAP_SYNCS, WINDOW);
+    double backups =
+        samples.latest().quorum().externalVoters().isEmpty()
+            ? samples.increaseWhileNoMemberSynced(leader, DiagnosticMetric.SNAP_SYNCS, WINDOW)
+            : 0;
     return snapSyncs.isEmpty()
         ? snapSyncs
-        : OptionalDouble.of(Math.max(0, snapSyncs.getAsDouble() - needed));
+        : OptionalDouble.of(Math.max(0, snapSyncs.getAsDouble() - needed - backups));
   }
 
   /**

@@ -27,6 +27,8 @@ public enum DiagnosticMetric {
   OPEN_FILES("open_file_descriptor_count"),
   MOST_FILES("max_file_descriptor_count"),
   SNAP_SYNCS("snap_count"),
+  /** Increases when the server starts, and each time that it loses its leader. */
+  LEADER_SEARCHES("looking_count"),
   DIGEST_MISMATCHES("digest_mismatches_count"),
   UNRECOVERABLE_ERRORS("unrecoverable_error_count"),
   AUTH_FAILED("auth_failed_count"),

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.diagnosis.sample;
 
+import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.model.MemberId;
 import java.time.Instant;
 import java.util.Collections;
@@ -29,9 +30,21 @@ public record PastSample(
    *
    * @param podUid an empty string if the member had no pod
    */
-  public record Member(MetricValues metrics, String podUid, int restarts) {
+  public record Member(MetricValues metrics, String podUid, int restarts, boolean isRunning) {
     static Member of(MemberSample member) {
-      return new Member(member.metrics(), member.podUid(), member.restarts());
+      boolean isRunning =
+          member.observed().pod().stream()
+              .anyMatch(pod -> pod.container() instanceof ContainerState.Running);
+      return new Member(member.metrics(), member.podUid(), member.restarts(), isRunning);
+    }
+
+    /** It cannot have synced if it kept its connection to the leader, or if it did not run. */
+    private boolean mayHaveSyncedSince(Member earlier) {
+      if (earlier == null || !isSameProcess(earlier.podUid, earlier.restarts)) {
+        return true;
+      }
+      return (isRunning || earlier.isRunning)
+          && metrics.increaseOf(DiagnosticMetric.LEADER_SEARCHES, earlier.metrics).orElse(1) > 0;
     }
 
     private boolean hasFirstMetricsSince(Member earlier) {
@@ -56,6 +69,13 @@ public record PastSample(
     return members.entrySet().stream()
         .anyMatch(
             entry -> entry.getValue().hasFirstMetricsSince(earlier.members().get(entry.getKey())));
+  }
+
+  /** Whether any member may have synced with a leader since the earlier sample. */
+  boolean mayHaveSyncedSince(PastSample earlier) {
+    return members.entrySet().stream()
+        .anyMatch(
+            entry -> entry.getValue().mayHaveSyncedSince(earlier.members().get(entry.getKey())));
   }
 
   static PastSample of(EnsembleSample sample) {

@@ -190,6 +190,25 @@ public record RecentSamples(EnsembleSample latest, List<PastSample> past) {
         .count();
   }
 
+  /** Returns the part of a counter's {@link #increase} during which no member can have synced. */
+  public double increaseWhileNoMemberSynced(
+      MemberSample member, DiagnosticMetric metric, Duration window) {
+    var samples =
+        Stream.concat(samplesWithin(window), Stream.of(PastSample.of(latest)))
+            .filter(sample -> findSameProcess(member, sample).isPresent())
+            .toList();
+    double total = 0;
+    for (int i = 1; i < samples.size(); i++) {
+      var before = samples.get(i - 1);
+      var after = samples.get(i);
+      if (!after.mayHaveSyncedSince(before)) {
+        var earlier = before.members().get(member.id()).metrics();
+        total += after.members().get(member.id()).metrics().increaseOf(metric, earlier).orElse(0);
+      }
+    }
+    return total;
+  }
+
   /**
    * Whether the member runs a new process, or its process was not serving yet in the past sample.
    */
