@@ -19,12 +19,18 @@ import org.apache.zookeeper.server.ReferenceCountedACLCache;
 public final class BackupFile {
   private final Path file;
   private final SessionRemover sessionRemover = new SessionRemover();
-  private final Scan scan;
+  private final DataSummary summary;
 
-  private BackupFile(Path file, ZnodeVisitor visitor) throws IOException {
+  private BackupFile(Path file, MemberCapacityCheck capacity) throws IOException {
     this.file = file;
-    scan = new Scan(visitor, sessionRemover);
+    var scan =
+        new Scan((path, node, acl, start, end) -> {
+          sessionRemover.addZnode(path, PortableDataTree.isEphemeral(node), start, end);
+          capacity.add(path, node, acl);
+        });
     scan.readBackup(file);
+    sessionRemover.setTree(scan.treeStart, scan.treeEnd);
+    summary = DataSummary.of(scan);
   }
 
   /**
@@ -33,7 +39,7 @@ public final class BackupFile {
    * @throws IOException if the file is damaged or is not a backup
    */
   public static BackupFile open(Path file, MemberCapacityCheck capacity) throws IOException {
-    return new BackupFile(file, capacity::add);
+    return new BackupFile(file, capacity);
   }
 
   /**
@@ -42,7 +48,9 @@ public final class BackupFile {
    * @throws IOException if they differ; the file is then deleted
    */
   public static void verify(Path file, DataSummary written) throws IOException {
-    if (!new BackupFile(file, (_, _, _) -> {}).summary().equals(written)) {
+    var scan = new Scan((_, _, _, _, _) -> {});
+    scan.readBackup(file);
+    if (!DataSummary.of(scan).equals(written)) {
       Files.delete(file);
       throw new IOException(
           "verification failed: the backup file differs from the data that was written to it");
@@ -50,7 +58,7 @@ public final class BackupFile {
   }
 
   public DataSummary summary() {
-    return DataSummary.of(scan);
+    return summary;
   }
 
   /** Returns the bytes that the data needs in a member's snapshot. */
@@ -68,7 +76,8 @@ public final class BackupFile {
   }
 
   private interface ZnodeVisitor {
-    void visit(String path, DataNode node, List<ACL> acl);
+    /** The start and the end are positions in the uncompressed file. */
+    void visit(String path, DataNode node, List<ACL> acl, long start, long end);
   }
 
   /**
@@ -80,27 +89,28 @@ public final class BackupFile {
     private static final String END_MARKER = "/";
 
     private final ZnodeVisitor visitor;
-    private final SessionRemover sessionRemover;
     private final NodeHashMapImpl digester = new NodeHashMapImpl(new DigestCalculator());
 
     /** Starts at 1, because a real tree counts the root both as "" and as "/". */
     private int znodeCount = 1;
 
-    Scan(ZnodeVisitor visitor, SessionRemover sessionRemover) {
+    private long treeStart;
+    private long treeEnd;
+
+    Scan(ZnodeVisitor visitor) {
       this.visitor = visitor;
-      this.sessionRemover = sessionRemover;
     }
 
     @Override
     public void deserialize(InputArchive archive, String tag) throws IOException {
-      sessionRemover.startTree(position());
+      treeStart = position();
       var acls = new ReferenceCountedACLCache();
       acls.deserialize(archive);
       while (true) {
         long start = position();
         var path = archive.readString("path");
         if (path.equals(END_MARKER)) {
-          sessionRemover.endTree(position());
+          treeEnd = position();
           return;
         }
         var data = archive.readBuffer("data");
@@ -109,8 +119,7 @@ public final class BackupFile {
         archive.readRecord(node.stat, "stat");
         digester.postChange(path, node);
         znodeCount++;
-        sessionRemover.addZnode(path, isEphemeral(node), start, position());
-        visitor.visit(path, node, acls.convertLong(aclNumber));
+        visitor.visit(path, node, acls.convertLong(aclNumber), start, position());
       }
     }
 

@@ -36,9 +36,9 @@ class PortableDataTree extends DataTree {
 
   /**
    * A field is read before any checksum shows that its length is damaged, and must not exhaust the
-   * heap. Like a server, the reader accepts twice this size.
+   * heap. The reader accepts twice this size, because a server allows as much again for metadata.
    */
-  private static final int MAX_FIELD_BYTES =
+  private static final int READER_BUFFER_BYTES =
       (int) Math.min(BinaryInputArchive.maxBuffer, Runtime.getRuntime().maxMemory() / 8);
 
   static {
@@ -56,7 +56,8 @@ class PortableDataTree extends DataTree {
     try (var stream = new BufferedChecksumStream(open(file))) {
       source = stream;
       var archive =
-          new BinaryInputArchive(new DataInputStream(stream), MAX_FIELD_BYTES, MAX_FIELD_BYTES);
+          new BinaryInputArchive(
+              new DataInputStream(stream), READER_BUFFER_BYTES, READER_BUFFER_BYTES);
       FileSnap.deserialize(this, sessionTimeouts, archive);
       SnapStream.checkSealIntegrity(stream, archive);
       if (readDigest(archive)) {

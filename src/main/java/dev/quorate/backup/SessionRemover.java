@@ -34,10 +34,6 @@ final class SessionRemover {
    */
   private record Edit(long end, boolean isPzxid) {}
 
-  void startTree(long position) {
-    treeStart = position;
-  }
-
   void addZnode(String path, boolean isEphemeral, long start, long end) {
     int parentLength = path.lastIndexOf('/');
     while (!ancestors.isEmpty() && ancestors.peek().pathLength() > parentLength) {
@@ -53,8 +49,10 @@ final class SessionRemover {
     }
   }
 
-  void endTree(long position) {
-    treeEnd = position;
+  /** Sets the range with the ACLs and all znodes. */
+  void setTree(long start, long end) {
+    treeStart = start;
+    treeEnd = end;
   }
 
   long remainingBytes() {

@@ -168,8 +168,11 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
       return readAndVerify(backup, locate(backup, target), reader);
     }
     var scratch = work.resolve("stored");
-    var verified = readAndVerify(backup, locate(backup, scratch), stored -> stored);
-    decryptionKey.get().decrypt(verified, target);
+    var stored = locate(backup, scratch);
+    if (!matchesManifest(backup, stored)) {
+      throw corrupt(backup);
+    }
+    decryptionKey.get().decrypt(stored, target);
     Files.deleteIfExists(scratch);
     return reader.read(target);
   }
@@ -193,10 +196,7 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
   /** Computes the checksum while the reader runs, because both take seconds for a large backup. */
   private static <T> T readAndVerify(StoredBackup backup, Path stored, DataReader<T> reader)
       throws IOException {
-    var manifest = backup.backupManifest();
-    try (var isIntact =
-        BackgroundTask.start(() ->
-            Files.size(stored) == manifest.size() && sha256(stored).equals(manifest.sha256()))) {
+    try (var isIntact = BackgroundTask.start(() -> matchesManifest(backup, stored))) {
       try {
         var result = reader.read(stored);
         if (isIntact.await()) {
@@ -209,6 +209,11 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
       }
       throw corrupt(backup);
     }
+  }
+
+  private static boolean matchesManifest(StoredBackup backup, Path stored) throws IOException {
+    var manifest = backup.backupManifest();
+    return Files.size(stored) == manifest.size() && sha256(stored).equals(manifest.sha256());
   }
 
   public void delete(StoredBackup backup) throws IOException {
