@@ -4,11 +4,9 @@ import dev.quorate.model.job.MemberLimits;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -118,9 +116,7 @@ public final class OfflineDatabase {
    */
   public DataSummary writeBackup(Path file) throws IOException {
     writer().writeGzipped(file, Optional.of(summary()));
-    try (var written = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      written.force(true);
-    }
+    Fsync.file(file);
     return summary();
   }
 

@@ -63,8 +63,23 @@ record DiskSpaceReclaimer(Path data, Path log, FreeSpaceProbe freeSpace) {
     }
   }
 
+  /**
+   * The new leader first writes a snapshot with the zxid of the restored one, and a crash meanwhile
+   * would destroy the only copy of the data. A leading zero gives that copy another name, but the
+   * same zxid. If the volume has no room for both, the leader has to overwrite it.
+   *
+   * @param directory contains only the restored snapshot and the epoch files
+   */
+  void protectSnapshotIfTwoFit(Path directory) throws IOException {
+    var snapshot = TxnLogFiles.listByZxid(directory, "snapshot.").getFirst();
+    if (!lacksSpace(Files.size(snapshot))) {
+      var name = snapshot.getFileName().toString();
+      Files.move(snapshot, directory.resolve(name.replace(".", ".0")));
+    }
+  }
+
   /** Whether the volume has no room for a snapshot of this size and a new transaction log. */
-  boolean lacksSpace(long size) throws IOException {
+  private boolean lacksSpace(long size) throws IOException {
     return freeSpace.usableBytes(data) < size + RESERVE_BYTES;
   }
 

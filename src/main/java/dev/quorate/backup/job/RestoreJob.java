@@ -1,6 +1,7 @@
 package dev.quorate.backup.job;
 
 import dev.quorate.backup.Directories;
+import dev.quorate.backup.Fsync;
 import dev.quorate.backup.HistoryEpochs;
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.model.ResourceKeys;
@@ -9,10 +10,8 @@ import dev.quorate.model.job.RestoreResult;
 import dev.quorate.model.job.RestoreTask;
 import dev.quorate.model.job.TaskJson;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -172,9 +171,7 @@ public record RestoreJob(
     long epoch = nextEpoch(backup.result().lastZxid());
     var files = Files.createDirectory(work.resolve(DATABASE_DIR));
     backup.writer().writeNewHistory(files, epoch);
-    if (!diskSpace().lacksSpace(backup.snapshotSize())) {
-      protectFromOverwriting(files, epoch);
-    }
+    diskSpace().protectSnapshotIfTwoFit(files);
     var conf = Files.createDirectory(work.resolve(CONF_DIR));
     Files.writeString(conf.resolve("started-as"), "state=member\n");
     Files.writeString(conf.resolve(RESTORED_MARKER), clusterUid() + "\n");
@@ -185,8 +182,8 @@ public record RestoreJob(
     Files.writeString(
         conf.resolve("zoo.cfg.dynamic." + Long.toHexString(epoch << Integer.SIZE)),
         task.server() + "\n");
-    fsyncFiles(files);
-    fsyncFiles(conf);
+    Fsync.directoryWithFiles(files);
+    Fsync.directoryWithFiles(conf);
 
     setAside();
     var data = Path.of(task.data());
@@ -201,25 +198,5 @@ public record RestoreJob(
 
   private DiskSpaceReclaimer diskSpace() {
     return new DiskSpaceReclaimer(Path.of(task.data()), Path.of(task.log()));
-  }
-
-  /**
-   * The new leader first writes a snapshot with the same zxid, and a crash meanwhile would destroy
-   * the only copy of the data. A leading zero gives that copy another name, but the same zxid.
-   */
-  private static void protectFromOverwriting(Path files, long epoch) throws IOException {
-    var zxid = Long.toHexString(epoch << Integer.SIZE);
-    Files.move(files.resolve("snapshot." + zxid), files.resolve("snapshot.0" + zxid));
-  }
-
-  /** Flushes the files, so that they survive a power failure. */
-  private static void fsyncFiles(Path directory) throws IOException {
-    try (var files = Files.list(directory)) {
-      for (var file : files.toList()) {
-        try (var written = FileChannel.open(file, StandardOpenOption.WRITE)) {
-          written.force(true);
-        }
-      }
-    }
   }
 }

@@ -3,13 +3,12 @@ package dev.quorate.backup.storage;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
+import dev.quorate.backup.Fsync;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,9 +58,7 @@ public final class DirectoryStorage implements BackupStorageBackend {
     try {
       removeAbandoned(modificationTime(Files.createFile(partial)).minus(ABANDONED_AFTER));
       Files.copy(file, partial, REPLACE_EXISTING);
-      try (var written = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-        written.force(true);
-      }
+      Fsync.file(partial);
       Files.move(partial, directory.resolve(name), ATOMIC_MOVE);
     } catch (IOException e) {
       throw DISK_FULL_MESSAGE.matcher(String.valueOf(e.getMessage())).find()
@@ -71,9 +68,7 @@ public final class DirectoryStorage implements BackupStorageBackend {
     } finally {
       Files.deleteIfExists(partial);
     }
-    try (var entry = FileChannel.open(directory)) {
-      entry.force(true);
-    }
+    Fsync.directory(directory);
   }
 
   /** Returns a time on the volume's clock, which may differ from the local clock. */

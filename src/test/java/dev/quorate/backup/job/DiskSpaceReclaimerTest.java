@@ -82,6 +82,18 @@ class DiskSpaceReclaimerTest {
   }
 
   @Test
+  void restoredSnapshotIsKeptBesideTheLeadersOnlyIfBothFit() throws IOException {
+    file("restoring/snapshot.700000000", "data");
+    var restoring = volume.resolve("restoring");
+
+    new DiskSpaceReclaimer(volume, volume, _ -> 1 << 20).protectSnapshotIfTwoFit(restoring);
+    assertThat(restoring.toFile().list()).containsExactly("snapshot.700000000");
+
+    new DiskSpaceReclaimer(volume, volume, _ -> GIB).protectSnapshotIfTwoFit(restoring);
+    assertThat(restoring.toFile().list()).containsExactly("snapshot.0700000000");
+  }
+
+  @Test
   void filesNeededToRecoverTheCurrentDataAreKept() throws IOException {
     assertThatThrownBy(() -> filesLeftAfterReclaiming(7, 10))
         .hasMessageContaining("needs 7168Mi")
