@@ -4,20 +4,17 @@ import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.quorate.BackupMain;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.DirectoryStorage;
 import dev.quorate.backup.storage.TransactionLogArchive;
-import dev.quorate.local.process.ProcessWaiter;
 import dev.quorate.model.JvmSettings;
-import dev.quorate.model.job.BackupEnvVar;
 import dev.quorate.model.job.MemberLimits;
 import dev.quorate.model.job.RestoreParameters;
 import dev.quorate.model.job.StorageLocation;
-import dev.quorate.model.job.TaskJson;
 import dev.quorate.testing.RequiresPosix;
+import dev.quorate.testing.RestoreTrialProcess;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.server.persistence.FileHeader;
 import org.apache.zookeeper.server.persistence.FileSnap;
 import org.apache.zookeeper.txn.CloseSessionTxn;
 import org.apache.zookeeper.txn.CreateTxn;
@@ -139,27 +138,19 @@ class RestoreGuardsTest {
   /** The file is parsed before its checksum is known. */
   @Test
   void damagedLengthIsReportedAsCorruptionAndNotAsAFullHeap() throws Exception {
-    var damaged = ByteBuffer.allocate(28).putInt(FileSnap.SNAP_MAGIC).putInt(24, 1_000_000_000);
-    Files.write(folder.resolve("store/nightly.team.snapshot.gz"), damaged.array());
-    var message = folder.resolve("termination-log");
-    var trial =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx64m",
-                "-Djute.maxbuffer=1073741823",
-                "-Djava.io.tmpdir=" + folder,
-                "-Dquorate.termination.log=" + message,
-                "-cp",
-                System.getProperty("java.class.path"),
-                BackupMain.class.getName(),
-                "try")
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    var damaged = new ByteArrayOutputStream();
+    var archive = BinaryOutputArchive.getArchive(damaged);
+    new FileHeader(FileSnap.SNAP_MAGIC, 2, -1).serialize(archive, "header");
+    archive.writeInt(0, "sessions");
+    archive.writeInt(0, "ACLs");
+    archive.writeInt(1_000_000_000, "length of the first path");
+    Files.write(folder.resolve("store/nightly.team.snapshot.gz"), damaged.toByteArray());
     var request = new RestoreParameters(storageLocation(), null, null, false);
-    trial.environment().put(BackupEnvVar.TASK.variableName(), TaskJson.write(request));
 
-    assertThat(ProcessWaiter.awaitExit(trial.start())).isOne();
-    assertThat(message).content().contains("is corrupt");
+    var trial = RestoreTrialProcess.run(request, folder, Map.of());
+
+    assertThat(trial.exitCode()).isOne();
+    assertThat(trial.terminationLog()).content().contains("is corrupt");
   }
 
   @Test

@@ -2,12 +2,9 @@ package dev.quorate.backup.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.BackupMain;
-import dev.quorate.local.process.ProcessWaiter;
-import dev.quorate.model.job.BackupEnvVar;
 import dev.quorate.model.job.RestoreParameters;
 import dev.quorate.model.job.StorageLocation;
-import dev.quorate.model.job.TaskJson;
+import dev.quorate.testing.RestoreTrialProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,34 +89,11 @@ class S3IamRoleTest {
     }
   }
 
-  /** Runs the backup program in a separate JVM, as a pod does, and returns its output file. */
+  /** Returns the output file of the backup program. */
   private Path searchForBackup(StubS3Server s3, Map<String, String> injected) throws IOException {
-    var output = folder.resolve("output");
-    var program =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xmx96m",
-                "-Djava.io.tmpdir=" + folder,
-                "-Dquorate.termination.log=" + folder.resolve("termination-log"),
-                "-cp",
-                System.getProperty("java.class.path"),
-                BackupMain.class.getName(),
-                "try")
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile());
-    var environment = program.environment();
-    environment.clear();
-    environment.putAll(injected);
-    environment.put("AWS_EC2_METADATA_DISABLED", "true");
     var location =
         new StorageLocation("team/zk", null, "backups", "eu-west-1", s3.address().toString());
-    environment.put(
-        BackupEnvVar.TASK.variableName(),
-        TaskJson.write(new RestoreParameters(location, "nightly", null, false)));
-
-    ProcessWaiter.awaitExit(program.start());
-    return output;
+    var request = new RestoreParameters(location, "nightly", null, false);
+    return RestoreTrialProcess.run(request, folder, injected).output();
   }
 }
