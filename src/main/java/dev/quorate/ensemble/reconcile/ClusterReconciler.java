@@ -44,9 +44,9 @@ import org.slf4j.LoggerFactory;
  * the status. {@link #runSteps} shows them, and each step has its own package.
  *
  * <p>A reconciliation never waits for a change to take effect, and it derives its decisions from
- * live state. It only starts late after a leader's failure. Between reconciliations the operator
- * keeps little in memory, for example that an ensemble is idle, which writes had no effect, and
- * which ensembles may currently be changed ({@link ChangeSlots}).
+ * live state. After the leader's pod fails, it waits up to three seconds for the election. Between
+ * reconciliations the operator keeps little in memory, for example that an ensemble is idle, which
+ * writes had no effect, and which ensembles may currently be changed ({@link ChangeSlots}).
  */
 @ControllerConfiguration(name = "zookeepercluster", fieldManager = Labels.MANAGER)
 public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
