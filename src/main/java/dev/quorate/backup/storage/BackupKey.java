@@ -3,6 +3,7 @@ package dev.quorate.backup.storage;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -35,9 +36,14 @@ import org.bouncycastle.operator.OutputAEADEncryptor;
 public final class BackupKey {
   private static final int KEY_BYTES = 32;
   private static final int FINGERPRINT_BYTES = 8;
+  private static final int BUFFER_BYTES = 1 << 16;
+  private static final int PIECE_BYTES = 512;
   private static final Pattern HEXADECIMAL = Pattern.compile("[0-9A-Fa-f]{64}");
 
-  /** The JDK's provider buffers the whole ciphertext in memory. */
+  /** The JDK rejects 2 GiB or more. */
+  private static final long MAX_BYTES_FOR_JDK = 2_000_000_000;
+
+  /** The JDK's provider is much faster, but keeps a whole file in memory to decrypt it. */
   private final Provider provider = new BouncyCastleProvider();
 
   /** The keys by fingerprint, the current key first. */
@@ -106,22 +112,35 @@ public final class BackupKey {
 
   /** Encrypts a file into another one. */
   public void encrypt(Path plain, Path encrypted) throws IOException {
+    encrypt(plain, encrypted, Files.size(plain) <= MAX_BYTES_FOR_JDK);
+  }
+
+  /** Both providers write the same format. */
+  void encrypt(Path plain, Path encrypted, boolean usesJdk) throws IOException {
     var message = new CMSAuthEnvelopedDataStreamGenerator();
     message.addRecipientInfoGenerator(
         new JceKEKRecipientInfoGenerator(
                 HexFormat.of().parseHex(fingerprint()), keys.firstEntry().getValue())
             .setProvider(provider));
-    try (var file = new BufferedOutputStream(Files.newOutputStream(encrypted));
-        var out =
-            message.open(
-                file,
-                (OutputAEADEncryptor)
-                    new JceCMSContentEncryptorBuilder(CMSAlgorithm.AES256_GCM)
-                        .setProvider(provider)
-                        .build())) {
-      Files.copy(plain, out);
+    var encryptor = new JceCMSContentEncryptorBuilder(CMSAlgorithm.AES256_GCM);
+    if (!usesJdk) {
+      encryptor.setProvider(provider);
+    }
+    try (var file = new BufferedOutputStream(Files.newOutputStream(encrypted), BUFFER_BYTES);
+        var out = message.open(file, (OutputAEADEncryptor) encryptor.build())) {
+      copyInSmallPieces(plain, out);
     } catch (CMSException e) {
       throw new IOException("the backup cannot be encrypted: " + e.getMessage(), e);
+    }
+  }
+
+  /** The JVM uses the processor's AES instructions only after thousands of calls. */
+  private static void copyInSmallPieces(Path file, OutputStream out) throws IOException {
+    try (var in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
+      var piece = new byte[PIECE_BYTES];
+      for (int length = in.read(piece); length >= 0; length = in.read(piece)) {
+        out.write(piece, 0, length);
+      }
     }
   }
 

@@ -46,9 +46,11 @@ class BackupKeyTest {
   }
 
   /** The data must be recoverable without Quorate. */
-  @Test
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
   @RequiresLinux
-  void openSslDecryptsTheBackup() throws Exception {
+  void openSslDecryptsTheBackup(boolean usesJdk) throws Exception {
+    BackupKey.parse(HEX).encrypt(plain, encrypted, usesJdk);
     var read = folder.resolve("read");
     var openssl =
         new ProcessBuilder(
