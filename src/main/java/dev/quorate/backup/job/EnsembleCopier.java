@@ -56,9 +56,7 @@ record EnsembleCopier(
     var plain = work.resolve("plain");
     Files.deleteIfExists(plain);
     DataSummary summary;
-    try (var _ =
-        new BackupProgress(
-            BackupStep.WRITE, () -> ByteSize.format(plain.toFile().length()) + " so far")) {
+    try (var _ = new BackupProgress(BackupStep.WRITE, () -> sizeOf(plain) + " so far")) {
       summary = copy.writer().writeBackup(plain);
     }
     return verifyAndStore(
@@ -134,7 +132,7 @@ record EnsembleCopier(
       throws IOException {
     var summary = contents.summary();
     var data = encrypt(plain);
-    var size = ByteSize.format(Files.size(data));
+    var size = sizeOf(data);
     try (var upload =
         BackgroundTask.start(() -> backupRepository.upload(name, data, describe(data, contents)))) {
       try (var _ = new BackupProgress(BackupStep.VERIFY, () -> summary.znodeCount() + " znodes")) {
@@ -163,8 +161,17 @@ record EnsembleCopier(
       return plain;
     }
     var encrypted = work.resolve("encrypted");
-    key.get().encrypt(plain, encrypted);
+    try (var _ =
+        new BackupProgress(
+            BackupStep.WRITE, () -> sizeOf(encrypted) + " of " + sizeOf(plain) + " encrypted")) {
+      key.get().encrypt(plain, encrypted);
+    }
     return encrypted;
+  }
+
+  /** A file that does not exist yet has the size 0. */
+  private static String sizeOf(Path file) {
+    return ByteSize.format(file.toFile().length()) + "B";
   }
 
   private BackupManifest describe(Path data, Contents contents) throws IOException {

@@ -25,7 +25,7 @@ public enum BackupStep {
   /**
    * Returns the message for the log of the pod.
    *
-   * @param progress for example {@code 120Mi so far}
+   * @param progress for example {@code 120MiB so far}
    */
   @SuppressWarnings("EnumOrdinal") // The steps are declared in their order.
   public String toLogMessage(String progress) {

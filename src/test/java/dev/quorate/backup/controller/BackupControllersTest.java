@@ -187,7 +187,7 @@ class BackupControllersTest {
     podLog =
         List.of(
             "INFO BackupProgress: " + BackupStep.COPY.toLogMessage("5 znodes so far"),
-            "INFO BackupProgress: " + BackupStep.WRITE.toLogMessage("120Mi so far"),
+            "INFO BackupProgress: " + BackupStep.WRITE.toLogMessage("120MiB so far"),
             "WARN Learner: something else");
 
     kubelet.setPodStatus(
@@ -196,7 +196,7 @@ class BackupControllersTest {
     Eventually.passes(() ->
         assertThat(resource(ZookeeperBackup.class, "now").getStatus().conditions())
             .extracting(Condition::message)
-            .contains("pod now-backup is at step 3 of 5, writing the backup file: 120Mi so far"));
+            .contains("pod now-backup is at step 3 of 5, writing the backup file: 120MiB so far"));
   }
 
   /** One member is down and the ensemble is paused, which can last for weeks. */

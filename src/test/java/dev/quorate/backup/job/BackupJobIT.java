@@ -4,12 +4,16 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.quorate.backup.OfflineDatabase;
 import dev.quorate.backup.TxnLogFiles;
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.local.process.ZooKeeperDistribution;
+import dev.quorate.model.job.BackupStep;
 import dev.quorate.model.job.BackupTask;
 import dev.quorate.model.job.StorageLocation;
 import dev.quorate.testing.BareEnsemble;
@@ -39,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Takes backups from real servers under write load, and restores them onto a new member. */
 class BackupJobIT {
@@ -128,6 +133,42 @@ class BackupJobIT {
       assertThat(again.manifest()).isEqualTo(result.manifest());
       restore(result, key, before);
     }
+  }
+
+  /** The operator copies these messages to the status. Encrypting gigabytes takes minutes. */
+  @Test
+  void everyStepReportsItsProgress() throws Exception {
+    var logger = (Logger) LoggerFactory.getLogger(BackupProgress.class);
+    var thread = Thread.currentThread();
+    var logged =
+        new ListAppender<ILoggingEvent>() {
+          /** Leaves out the backups of other tests, and the repetitions of a slow step. */
+          @Override
+          protected void append(ILoggingEvent event) {
+            if (thread.equals(Thread.currentThread())) {
+              super.append(event);
+            }
+          }
+        };
+    logged.start();
+    logger.addAppender(logged);
+    try (var ensemble = BareEnsemble.of(ZooKeeperDistribution.defaultRelease(), 1, 0).start()) {
+      var key = Optional.of(BackupKey.parse("ab".repeat(32)));
+      run(task("one", serverLines(ensemble)), observerAddress(ensemble), key);
+    } finally {
+      logger.detachAppender(logged);
+    }
+
+    assertThat(logged.list)
+        .map(event -> BackupStep.findMessage(event.getMessage()).orElseThrow())
+        .map(message -> message.replaceAll("\\d+(?=B| znodes)", "N"))
+        .containsExactly(
+            "step 1 of 5, copying the data from the leader: N znodes so far",
+            "step 2 of 5, checking the copied data: N znodes",
+            "step 3 of 5, writing the backup file: NB so far",
+            "step 3 of 5, writing the backup file: NB of NB encrypted",
+            "step 4 of 5, reading the backup file back: N znodes",
+            "step 5 of 5, storing the backup file: NB");
   }
 
   private void restore(BackupResult backup, Optional<BackupKey> key, int before) throws Exception {
