@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class ElectionBench implements Benchmark {
   private static final int ROUNDS = Integer.getInteger("quorate.bench.elections", 20);
-  private static final List<Integer> RETRY_DELAYS_MILLIS = List.of(0, 200, 500);
+  private static final List<Integer> RETRY_DELAYS_MILLIS = List.of(100, 200, 500);
 
   private record Variant(int delay, EnsembleUnderLoad ensemble, List<Duration> gaps) {}
 
