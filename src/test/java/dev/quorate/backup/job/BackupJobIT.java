@@ -142,7 +142,7 @@ class BackupJobIT {
     var thread = Thread.currentThread();
     var logged =
         new ListAppender<ILoggingEvent>() {
-          /** Leaves out the backups of other tests, and the repetitions of a slow step. */
+          // Leaves out the backups of other tests, and the repetitions of a slow step.
           @Override
           protected void append(ILoggingEvent event) {
             if (thread.equals(Thread.currentThread())) {
