@@ -4,6 +4,7 @@ import static dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric.LEADER_SEAR
 import static dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric.SNAP_SYNCS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.ensemble.diagnosis.rule.Evaluation;
 import dev.quorate.ensemble.diagnosis.rule.Severity;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
@@ -51,7 +52,15 @@ class SyncLoopsTest {
 
   @Test
   void startingMemberMaySyncOnce() {
-    assertThat(severity(withoutMember1(1), sample(4, 1))).isEmpty();
+    assertThat(RuleEvaluations.evaluate("SyncLoops", withoutMember1(1), sample(4, 1), 0))
+        .isEqualTo(Evaluation.noMatch());
+  }
+
+  @Test
+  void allSyncsCountIfMembersDoNotReportTheirLeaderSearches() {
+    var earlier = EnsembleSampleBuilder.healthy().withMetric(SNAP_SYNCS, 1);
+    var now = EnsembleSampleBuilder.healthy().withMetric(SNAP_SYNCS, 4);
+    assertThat(severity(earlier, now)).contains(Severity.WARNING);
   }
 
   @Test
