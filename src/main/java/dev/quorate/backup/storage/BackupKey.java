@@ -40,7 +40,7 @@ public final class BackupKey {
   private static final int PIECE_BYTES = 512;
   private static final Pattern HEXADECIMAL = Pattern.compile("[0-9A-Fa-f]{64}");
 
-  /** The JDK rejects 2 GiB or more. */
+  /** The JDK's AES-GCM cannot encrypt 2 GiB or more. */
   private static final long MAX_BYTES_FOR_JDK = 2_000_000_000;
 
   /** The JDK's provider is much faster, but keeps a whole file in memory to decrypt it. */
@@ -134,7 +134,7 @@ public final class BackupKey {
     }
   }
 
-  /** The JVM uses the processor's AES instructions only after thousands of calls. */
+  /** The JVM uses the CPU's AES instructions only after thousands of calls. */
   private static void copyInSmallPieces(Path file, OutputStream out) throws IOException {
     try (var in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
       var piece = new byte[PIECE_BYTES];

@@ -302,8 +302,9 @@ public final class QuorumRules {
 
   /**
    * Allows one SNAP sync for each member that started in the window, because a rolling restart may
-   * need one per member. The leader also counts the syncs of backup pods, which are recognized
-   * because no member synced at that time. When an external voter synced is unknown.
+   * need one per member. The leader also counts the syncs of backup pods, so syncs are ignored if
+   * no member can have synced at that time. With an external voter none are ignored, because the
+   * operator cannot tell when that voter synced.
    */
   private static OptionalDouble unexpectedSnapSyncs(RecentSamples samples, MemberSample leader) {
     var snapSyncs = samples.increase(leader, DiagnosticMetric.SNAP_SYNCS, WINDOW);

@@ -38,7 +38,9 @@ public record PastSample(
       return new Member(member.metrics(), member.podUid(), member.restarts(), isRunning);
     }
 
-    /** It cannot have synced if it kept its connection to the leader, or if it did not run. */
+    /**
+     * A member cannot have synced if it kept its connection to the leader, or if it did not run.
+     */
     private boolean mayHaveSyncedSince(Member earlier) {
       if (earlier == null || !isSameProcess(earlier.podUid, earlier.restarts)) {
         return true;
