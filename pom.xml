@@ -1003,7 +1003,6 @@
       <properties>
         <linux.check.skip>false</linux.check.skip>
         <bench>heap</bench>
-        <bench.elections>20</bench.elections>
         <bench.fleet>1000</bench.fleet>
         <bench.runs>5</bench.runs>
         <bench.options/>
@@ -1045,7 +1044,6 @@
                     <argument>-Xmx4g</argument>
                     <argument>--sun-misc-unsafe-memory-access=allow</argument>
                     <argument>-Dquorate.zookeeper.homes=${zookeeper.homes}</argument>
-                    <argument>-Dquorate.bench.elections=${bench.elections}</argument>
                     <argument>-Dquorate.bench.fleet=${bench.fleet}</argument>
                     <argument>-Dquorate.bench.runs=${bench.runs}</argument>
                     <argument>-Dquorate.bench.options=${bench.options}</argument>

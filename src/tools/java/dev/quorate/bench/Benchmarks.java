@@ -14,7 +14,6 @@ public final class Benchmarks {
   static final Map<String, Supplier<Benchmark>> ALL =
       new TreeMap<>(
           Map.ofEntries(
-              Map.entry("election", ElectionBench::new),
               Map.entry("failover", OperatorFailoverBench::new),
               Map.entry("fleet", FleetBench::new),
               Map.entry("handover", LeaderHandoverBench::new),

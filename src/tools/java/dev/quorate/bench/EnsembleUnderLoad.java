@@ -2,10 +2,14 @@ package dev.quorate.bench;
 
 import static java.util.stream.Collectors.toMap;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.local.process.ZooKeeperProcess;
 import dev.quorate.scenario.load.ClientLoad;
 import dev.quorate.testing.BareEnsemble;
+import org.apache.zookeeper.ClientCnxn;
+import org.slf4j.LoggerFactory;
 
 /**
  * Three ZooKeeper servers without an operator, and clients that write to them continuously.
@@ -13,20 +17,13 @@ import dev.quorate.testing.BareEnsemble;
  */
 record EnsembleUnderLoad(BareEnsemble servers, ClientLoad load) implements AutoCloseable {
 
-  /**
-   * Starts the servers and the clients.
-   *
-   * @param retryDelayMillis how many milliseconds a follower waits before it retries its connection
-   *     to a new leader
-   */
-  static EnsembleUnderLoad start(int retryDelayMillis, String... jvmOptions) throws Exception {
+  /** Starts the servers and the clients. */
+  static EnsembleUnderLoad start(String... jvmOptions) throws Exception {
+    // In an election, each client logs a stack trace for every connection attempt.
+    ((Logger) LoggerFactory.getLogger(ClientCnxn.class)).setLevel(Level.ERROR);
     var ensemble =
         BareEnsemble.of(
-                ZooKeeperDistribution.defaultRelease(),
-                3,
-                0,
-                "leaderConnectDelayDuringRetryMs=" + retryDelayMillis,
-                "leader.maxTimeToWaitForEpoch=2000")
+                ZooKeeperDistribution.defaultRelease(), 3, 0, "leader.maxTimeToWaitForEpoch=2000")
             .start(jvmOptions);
     var addresses =
         ensemble.servers().stream()

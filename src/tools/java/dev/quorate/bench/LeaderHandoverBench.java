@@ -40,7 +40,7 @@ final class LeaderHandoverBench implements Benchmark {
   }
 
   private static Duration measureWriteGap(LeaderRemoval removal) throws Exception {
-    try (var ensemble = EnsembleUnderLoad.start(200, "-Dzookeeper.skipACL=yes")) {
+    try (var ensemble = EnsembleUnderLoad.start("-Dzookeeper.skipACL=yes")) {
       BenchAwait.until("writes", () -> ensemble.load().acknowledged() > 100);
       var leader = ensemble.servers().leader();
       var start = Instant.now();
