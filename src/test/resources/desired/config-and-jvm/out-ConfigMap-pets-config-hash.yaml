@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/managed-by: "quorate"
     app.kubernetes.io/name: "zookeeper"
     zookeeper.quorate.dev/cluster: "pets"
-  name: "pets-config-lvmg2tt7x7"
+  name: "pets-config-fnjmn9lnj7"
   namespace: "shop"
   ownerReferences:
   - apiVersion: "zookeeper.quorate.dev/v1alpha1"
@@ -73,7 +73,7 @@ data:
     jute.maxbuffer.extrasize=67108864
     jvm.pause.monitor=true
     leader.maxTimeToWaitForEpoch=2000
-    leaderConnectDelayDuringRetryMs=200
+    leaderConnectDelayDuringRetryMs=100
     maxClientCnxns=0
     maxCnxns=2000
     metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider

@@ -197,7 +197,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-lvmg2tt7x7"
+          name: "pets-config-fnjmn9lnj7"
         name: "config"
       - configMap:
           name: "pets-membership"

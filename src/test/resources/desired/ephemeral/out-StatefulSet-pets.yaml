@@ -195,7 +195,7 @@ spec:
       - emptyDir: {}
         name: "data"
       - configMap:
-          name: "pets-config-8pttp5rw8c"
+          name: "pets-config-mzqcbkrgwv"
         name: "config"
       - configMap:
           name: "pets-membership"

@@ -196,7 +196,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-t5tfmqj8s5"
+          name: "pets-config-txwt2zj7cs"
         name: "config"
       - configMap:
           name: "pets-membership"

@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/managed-by: "quorate"
     app.kubernetes.io/name: "zookeeper"
     zookeeper.quorate.dev/cluster: "pets"
-  name: "pets-config-44ng82rhqv"
+  name: "pets-config-cgf8264x4x"
   namespace: "shop"
   ownerReferences:
   - apiVersion: "zookeeper.quorate.dev/v1alpha1"
@@ -70,7 +70,7 @@ data:
     jute.maxbuffer.extrasize=67108864
     jvm.pause.monitor=true
     leader.maxTimeToWaitForEpoch=2000
-    leaderConnectDelayDuringRetryMs=200
+    leaderConnectDelayDuringRetryMs=100
     maxClientCnxns=0
     metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
     metricsProvider.exportJvmInfo=true

@@ -196,7 +196,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-44ng82rhqv"
+          name: "pets-config-cgf8264x4x"
         name: "config"
       - configMap:
           name: "pets-membership"

@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/managed-by: "quorate"
     app.kubernetes.io/name: "zookeeper"
     zookeeper.quorate.dev/cluster: "pets-of-the-whole-wide-world-and-a-bit-x"
-  name: "pets-of-the-whole-wide-world-and-a-bit-x-config-g9sgs7qx76"
+  name: "pets-of-the-whole-wide-world-and-a-bit-x-config-f7wv5lv5lv"
   namespace: "shop"
   ownerReferences:
   - apiVersion: "zookeeper.quorate.dev/v1alpha1"
@@ -72,7 +72,7 @@ data:
     jute.maxbuffer.extrasize=67108864
     jvm.pause.monitor=true
     leader.maxTimeToWaitForEpoch=2000
-    leaderConnectDelayDuringRetryMs=200
+    leaderConnectDelayDuringRetryMs=100
     maxClientCnxns=0
     metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
     metricsProvider.exportJvmInfo=true

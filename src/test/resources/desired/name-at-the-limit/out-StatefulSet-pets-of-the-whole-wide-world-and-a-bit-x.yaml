@@ -196,7 +196,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-of-the-whole-wide-world-and-a-bit-x-config-g9sgs7qx76"
+          name: "pets-of-the-whole-wide-world-and-a-bit-x-config-f7wv5lv5lv"
         name: "config"
       - configMap:
           name: "pets-of-the-whole-wide-world-and-a-bit-x-membership"

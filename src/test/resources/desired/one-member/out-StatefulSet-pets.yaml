@@ -196,7 +196,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-8pttp5rw8c"
+          name: "pets-config-mzqcbkrgwv"
         name: "config"
       - configMap:
           name: "pets-membership"

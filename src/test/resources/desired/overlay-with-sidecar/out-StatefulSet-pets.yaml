@@ -219,7 +219,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-g9sgs7qx76"
+          name: "pets-config-f7wv5lv5lv"
         name: "config"
       - configMap:
           name: "pets-membership"

@@ -204,7 +204,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-wzgf45vhgr"
+          name: "pets-config-m7k4nnstgh"
         name: "config"
       - configMap:
           name: "pets-membership"

@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/managed-by: "quorate"
     app.kubernetes.io/name: "zookeeper"
     zookeeper.quorate.dev/cluster: "pets"
-  name: "pets-config-dzzsjgzmqr"
+  name: "pets-config-lp6bmhjdw5"
   namespace: "shop"
   ownerReferences:
   - apiVersion: "zookeeper.quorate.dev/v1alpha1"
@@ -80,7 +80,7 @@ data:
     jvm.pause.monitor=true
     leader.closeSocketAsync=true
     leader.maxTimeToWaitForEpoch=2000
-    leaderConnectDelayDuringRetryMs=200
+    leaderConnectDelayDuringRetryMs=100
     learner.closeSocketAsync=true
     maxClientCnxns=0
     metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider

@@ -205,7 +205,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-dzzsjgzmqr"
+          name: "pets-config-lp6bmhjdw5"
         name: "config"
       - configMap:
           name: "pets-membership"

@@ -26,6 +26,7 @@ public final class ConfigCarryOver {
           Map.entry("syncLimit", "5"),
           Map.entry("maxClientCnxns", "0"),
           Map.entry("maxCnxns", "0"),
+          // The value of a prepared source. Members use it or a shorter one.
           Map.entry("leaderConnectDelayDuringRetryMs", "200"),
           Map.entry("leader.maxTimeToWaitForEpoch", "2000"),
           Map.entry("clientPortListenBacklog", "-1"),

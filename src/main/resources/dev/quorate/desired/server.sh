@@ -29,6 +29,13 @@ stop_server() {
   exit 143
 }
 
+# When the container exits, Kubernetes reacts at once. After a leader's crash, that work would compete with the election for
+# the CPU if the members share a node (decision 58).
+wait_for_election() {
+  trap '' TERM INT HUP QUIT # keeps the exit code of the crash
+  sleep 1
+}
+
 # The termination message has only the end of the log, and ZooKeeper logs this reason earlier. logback.xml names the file.
 repeat_snapshot_problem() {
   local line
@@ -58,6 +65,10 @@ run_server() {
     wait "$server" 2>/dev/null || code=$?
     [[ -n $dumped ]] || break
   done
-  ((code != 1)) || repeat_snapshot_problem
+  case $code in
+    0) ;;
+    1) repeat_snapshot_problem ;;
+    *) wait_for_election ;;
+  esac
   exit "$code"
 }

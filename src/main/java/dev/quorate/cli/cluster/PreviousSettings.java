@@ -41,6 +41,8 @@ record PreviousSettings(ZookeeperCluster cluster, Pod pod, Optional<ConfigMap> c
   private static final String HEAP = "spec.jvm.heap";
   private static final String NODE_SELECTOR = "spec.pod.nodeSelector";
   private static final String ZOO_CFG = "zoo.cfg";
+  private static final String CPU_LIMIT = RESOURCES + "limits.cpu";
+  private static final String CPU_LIMIT_SIDE_EFFECT = ZOO_CFG + ":leaderConnectDelayDuringRetryMs";
 
   /** The image that is used if spec.image is not set. */
   private static final String OFFICIAL_IMAGE_PREFIX = "docker.io/library/zookeeper:";
@@ -55,8 +57,11 @@ record PreviousSettings(ZookeeperCluster cluster, Pod pod, Optional<ConfigMap> c
     var fields = changed.stream().map(key -> toSpecField(key, cluster)).distinct().toList();
     // Other ZooKeeper versions are configured differently, so the remaining keys are side effects
     // of the version change.
-    return fields.contains(VERSION)
-        ? fields.stream().filter(field -> field.startsWith("spec.")).toList()
+    if (fields.contains(VERSION)) {
+      return fields.stream().filter(field -> field.startsWith("spec.")).toList();
+    }
+    return fields.contains(CPU_LIMIT)
+        ? fields.stream().filter(field -> !field.equals(CPU_LIMIT_SIDE_EFFECT)).toList()
         : fields;
   }
 

@@ -26,7 +26,7 @@ class PreviousSettingsTest {
             "volumes": [{"name": "config", "configMap": {"name": "zk-config-a"}}],
             "containers": [{"name": "zookeeper", "image": "docker.io/library/zookeeper:3.9.4",
               "env": [{"name": "ZK_SERVER_HEAP", "value": "96"}],
-              "resources": {"limits": {"memory": "256Mi"}, "requests": {"memory": "256Mi"}}}]}}
+              "resources": {"limits": {"cpu": "2", "memory": "256Mi"}, "requests": {"memory": "256Mi"}}}]}}
           """,
           Pod.class);
 
@@ -51,6 +51,16 @@ class PreviousSettingsTest {
   void versionChangeIsRevertedWithoutItsSideEffects() {
     assertThat(undoPatch("{\"version\": \"3.9.5\"}", SERVER + "image", "zoo.cfg:newSetting"))
         .hasValue("{\"spec\":{\"version\":\"3.9.4\"}}");
+  }
+
+  @Test
+  void cpuLimitIsRevertedWithoutItsSideEffect() {
+    assertThat(
+            undoPatch(
+                "{\"pod\": {\"resources\": {\"limits\": {\"cpu\": \"10m\"}}}}",
+                SERVER + "resources.limits.cpu",
+                "zoo.cfg:leaderConnectDelayDuringRetryMs"))
+        .hasValue("{\"spec\":{\"pod\":{\"resources\":{\"limits\":{\"cpu\":\"2\"}}}}}");
   }
 
   @Test

@@ -113,4 +113,31 @@ class ServerScriptTest extends MemberScriptTestBase {
     assertThat(start.awaitExitCode()).isEqualTo(code);
     assertThat(start.output()).endsWith("last words\n");
   }
+
+  /** ZooKeeper exits with code 1 when it cannot start, and no election follows that. */
+  @ParameterizedTest
+  @CsvSource({"kill -KILL $$, true", "exit 3, true", "exit 1, false", "exit 0, false"})
+  void containerOutlivesACrashedServer(String exitCommand, boolean waits) throws Exception {
+    var start =
+        member
+            .withStubProgram("sleep", "echo sleeps for $1 s")
+            .withStubProgram("zkServer.sh", "echo last words; " + exitCommand)
+            .bootstrapping()
+            .startAndAwaitExit();
+
+    assertThat(start.output()).endsWith(waits ? "last words\nsleeps for 1 s\n" : "last words\n");
+  }
+
+  @Test
+  void podCanBeDeletedWhileItsContainerOutlivesACrashedServer() throws Exception {
+    var start =
+        member
+            .withStubProgram("sleep", "kill -TERM $PPID")
+            .withStubProgram("zkServer.sh", "echo last words; exit 3")
+            .bootstrapping()
+            .startAndAwaitExit();
+
+    assertThat(start.awaitExitCode()).isEqualTo(3);
+    assertThat(start.output()).endsWith("last words\n");
+  }
 }

@@ -220,7 +220,8 @@ class ConfigurationHistoryTest {
             "pod.spec.containers[zookeeper].env[SERVER_JVMFLAGS].value",
             "pod.spec.containers[zookeeper].env[ZK_SERVER_HEAP].value",
             "pod.spec.containers[zookeeper].resources.limits.cpu",
-            "pod.spec.terminationGracePeriodSeconds");
+            "pod.spec.terminationGracePeriodSeconds",
+            "zoo.cfg:leaderConnectDelayDuringRetryMs");
   }
 
   @Test

@@ -32,7 +32,8 @@ public final class SourcePreparation {
 
   /**
    * By default, a follower gives up on a new leader after half a second. A slower leader then waits
-   * for it for all of initLimit, and no client can write. Members have the same two settings.
+   * for it for all of initLimit, and no client can write. Members with a low CPU limit have the
+   * same two settings.
    */
   public static final List<String> FAST_ELECTION =
       List.of("leaderConnectDelayDuringRetryMs=200", "leader.maxTimeToWaitForEpoch=2000");

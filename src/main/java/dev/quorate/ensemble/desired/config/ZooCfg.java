@@ -69,7 +69,7 @@ public final class ZooCfg {
     var keys = new TreeMap<String, String>();
     keys.putAll(recordLimitDefaults(ensemble));
     keys.putAll(monitoringDefaults());
-    keys.putAll(timingDefaults());
+    keys.putAll(timingDefaults(ensemble));
     keys.putAll(connectionDefaults());
     keys.putAll(diskDefaults(ensemble));
     keys.putAll(versionDefaults(ensemble));
@@ -219,7 +219,7 @@ public final class ZooCfg {
    * Returns the defaults for timeouts between members, tuned for fast leader elections. The limits
    * are in ticks; the other values are in milliseconds.
    */
-  private static Map<String, String> timingDefaults() {
+  private static Map<String, String> timingDefaults(Ensemble ensemble) {
     return Map.of(
         "tickTime", "2000",
         // Must be long enough to transfer a snapshot.
@@ -232,11 +232,16 @@ public final class ZooCfg {
         // are resent after this many milliseconds.
         "fastleader.minNotificationInterval", "50",
         // A follower tries five times to connect to the leader, and the first attempt is usually
-        // too early. A long delay before the next one prolongs every election.
-        "leaderConnectDelayDuringRetryMs", "200",
+        // too early. A long delay prolongs every election, but a throttled leader needs it.
+        "leaderConnectDelayDuringRetryMs", isLimitedToLessThanOneCpu(ensemble) ? "200" : "100",
         // If the new leader is slower than these attempts, both start a new election after this
         // many milliseconds. Otherwise they would wait for initLimit, and no client could write.
         "leader.maxTimeToWaitForEpoch", "2000");
+  }
+
+  private static boolean isLimitedToLessThanOneCpu(Ensemble ensemble) {
+    var limit = ensemble.pod().resources().getLimits().get("cpu");
+    return limit != null && limit.getNumericalAmount().compareTo(BigDecimal.ONE) < 0;
   }
 
   /**

@@ -8,6 +8,8 @@ import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.TlsStage;
 import dev.quorate.testing.Ensembles;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +38,18 @@ class ZooCfgTest {
   @Test
   void userSettingWithoutADefaultIsAdded() {
     assertThat(lines(Ensembles.of(3).config("snapCount", "5000"))).contains("snapCount=5000");
+  }
+
+  @ParameterizedTest
+  @CsvSource({", 100", "2, 100", "1000m, 100", "999m, 200", "0.25, 200"})
+  void followersRetryForLongerIfACpuLimitThrottlesTheLeader(String cpuLimit, int delayMillis) {
+    var resources = new ResourceRequirementsBuilder();
+    if (cpuLimit != null) {
+      resources.addToLimits("cpu", new Quantity(cpuLimit));
+    }
+
+    assertThat(lines(Ensembles.of(3).pod(pod -> pod.resources(resources.build()))))
+        .contains("leaderConnectDelayDuringRetryMs=" + delayMillis);
   }
 
   /** This includes retrying indefinitely, instead of three times, to bind the election port. */
