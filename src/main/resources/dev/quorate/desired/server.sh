@@ -14,12 +14,19 @@ is_leader() {
   { exec 6<>"/dev/tcp/$address/2888"; } 2>/dev/null
 }
 
+# When all members stop, as for a restore, the followers need a moment to disconnect. The pattern matches an established
+# connection to port 2888. One of them is that of is_leader, which stays open because the server would log its end as an error.
+keeps_followers() {
+  sleep 0.3
+  [[ $(cat /proc/net/tcp{,6} 2>/dev/null | grep -c ':0B48 [^ ]* 01 ' || true) != 1 ]]
+}
+
 # The pod loses its IP address when this script exits. Until then, connections are refused and clients try the next member
 # immediately. Afterwards they get no response, and wait for a large part of their session timeout. The delay is longer for a
-# leader, because all clients reconnect when the leader stops.
+# leader, because all clients reconnect to the remaining members.
 stop_server() {
   local seconds=1
-  ! is_leader || seconds=3
+  if is_leader && keeps_followers; then seconds=3; fi
   # Bash reports a killed job, which looks like a crash in the log. The report can come after any of the following commands.
   exec 2>/dev/null
   # shellcheck disable=SC2046 # each process id is a separate argument
@@ -33,7 +40,7 @@ stop_server() {
 # the CPU if the members share a node (decision 58).
 wait_for_election() {
   trap '' TERM INT HUP QUIT # keeps the exit code of the crash
-  sleep 1
+  sleep 2
 }
 
 # The termination message has only the end of the log, and ZooKeeper logs this reason earlier. logback.xml names the file.

@@ -6,8 +6,12 @@ import dev.quorate.testing.MemberProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
+import java.util.HexFormat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,9 +53,34 @@ class ServerScriptTest extends MemberScriptTestBase {
 
   @Test
   void leaderContainerOutlivesTheServerForLonger() throws Exception {
-    try (var _ = new ServerSocket(2888, 1, InetAddress.ofLiteral(member.address()))) {
+    try (var leader = listenAsLeader();
+        var _ = new Socket(leader.getInetAddress(), leader.getLocalPort())) {
       assertThat(stopAndGetOutput()).endsWith("sleeps for 3 s, servers: 0\n");
     }
+  }
+
+  /** The script sees only this member's sockets, as it would in a pod. */
+  @Test
+  void leaderWithoutFollowersStopsAsQuicklyAsAFollower() throws Exception {
+    var hexAddress =
+        HexFormat.of()
+            .withUpperCase()
+            .toHexDigits(
+                ByteBuffer.wrap(InetAddress.ofLiteral(member.address()).getAddress())
+                    .order(ByteOrder.nativeOrder())
+                    .getInt());
+    member.withEnv(
+        "BASH_FUNC_cat%%",
+        "() { if [[ $* == /proc/net/* ]]; then grep -h %s \"$@\"; else command cat \"$@\"; fi; }"
+            .formatted(hexAddress));
+
+    try (var _ = listenAsLeader()) {
+      assertThat(stopAndGetOutput()).endsWith("sleeps for 1 s, servers: 0\n");
+    }
+  }
+
+  private ServerSocket listenAsLeader() throws IOException {
+    return new ServerSocket(2888, 2, InetAddress.ofLiteral(member.address()));
   }
 
   /** On a busy node, the server can be gone before the script starts to wait for it. */
@@ -125,7 +154,7 @@ class ServerScriptTest extends MemberScriptTestBase {
             .bootstrapping()
             .startAndAwaitExit();
 
-    assertThat(start.output()).endsWith(waits ? "last words\nsleeps for 1 s\n" : "last words\n");
+    assertThat(start.output()).endsWith(waits ? "last words\nsleeps for 2 s\n" : "last words\n");
   }
 
   @Test
