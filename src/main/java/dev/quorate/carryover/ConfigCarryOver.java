@@ -26,7 +26,8 @@ public final class ConfigCarryOver {
           Map.entry("syncLimit", "5"),
           Map.entry("maxClientCnxns", "0"),
           Map.entry("maxCnxns", "0"),
-          // The value of a prepared source. Members use it or a shorter one.
+          // "kubectl zk adopt prepare" sets this value on the source. Members choose between it and
+          // 100, depending on their CPU limit.
           Map.entry("leaderConnectDelayDuringRetryMs", "200"),
           Map.entry("leader.maxTimeToWaitForEpoch", "2000"),
           Map.entry("clientPortListenBacklog", "-1"),

@@ -14,8 +14,9 @@ is_leader() {
   { exec 6<>"/dev/tcp/$address/2888"; } 2>/dev/null
 }
 
-# When all members stop, as for a restore, the followers need a moment to disconnect. The pattern matches an established
-# connection to port 2888. One of them is that of is_leader, which stays open because the server would log its end as an error.
+# Succeeds if followers are still connected after a moment. They disconnect when all members stop, as for a restore.
+# In /proc/net/tcp, 0B48 is port 2888 and 01 means established. A count of 1 means no followers: it is the connection of
+# is_leader, which stays open because the server would log its end as an error.
 keeps_followers() {
   sleep 0.3
   [[ $(cat /proc/net/tcp{,6} 2>/dev/null | grep -c ':0B48 [^ ]* 01 ' || true) != 1 ]]
