@@ -1,9 +1,15 @@
 package dev.quorate.bench;
 
+import static java.util.stream.Collectors.toMap;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.local.process.ZooKeeperProcess;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.MembershipChange;
 import dev.quorate.model.QuorumConfig;
+import dev.quorate.scenario.load.ClientLoad;
 import dev.quorate.testing.BareEnsemble;
 import dev.quorate.zookeeper.AdminResult.Done;
 import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
@@ -13,6 +19,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.apache.zookeeper.ClientCnxn;
+import org.slf4j.LoggerFactory;
 
 /**
  * Compares how long writes pause when the leader is killed and when a reconfiguration removes it,
@@ -29,6 +38,8 @@ final class LeaderHandoverBench implements Benchmark {
 
   @Override
   public void measure(ResultTable resultTable) throws Exception {
+    // In an election, each client logs a stack trace for every connection attempt.
+    ((Logger) LoggerFactory.getLogger(ClientCnxn.class)).setLevel(Level.ERROR);
     List<Duration> kills = new ArrayList<>();
     List<Duration> handovers = new ArrayList<>();
     for (int i = 0; i < ROUNDS; i++) {
@@ -40,14 +51,30 @@ final class LeaderHandoverBench implements Benchmark {
   }
 
   private static Duration measureWriteGap(LeaderRemoval removal) throws Exception {
-    try (var ensemble = EnsembleUnderLoad.start("-Dzookeeper.skipACL=yes")) {
-      BenchAwait.until("writes", () -> ensemble.load().acknowledged() > 100);
-      var leader = ensemble.servers().leader();
+    try (var ensemble =
+            BareEnsemble.of(
+                    ZooKeeperDistribution.defaultRelease(),
+                    3,
+                    0,
+                    "leader.maxTimeToWaitForEpoch=2000")
+                .start("-Dzookeeper.skipACL=yes");
+        var load = ClientLoad.start(() -> addresses(ensemble))) {
+      BenchAwait.until("writes", () -> load.acknowledged() > 100);
+      var leader = ensemble.leader();
       var start = Instant.now();
-      removal.apply(leader, ensemble.servers());
-      ensemble.awaitNewLeader(leader);
-      return ensemble.load().longestWriteGap(start);
+      removal.apply(leader, ensemble);
+      BenchAwait.until(
+          "a new leader",
+          () -> ensemble.serversWithMode("leader").stream().anyMatch(l -> l.id() != leader.id()));
+      int before = load.acknowledged();
+      BenchAwait.until("another write", () -> load.acknowledged() > before + 5);
+      return load.longestWriteGap(start);
     }
+  }
+
+  private static Map<String, String> addresses(BareEnsemble ensemble) {
+    return ensemble.servers().stream()
+        .collect(toMap(server -> "server-" + server.id(), ZooKeeperProcess::host));
   }
 
   private static void removeByReconfig(ZooKeeperProcess leader, BareEnsemble ensemble) {
