@@ -57,9 +57,11 @@ class RollE2E extends NodeTestBase {
 
   @Test
   @Order(1)
-  void configurationChangeRestartsEveryMember(TestReporter reporter) {
-    assertRollingRestart(
-        "configuration", () -> zk.patchSpec("{\"config\":{\"tickTime\":\"1900\"}}"), reporter);
+  void configurationChangeRestartsEveryMemberWhileLeaderTerminatesSlowly(TestReporter reporter) {
+    try (var _ = new SlowlyTerminatingPod(cluster, NAMESPACE, zk.leader())) {
+      assertRollingRestart(
+          "configuration", () -> zk.patchSpec("{\"config\":{\"tickTime\":\"1900\"}}"), reporter);
+    }
   }
 
   @Test
