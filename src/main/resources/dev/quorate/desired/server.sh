@@ -14,12 +14,20 @@ is_leader() {
   { exec 6<>"/dev/tcp/$address/2888"; } 2>/dev/null
 }
 
-# Succeeds if followers are still connected after a moment. They disconnect when all members stop, as for a restore.
-# In /proc/net/tcp, 0B48 is port 2888 and 01 means established. A count of 1 means no followers: it is the connection of
-# is_leader, which stays open because the server would log its end as an error.
+# In /proc/net/tcp, 0B48 is port 2888 and 01 means established. The count includes the connection of is_leader, which stays
+# open because the server would log its end as an error.
+count_quorum_connections() {
+  cat /proc/net/tcp{,6} 2>/dev/null | grep -c ':0B48 [^ ]* 01 ' || true
+}
+
+# Fails if all followers disconnect within 1.5 s, as they do in a restore. A killed follower with a large heap needs about a
+# second, because Linux frees its memory before it closes its sockets.
 keeps_followers() {
-  sleep 0.3
-  [[ $(cat /proc/net/tcp{,6} 2>/dev/null | grep -c ':0B48 [^ ]* 01 ' || true) != 1 ]]
+  (($(count_quorum_connections) > 0)) || return 0 # the container runtime lists no sockets
+  for _ in {1..15}; do
+    sleep 0.1
+    (($(count_quorum_connections) > 1)) || return 1
+  done
 }
 
 # The pod loses its IP address when this script exits. Until then, connections are refused and clients try the next member

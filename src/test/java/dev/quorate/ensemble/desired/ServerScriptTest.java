@@ -10,10 +10,13 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -76,6 +79,37 @@ class ServerScriptTest extends MemberScriptTestBase {
 
     try (var _ = listenAsLeader()) {
       assertThat(stopAndGetOutput()).endsWith("sleeps for 1 s, servers: 0\n");
+    }
+  }
+
+  /** The counts include the script's own connection. The last count stays. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "followers with a large heap disconnect late, 3 3 3 3 3 3 3 3 3 3 2 1, 1",
+    "the leader loses its quorum and closes all connections, 3 3 0, 1",
+    "one follower stays, 3 3 2, 3",
+    "the container runtime lists no sockets, 0, 3"
+  })
+  void leaderWaitsForStoppingFollowers(
+      String situation, String connectionCounts, int seconds, @TempDir Path directory)
+      throws Exception {
+    var counts = directory.resolve("counts");
+    Files.write(counts, List.of(connectionCounts.split(" ")));
+    member.withEnv(
+        "BASH_FUNC_cat%%",
+        """
+        () {
+          [[ $* == /proc/net/* ]] || { command cat "$@"; return; }
+          for _ in $(seq "$(head -n 1 '%1$s')"); do echo '0: 0100007F:0B48 0200007F:9C40 01 0'; done
+          sed -i '1{$!d}' '%1$s'
+        }\
+        """
+            .formatted(counts));
+
+    try (var _ = listenAsLeader()) {
+      assertThat(stopAndGetOutput())
+          .as(situation)
+          .endsWith("sleeps for %d s, servers: 0\n".formatted(seconds));
     }
   }
 
