@@ -72,17 +72,17 @@ class ServerScriptTest extends MemberScriptTestBase {
                 ByteBuffer.wrap(InetAddress.ofLiteral(member.address()).getAddress())
                     .order(ByteOrder.nativeOrder())
                     .getInt());
-    member.withEnv(
-        "BASH_FUNC_cat%%",
-        "() { if [[ $* == /proc/net/* ]]; then grep -h %s \"$@\"; else command cat \"$@\"; fi; }"
-            .formatted(hexAddress));
+    stubSocketTable("grep -h %s \"$@\"".formatted(hexAddress));
 
     try (var _ = listenAsLeader()) {
       assertThat(stopAndGetOutput()).endsWith("sleeps for 1 s, servers: 0\n");
     }
   }
 
-  /** The counts include the script's own connection. The last count stays. */
+  /**
+   * Each read of /proc/net/tcp shows the next number of connections, including the script's own.
+   * The last number repeats.
+   */
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "followers with a large heap disconnect late, 3 3 3 3 3 3 3 3 3 3 2 1, 1",
@@ -95,14 +95,10 @@ class ServerScriptTest extends MemberScriptTestBase {
       throws Exception {
     var counts = directory.resolve("counts");
     Files.write(counts, List.of(connectionCounts.split(" ")));
-    member.withEnv(
-        "BASH_FUNC_cat%%",
+    stubSocketTable(
         """
-        () {
-          [[ $* == /proc/net/* ]] || { command cat "$@"; return; }
-          for _ in $(seq "$(head -n 1 '%1$s')"); do echo '0: 0100007F:0B48 0200007F:9C40 01 0'; done
-          sed -i '1{$!d}' '%1$s'
-        }\
+        for _ in $(seq "$(head -n 1 '%1$s')"); do echo '0: 0100007F:0B48 0200007F:9C40 01 0'; done
+        sed -i '1{$!d}' '%1$s' # removes the first line, unless it is the only one
         """
             .formatted(counts));
 
@@ -111,6 +107,13 @@ class ServerScriptTest extends MemberScriptTestBase {
           .as(situation)
           .endsWith("sleeps for %d s, servers: 0\n".formatted(seconds));
     }
+  }
+
+  /** Runs these shell commands whenever the script reads /proc/net/tcp with {@code cat}. */
+  private void stubSocketTable(String commands) {
+    member.withEnv(
+        "BASH_FUNC_cat%%",
+        "() { [[ $* == /proc/net/* ]] || { command cat \"$@\"; return; }; " + commands + "\n}");
   }
 
   private ServerSocket listenAsLeader() throws IOException {
