@@ -20,10 +20,10 @@ count_quorum_connections() {
   cat /proc/net/tcp{,6} 2>/dev/null | grep -c ':0B48 [^ ]* 01 ' || true
 }
 
-# Fails if all followers disconnect within 1.5 s, as they do in a restore. A killed follower with a large heap needs about a
-# second, because Linux frees its memory before it closes its sockets.
+# Returns true if a follower is still connected after 1.5 s. In a restore all followers stop, but one with a large heap needs
+# about a second to disconnect, because Linux frees the memory of a killed process before it closes its sockets.
 keeps_followers() {
-  (($(count_quorum_connections) > 0)) || return 0 # the container runtime lists no sockets
+  (($(count_quorum_connections) > 0)) || return 0 # assumes followers if the container runtime lists no sockets
   for _ in {1..15}; do
     sleep 0.1
     (($(count_quorum_connections) > 1)) || return 1
