@@ -193,7 +193,7 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
                   statefulSet.flatMap(
                       set -> takeoverCheck.findBlocker(resource, target, set, valid.ensemble())));
         };
-    if (blocker.isEmpty() && stillExists(resource)) {
+    if (blocker.isEmpty() && isStillWanted(resource)) {
       apply(desired, status);
     }
     return blocker;
@@ -201,11 +201,14 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
 
   /**
    * Bypasses the cache, which can show the effect of {@code --cascade=orphan} before the deletion.
+   * The user may also have excluded or changed the resource while the takeover was being checked.
    */
-  private boolean stillExists(PravegaCluster resource) {
+  private boolean isStillWanted(PravegaCluster resource) {
     var current = client.resource(resource).get();
     return current != null
         && !current.isMarkedForDeletion()
+        && !current.hasFlag(Labels.IGNORE)
+        && current.getMetadata().getGeneration().equals(resource.getMetadata().getGeneration())
         && current.getMetadata().getUid().equals(resource.getMetadata().getUid());
   }
 

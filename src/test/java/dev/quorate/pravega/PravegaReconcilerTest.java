@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.ValidationTables;
+import dev.quorate.model.Labels;
 import dev.quorate.testing.ApiServerTestBase;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.Yaml;
@@ -52,6 +53,18 @@ class PravegaReconcilerTest extends ApiServerTestBase {
   @Test
   void orphanIsNotGivenBackToADeletedOwner() {
     client.resource(cached).delete();
+
+    reconcile();
+
+    assertThat(client.resource(orphan).get().getMetadata().getOwnerReferences()).isEmpty();
+  }
+
+  /** The takeover of an ephemeral ensemble cannot be rolled back, and its check can take long. */
+  @Test
+  void resourceThatWasExcludedDuringTheCheckIsNotTakenOver() {
+    client
+        .resource(client.resource(cached).require())
+        .accept(live -> live.getMetadata().getAnnotations().put(Labels.IGNORE, "true"));
 
     reconcile();
 
