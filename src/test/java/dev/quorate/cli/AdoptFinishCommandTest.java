@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.adopt.source.HelmRelease;
+import dev.quorate.local.api.rest.FaultInjector.Fault;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.Service;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code adopt finish} for an adopted ensemble that Helm or Flux has installed. */
 class AdoptFinishCommandTest {
@@ -198,5 +200,65 @@ class AdoptFinishCommandTest {
 
     assertThat(cli.run("adopt", "finish", "zk").err())
         .contains("Nothing was changed", "flux suspend helmrelease old -n flux-system");
+    assertThat(cli.run("adopt", "finish", "zk", "--flux-suspended").exitCode()).isOne();
+  }
+
+  /** The API server also answers 404 if Flux is older, or runs in a different cluster. */
+  @ParameterizedTest
+  @ValueSource(ints = {403, 404})
+  void unreadableHelmReleaseStopsTheCommandUntilTheUserConfirms(int code) throws IOException {
+    installWithFlux("{targetNamespace: default}");
+    storeRecord("flux-system");
+    served
+        .server()
+        .faultInjector()
+        .inject(
+            request -> request.resource().equals("helmreleases"),
+            new Fault.Reject(code, "Rejected", "rejected"));
+    var before = service();
+
+    var output = cli.run("adopt", "finish", "zk");
+
+    assertThat(output.err()).contains("Nothing was changed", "flux-system/old", "--flux-suspended");
+    assertThat(output.exitCode()).isOne();
+    assertThat(service()).isEqualTo(before);
+    assertThat(cli.run("adopt", "finish", "zk", "--flux-suspended").out())
+        .contains("from Helm's record");
+  }
+
+  @Test
+  void ignoredOptionIsReported() throws IOException {
+    storeRecord("default");
+
+    assertThat(cli.run("adopt", "finish", "zk", "--delete-old-volumes").out())
+        .contains("--delete-old-volumes deletes nothing");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"zk, true", "shop, false"})
+  void onlyPravegasOwnConfigMapIsDeleted(String app, boolean isDeleted) throws IOException {
+    storeRecord("default");
+    var clusters = client.resources(ZookeeperCluster.class).inNamespace("default");
+    var status = clusters.withName("zk").require().getStatus();
+    clusters.withName("zk").delete();
+    var cluster =
+        clusters
+            .resource(
+                Yaml.parse(
+                    ZookeeperCluster.class,
+                    "{metadata: {name: zk}, spec: {storage: {data: {size: 1Gi}}, adopt: {from: PravegaOperator}}}"))
+            .create();
+    cluster.setStatus(status);
+    client.resource(cluster).updateStatus();
+    var configMap =
+        client
+            .resource(
+                "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: zk-configmap, namespace: default, labels: {app: %s}}"
+                    .formatted(app))
+            .create();
+
+    assertThat(cli.run("adopt", "finish", "zk").exitCode()).isZero();
+
+    assertThat(client.resource(configMap).get() == null).isEqualTo(isDeleted);
   }
 }

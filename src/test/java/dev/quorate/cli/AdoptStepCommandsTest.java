@@ -7,6 +7,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.adopt.source.PravegaResource;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.local.api.rest.FaultInjector.Fault;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Role;
 import dev.quorate.testing.Eventually;
@@ -14,8 +15,8 @@ import dev.quorate.testing.Manifests;
 import dev.quorate.testing.SourceKind;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -24,6 +25,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -59,6 +61,8 @@ class AdoptStepCommandsTest {
         replicas: 3
         serviceName: old-headless
         selector: {matchLabels: {app: old}}
+        volumeClaimTemplates:
+          - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
         template: {metadata: {labels: {app: old}}, spec: {containers: [{name: zookeeper, image: zookeeper}]}}
       ---
       apiVersion: v1
@@ -74,6 +78,7 @@ class AdoptStepCommandsTest {
 
   @AutoClose private ApiServerFixture served;
   private KubernetesClient client;
+  private FakeServers servers;
   private CliRunner cli;
 
   @BeforeEach
@@ -81,7 +86,8 @@ class AdoptStepCommandsTest {
     served = new ApiServerFixture().withCrds();
     client = served.client();
     client.resourceList(OBJECTS).inNamespace("default").create();
-    cli = CliRunner.using(served.kubeconfig(folder));
+    servers = new FakeServers(served);
+    cli = CliRunner.using(served.kubeconfig(folder), Clock.systemUTC(), servers);
   }
 
   private ZookeeperCluster cluster() {
@@ -231,25 +237,7 @@ class AdoptStepCommandsTest {
   @Test
   void keepLastNeverStopsTheLastServer() {
     scaleSource(1);
-    var member =
-        client
-            .resource(
-                Yaml.parse(
-                        Pod.class,
-                        "{metadata: {name: zk-0, namespace: default}, spec: {containers: [{name: a, image: a}]}}")
-                    .edit()
-                    .editMetadata()
-                    .withLabels(Labels.memberLabels("zk", Role.VOTER))
-                    .endMetadata()
-                    .build())
-            .create();
-    member.setStatus(Yaml.parse(PodStatus.class, "conditions: [{type: Ready, status: 'True'}]"));
-    client.resource(member).updateStatus();
-    client
-        .resource(
-            "apiVersion: v1\nkind: Service\nmetadata: {name: zk-client}\nspec: {ports: [{name: client, port: 2181}]}")
-        .inNamespace("default")
-        .create();
+    startMembers(1);
     reportRequest("Moved", "{action: Stop, host: old-0.old-headless.default}");
 
     var output =
@@ -257,6 +245,169 @@ class AdoptStepCommandsTest {
 
     assertThat(output.out()).as(output.err()).contains("One source server is left");
     assertThat(source().getSpec().getReplicas()).isOne();
+  }
+
+  private void startMembers(int count) {
+    for (int n = 0; n < count; n++) {
+      startMember(n);
+    }
+    client
+        .resource(
+            "apiVersion: v1\nkind: Service\nmetadata: {name: zk-client}\nspec: {ports: [{name: client, port: 2181}]}")
+        .inNamespace("default")
+        .create();
+  }
+
+  private void startMember(int n) {
+    servers.start("zk-" + n, Labels.memberLabels("zk", Role.VOTER), n == 0 ? "leader" : "follower");
+  }
+
+  private void requestFirstStop(int members) {
+    startMembers(members);
+    for (int n = 0; n < 3; n++) {
+      servers.start("old-" + n, Map.of(), "follower");
+    }
+    reportRequest("Moved", "{action: Stop, host: old-2.old-headless.default}");
+  }
+
+  private CliRunner.Output cutover() {
+    return cli.run("adopt", "cutover", "zk", "--services-only", "--timeout", "0s");
+  }
+
+  @Test
+  void cutoverStopsNoServerUntilEveryMemberServesInAQuorum() {
+    requestFirstStop(2);
+    assertThat(cutover().out()).contains("zk-2 is not serving");
+
+    startMember(2);
+    servers.answerAs("zk-2", "read-only");
+    assertThat(cutover().out()).contains("zk-2 is not serving");
+    assertThat(source().getSpec().getReplicas()).isEqualTo(3);
+
+    servers.answerAs("zk-2", "follower");
+    cutover();
+    assertThat(source().getSpec().getReplicas()).isEqualTo(2);
+  }
+
+  /** The user may have applied the manifest without the check, or changed the source later. */
+  @Test
+  void cutoverDoesNotScaleASourceThatWouldLoseItsPvcs() {
+    requestFirstStop(3);
+    client
+        .resource(source())
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"whenScaled\":\"Delete\"}}}");
+
+    assertThat(cutover().err()).contains("whenScaled");
+    assertThat(source().getSpec().getReplicas()).isEqualTo(3);
+  }
+
+  /** Members that have started on the PVCs of an earlier ensemble are Ready without the data. */
+  @Test
+  void cutoverLeavesASourceAloneThatTheMembersNeverJoined() {
+    requestFirstStop(3);
+    report("Ready", "True", "EnsembleReady");
+    servers.answerAs("old-1", "leader");
+    var before = service();
+
+    assertThat(cutover().err()).contains("old-1", "separate ensemble");
+    assertThat(source().getSpec().getReplicas()).isEqualTo(3);
+    assertThat(service()).isEqualTo(before);
+
+    servers.answerAs("old-1", "loading");
+    assertThat(cutover().out()).contains("old-1");
+    assertThat(source().getSpec().getReplicas()).isEqualTo(3);
+
+    servers.answerAs("old-1", "out-of-quorum");
+    cutover();
+    assertThat(source().getSpec().getReplicas()).isEqualTo(2);
+  }
+
+  @Test
+  void commandsDoNotReportAnEarlierStageOfACompletedCutover() {
+    client.resource(source()).delete();
+    setGoal("Moved");
+    report("Ready", "True", "EnsembleReady");
+
+    assertThat(cli.run("adopt", "cutover", "zk", "--keep-last").out())
+        .contains("have replaced the source");
+    assertThat(cli.run("adopt", "start", "old", "--to", "zk").out())
+        .doesNotContain("follow the source")
+        .contains("adopt cutover zk");
+  }
+
+  private HasMetadata createOldPvc() {
+    return client
+        .resource(
+            "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: data-old-0, namespace: default, finalizers: [example.com/stays]}\nspec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}")
+        .create();
+  }
+
+  private CliRunner.Output finishAndDeleteVolumes() {
+    return cli.run("adopt", "finish", "zk", "--delete-old-volumes", "--timeout", "0s");
+  }
+
+  /** The status stays Ready while the operator is down. */
+  @Test
+  void oldVolumesAreDeletedOnlyWhileTheMembersServeAndNoPodUsesThem() {
+    scaleSource(0);
+    report("Ready", "True", "EnsembleReady");
+    var pvc = createOldPvc();
+    startMembers(3);
+    servers.answerAs("zk-1", "out-of-quorum");
+    assertThat(finishAndDeleteVolumes().out()).contains("zk-1 is not serving");
+
+    servers.answerAs("zk-1", "follower");
+    servers.start("old-0", Map.of(), "out-of-quorum");
+    assertThat(finishAndDeleteVolumes().out()).contains("old-0 still uses PVC data-old-0");
+    assertThat(client.resource(pvc).get().isMarkedForDeletion()).isFalse();
+
+    client.pods().inNamespace("default").withName("old-0").delete();
+    var output = finishAndDeleteVolumes();
+    assertThat(client.resource(pvc).get().isMarkedForDeletion()).isTrue();
+    assertThat(output.out()).contains("PVC data-old-0 is being deleted");
+    assertThat(output.exitCode()).isOne();
+  }
+
+  /** Without spec.migrateFrom, no later command could detach the source's Services. */
+  @Test
+  void finishDoesNotTakeAnUnreadableSourceForAnExternalOne() {
+    report("Ready", "True", "EnsembleReady");
+    served
+        .server()
+        .faultInjector()
+        .inject(
+            request -> request.resource().equals("statefulsets"),
+            new Fault.Reject(403, "Forbidden", "forbidden"));
+
+    var output = cli.run("adopt", "finish", "zk");
+
+    assertThat(cluster().getSpec().migrateFrom()).isNotNull();
+    assertThat(output.err()).contains("Nothing was changed", "StatefulSet old");
+  }
+
+  /** This is the state after an interrupted rollback with --from-file. */
+  @Test
+  void rollbackKeepsTheCredentialsThatAMemberStillUses() {
+    client.resource(cluster()).delete();
+    client
+        .resource(
+            Yaml.parse(
+                Pod.class,
+                "{metadata: {name: old-0, namespace: default, annotations: {%s: a}}, spec: {containers: [{name: a, image: a}]}}",
+                Labels.REVISION))
+        .create();
+    var copy =
+        client
+            .resource(
+                "apiVersion: v1\nkind: Secret\nmetadata: {name: old-previous-tls, namespace: default, labels: {zookeeper.quorate.dev/copied-for: old}}")
+            .create();
+
+    var output = cli.run("adopt", "rollback", "old");
+
+    assertThat(client.resource(copy).get()).isNotNull();
+    assertThat(output.err()).contains("--from-file");
   }
 
   @Test

@@ -162,12 +162,8 @@ final class AdoptionBlockers {
                     .formatted(server.id(), server.host())));
     source
         .objects()
-        .map(objects -> objects.statefulSet().getSpec().getPersistentVolumeClaimRetentionPolicy())
-        .filter(policy -> "Delete".equals(policy.getWhenScaled()))
-        .ifPresent(_ ->
-            blockers.add(
-                "The cutover scales the source down, which would delete its PVCs. Set"
-                    + " spec.persistentVolumeClaimRetentionPolicy.whenScaled of the StatefulSet to Retain."));
+        .flatMap(objects -> SourceObjects.findScaleDownProblem(objects.statefulSet()))
+        .ifPresent(blockers::add);
   }
 
   /** The operator runs in a different namespace, where such a name does not resolve. */
@@ -183,11 +179,24 @@ final class AdoptionBlockers {
                 : "");
     return needs
         + ". Make the changes in a single rolling restart: "
-        + (source
-                .objects()
-                .flatMap(objects -> SourcePreparation.prepare(objects.template()))
-                .isPresent()
-            ? "kubectl zk adopt prepare %s -n %s".formatted(source.name(), source.namespace())
-            : SourcePreparation.MANUAL_STEPS + ".");
+        + source
+            .objects()
+            .map(objects -> howToPrepare(source, objects))
+            .orElse(SourcePreparation.MANUAL_STEPS + ".");
+  }
+
+  /** Names the command only if it has something left to do. */
+  private static String howToPrepare(SourceEnsemble source, SourceObjects objects) {
+    String command =
+        "kubectl zk adopt prepare %s -n %s".formatted(source.name(), source.namespace());
+    if (SourcePreparation.isInProgress(objects.statefulSet())) {
+      return "%s. If adopt prepare was only interrupted, run it again instead: %s"
+          .formatted(SourcePreparation.MANUAL_STEPS, command);
+    }
+    return SourcePreparation.prepare(objects.template())
+            .filter(template -> !template.equals(objects.statefulSet().getSpec().getTemplate()))
+            .isPresent()
+        ? command
+        : SourcePreparation.MANUAL_STEPS + ".";
   }
 }

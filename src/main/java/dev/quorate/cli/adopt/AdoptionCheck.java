@@ -70,8 +70,8 @@ public record AdoptionCheck(
           && !source.isStandalone()
           && SourcePreparation.prepare(source.objects().get().template()).isEmpty()) {
         warnings.add(
-            "adopt rollback will not work, because it cannot enable dynamic reconfiguration in this pod template. To keep that option, first "
-                + SourcePreparation.MANUAL_STEPS
+            "adopt rollback will not work, because it cannot enable dynamic reconfiguration in this pod template. To keep that option, "
+                + SourcePreparation.ROLLBACK_STEPS
                 + ".");
       }
       var selectors = new SelectorReview(source, mode, manifest.memberLabels(mode), json);

@@ -9,6 +9,7 @@ import static dev.quorate.testing.SourceKind.STANDALONE;
 import static dev.quorate.testing.SourceKind.WEIGHTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.cli.adopt.source.SourcePreparation;
 import dev.quorate.cli.adopt.source.Sources;
 import dev.quorate.testing.SourceKind;
 import java.util.List;
@@ -64,6 +65,58 @@ class AdoptionCheckTest {
         .asString()
         .contains("each zoo.cfg")
         .doesNotContain("ZOO_");
+  }
+
+  @Test
+  void preparedTemplateWithUnpreparedServersGetsManualInstructions() {
+    var source =
+        Sources.of(OFFICIAL_IMAGE)
+            .env("ZOO_CFG_EXTRA", "reconfigEnabled=true")
+            .env("ZOO_4LW_COMMANDS_WHITELIST", "*");
+
+    assertThat(source.checkMigrationTo("new").blockers())
+        .singleElement()
+        .asString()
+        .contains(SourcePreparation.MANUAL_STEPS)
+        .doesNotContain("adopt prepare");
+
+    source.edit(set ->
+        set.getMetadata().getAnnotations().put("zookeeper.quorate.dev/update-strategy", "{}"));
+    assertThat(source.checkMigrationTo("new").blockers())
+        .singleElement()
+        .asString()
+        .contains(SourcePreparation.MANUAL_STEPS, "interrupted", "adopt prepare zk -n ns");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          unchanged                             | unchanged                                | true
+          /scripts/start.sh]                    | /in/the/image.sh]                        | true
+          admin.enableServer=false              | '"# reconfigEnabled=true"'               | true
+          admin.enableServer=false              | reconfigEnabled=true                     | false
+          ZOO_CFG_EXTRA=$(cat /scripts/extra.cfg) | 'ZOO_CFG_EXTRA="$ZOO_CFG_EXTRA a=b"'   | false
+          ZOO_CFG_EXTRA=$(cat /scripts/extra.cfg) | OTHER=1                                | false
+          """)
+  void rollbackWarningDependsOnTheStartScript(String text, String replacement, boolean warns) {
+    var warnings = Sources.withStartScript(text, replacement).check().warnings();
+
+    assertThat(warnings)
+        .filteredOn(warning -> warning.startsWith("adopt rollback will not work"))
+        .hasSize(warns ? 1 : 0);
+  }
+
+  /** An earlier adopt prepare has set the variable. */
+  @Test
+  void variableThatTheStartScriptReplacesDoesNotCount() {
+    var source =
+        Sources.withStartScript("", "")
+            .env("ZOO_CFG_EXTRA", "reconfigEnabled=true")
+            .env("ZOO_4LW_COMMANDS_WHITELIST", "*");
+
+    assertThat(source.check().warnings()).anyMatch(text -> text.contains("adopt rollback"));
   }
 
   /** If they were adopted in place, the members would start without their transaction logs. */

@@ -1,5 +1,6 @@
 package dev.quorate.cli.adopt.source;
 
+import dev.quorate.ensemble.state.Probed;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -37,11 +38,14 @@ public record FluxRelease(String namespace, String name) {
         .orElse(namespace);
   }
 
-  /** Returns whether the resource is known to exist without being suspended. */
-  public boolean isActive(KubernetesClient client) {
+  /**
+   * A missing resource is unknown too, because Flux may serve only an older API version, or manage
+   * this Kubernetes cluster from a different one.
+   */
+  public Probed<Boolean> isSuspended(KubernetesClient client) {
     return read(client)
-        .filter(release -> !Boolean.TRUE.equals(release.get("spec", "suspend")))
-        .isPresent();
+        .map(release -> Probed.known(Boolean.TRUE.equals(release.get("spec", "suspend"))))
+        .orElse(Probed.unknown("it was not found, or you may not read it"));
   }
 
   /** Returns empty if the resource does not exist, or if the user may not read it. */

@@ -5,6 +5,7 @@ import dev.quorate.model.ServiceClientPort;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -71,6 +72,22 @@ public record SourceObjects(
     return pvc.getMetadata()
         .getName()
         .matches(Pattern.quote(template + "-" + statefulSet.getMetadata().getName()) + "-\\d+");
+  }
+
+  /** Returns why the StatefulSet must not be scaled down, with the remedy. */
+  public static Optional<String> findScaleDownProblem(StatefulSet statefulSet) {
+    return Optional.ofNullable(statefulSet.getSpec().getPersistentVolumeClaimRetentionPolicy())
+        .filter(policy -> "Delete".equals(policy.getWhenScaled()))
+        .map(_ ->
+            "The cutover scales the source down, which would delete its PVCs. Set"
+                + " spec.persistentVolumeClaimRetentionPolicy.whenScaled of the StatefulSet to Retain.");
+  }
+
+  /** Returns the names of the PVCs that a pod mounts. */
+  public static Stream<String> pvcNames(Pod pod) {
+    return pod.getSpec().getVolumes().stream()
+        .flatMap(volume -> Stream.ofNullable(volume.getPersistentVolumeClaim()))
+        .map(claim -> claim.getClaimName());
   }
 
   public <T extends HasMetadata> Stream<T> neighborsOfType(Class<T> type) {

@@ -1,12 +1,14 @@
 package dev.quorate.cli.adopt.source;
 
 import dev.quorate.cli.cluster.MemberRoutes;
+import dev.quorate.cli.cluster.MemberScript;
 import dev.quorate.cli.cluster.PodSummaries;
 import dev.quorate.ensemble.observe.ServerFactsReader;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.ServerMode;
 import dev.quorate.zookeeper.FourLetterClient;
 import dev.quorate.zookeeper.MemberProbe;
+import dev.quorate.zookeeper.ParsedResponse;
 import dev.quorate.zookeeper.SrvrReport;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -16,19 +18,52 @@ import java.util.function.BiFunction;
 public record SourcePods(KubernetesClient client, MemberRoutes routes) {
 
   /**
-   * Returns the mode of a serving server; unknown, with the reason, for any other. A follower
-   * serves only after it has synced with the leader.
+   * Returns the mode of a server that serves in a quorum or alone; unknown, with the reason, for
+   * any other. A follower serves only after it has synced with the leader.
    *
    * @param pod null if the pod does not exist
    */
   public Probed<ServerMode> mode(Pod pod, int port) {
-    var probe = new MemberProbe(new FourLetterClient(SourceServer.TIMEOUT));
+    var mode =
+        query(pod, port, (host, localPort) -> ServerFactsReader.toProbed(srvr(host, localPort)))
+            .map(SrvrReport::mode);
+    return mode.equals(Probed.known(ServerMode.READ_ONLY))
+        ? Probed.unknown("it is read-only")
+        : mode;
+  }
+
+  /** Returns whether a server is a leader or standalone; unknown unless it responds. */
+  public Probed<Boolean> leads(Pod pod, int port) {
     return query(
-            pod,
-            port,
-            (host, localPort) ->
-                ServerFactsReader.toProbed(probe.srvr(host, localPort, SourceServer.TIMEOUT)))
-        .map(SrvrReport::mode);
+        pod,
+        port,
+        (host, localPort) -> {
+          var response = srvr(host, localPort);
+          return response instanceof ParsedResponse.NotServing<?>
+              ? Probed.known(false)
+              : ServerFactsReader.toProbed(response)
+                  .map(SrvrReport::mode)
+                  .map(mode -> mode == ServerMode.LEADER || mode == ServerMode.STANDALONE);
+        });
+  }
+
+  /**
+   * Returns whether the running server has the settings of a {@link SourcePreparation}. It reads
+   * zoo.cfg, because no command shows {@code reconfigEnabled} until the leader has it too.
+   */
+  public Probed<Boolean> hasPreparedSettings(Pod pod) {
+    return ServerProcess.read(
+            new MemberScript.Target(
+                client,
+                pod.getMetadata().getNamespace(),
+                pod.getMetadata().getName(),
+                StatefulSetSettings.serverContainer(pod.getSpec().getContainers()).getName()))
+        .map(SourcePreparation::isPrepared);
+  }
+
+  private static ParsedResponse<SrvrReport> srvr(String host, int port) {
+    return new MemberProbe(new FourLetterClient(SourceServer.TIMEOUT))
+        .srvr(host, port, SourceServer.TIMEOUT);
   }
 
   <T> Probed<T> query(Pod pod, int port, BiFunction<String, Integer, Probed<T>> query) {

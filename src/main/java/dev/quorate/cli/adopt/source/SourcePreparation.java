@@ -1,6 +1,7 @@
 package dev.quorate.cli.adopt.source;
 
 import dev.quorate.carryover.ServerSettings;
+import dev.quorate.model.Labels;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -28,6 +29,15 @@ public final class SourcePreparation {
       "add reconfigEnabled=true to each zoo.cfg, add srvr, conf and mntr to 4lw.commands.whitelist, make the directory of"
           + " zoo.cfg writable for the server, and restart the servers one at a time, the leader last";
 
+  /** What to do so that such a source's servers can join the members in a rollback. */
+  public static final String ROLLBACK_STEPS =
+      "make the start script in the container's command or in its ConfigMap add reconfigEnabled=true to zoo.cfg, in a directory that"
+          + " the server may write to";
+
+  /** The annotation that holds the original update strategy until the restart is over. */
+  public static final String SAVED_STRATEGY = Labels.GROUP + "/update-strategy";
+
+  private static final String EXTRA_VARIABLE = "ZOO_CFG_EXTRA";
   private static final String RECONFIG = "reconfigEnabled=true";
 
   /**
@@ -46,19 +56,22 @@ public final class SourcePreparation {
 
   private final StatefulSetSettings source;
   private final ServerSettings settings;
+  private final StartScript script;
   private final StatefulSet changed;
   private final Container server;
 
   private SourcePreparation(StatefulSetSettings source) {
     this.source = source;
     settings = source.read();
+    script = StartScript.of(source);
     changed = new StatefulSetBuilder(source.statefulSet()).build();
     server = StatefulSetSettings.serverContainer(changed);
   }
 
   /**
    * Returns the prepared template, which is the current one if it is prepared already. Returns
-   * empty if it is unknown how the image is configured.
+   * empty if it is unknown how the image is configured, or if the start script would ignore the
+   * change.
    */
   public static Optional<PodTemplateSpec> prepare(StatefulSetSettings source) {
     var preparation = new SourcePreparation(source);
@@ -67,12 +80,24 @@ public final class SourcePreparation {
         : Optional.empty();
   }
 
+  /** Returns whether a command has changed the template, and has not restarted all pods yet. */
+  public static boolean isInProgress(StatefulSet statefulSet) {
+    return statefulSet.getMetadata().getAnnotations().containsKey(SAVED_STRATEGY);
+  }
+
+  /** Returns whether these settings allow dynamic reconfiguration and the required commands. */
+  static boolean isPrepared(ServerSettings settings) {
+    return settings.isEnabled("reconfigEnabled")
+        && (settings.whitelist().contains("*")
+            || settings.whitelist().containsAll(List.of("conf", "mntr")));
+  }
+
   private boolean isPrepared() {
     return SourceInstaller.of(changed) == SourceInstaller.PRAVEGA
         || server.getVolumeMounts().stream()
             .anyMatch(mount -> mount.getName().equals(WRITABLE_CONFIG))
-        || (settings.isEnabled("reconfigEnabled")
-            && whitelist().equals(String.join(",", settings.whitelist())));
+        || (isPrepared(settings)
+            && (!script.replaces(EXTRA_VARIABLE) || script.contains(RECONFIG)));
   }
 
   /** The probes of a chart may need any of the commands that it allows. */
@@ -100,12 +125,17 @@ public final class SourcePreparation {
         yield setVariables(
             "PULSAR_PREFIX_reconfigEnabled", "true", "PULSAR_PREFIX_" + ServerSettings.WHITELIST);
       }
-      case OFFICIAL_IMAGE ->
-          extendScript()
-              || (isReadable("ZOO_CFG_EXTRA")
-                  && setVariables("ZOO_CFG_EXTRA", extraConfig(), WHITELIST_VARIABLE));
-      default -> extendScript();
+      case OFFICIAL_IMAGE -> extendScript() || setEntrypointVariables();
+      default -> extendScript() || script.contains(RECONFIG);
     };
+  }
+
+  /** A script that ignores the variables must enable dynamic reconfiguration itself. */
+  private boolean setEntrypointVariables() {
+    return script.runsEntrypoint() && !script.replaces(EXTRA_VARIABLE)
+        ? isReadable(EXTRA_VARIABLE)
+            && setVariables(EXTRA_VARIABLE, extraConfig(), WHITELIST_VARIABLE)
+        : script.contains(RECONFIG);
   }
 
   /** The options only shorten the election, so a variable that cannot be read stays as it is. */
@@ -121,7 +151,7 @@ public final class SourcePreparation {
 
   /** The image writes these lines last, so they override a whitelist that they already contain. */
   private String extraConfig() {
-    String current = source.environment().getOrDefault("ZOO_CFG_EXTRA", "");
+    String current = source.environment().getOrDefault(EXTRA_VARIABLE, "");
     String override = current.contains(ServerSettings.WHITELIST) ? " " + whitelistLine() : "";
     return (current + " " + RECONFIG + " " + String.join(" ", FAST_ELECTION) + override).strip();
   }

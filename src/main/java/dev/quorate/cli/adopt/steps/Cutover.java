@@ -5,13 +5,13 @@ import static dev.quorate.cli.adopt.steps.SourceServers.replicas;
 
 import dev.quorate.api.MigrationGoal;
 import dev.quorate.cli.adopt.source.SourceEnsembleReader;
+import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.adopt.source.StatefulSetSettings;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ChangeProgress;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Conditions;
-import dev.quorate.model.ServerLine;
 import dev.quorate.model.SourceRequest;
 import dev.quorate.model.SourceRequest.Action;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -23,7 +23,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Stops the servers of a source when the operator asks for it in the status. For a source outside
@@ -55,6 +54,11 @@ public final class Cutover {
 
   /** Moves the votes to the new members. */
   public void run(boolean keepLast) {
+    takeover
+        .sourceStatefulSet()
+        .filter(_ -> Conditions.isTrue(takeover.readyEvenIfStalled()))
+        .flatMap(this::findUnconfirmedServer)
+        .ifPresent(steps::say);
     redirectClients();
     steps.change(
         "Set spec.migrateFrom.until to Moved",
@@ -73,11 +77,18 @@ public final class Cutover {
     // The redirect after a stop may have failed.
     takeover.sourceStatefulSet().filter(_ -> !steps.isDryRun()).ifPresent(this::redirect);
     steps.conclude(
-        keepLast && takeover.sourceStatefulSet().filter(source -> replicas(source) == 0).isEmpty()
+        keepLast && hasServerLeft()
             ? "One source server is left. Run one of:\n  %s\n  %s"
                 .formatted(takeover.command("cutover"), takeover.command("rollback"))
             : "The new members have replaced the source. Check your applications, and then run: "
                 + takeover.command("finish"));
+  }
+
+  private boolean hasServerLeft() {
+    return takeover
+        .sourceStatefulSet()
+        .map(source -> replicas(source) > 0)
+        .orElseGet(() -> !Conditions.isTrue(takeover.readyEvenIfStalled()));
   }
 
   /** Routes the source's Services, and the names of its stopped pods, to the new members. */
@@ -122,7 +133,7 @@ public final class Cutover {
     takeover.requireGoal(MigrationGoal.MOVED);
     var ready = takeover.ready();
     var request = takeover.findSourceRequest();
-    if (keepLast && request.filter(SourceRequest::isLast).isPresent()) {
+    if (keepLast && request.filter(SourceRequest::isLast).isPresent() && hasServerLeft()) {
       return Optional.empty();
     }
     var source = takeover.sourceStatefulSet().filter(statefulSet -> replicas(statefulSet) > 0);
@@ -148,7 +159,21 @@ public final class Cutover {
       return "the last server stops after %d s, when clients no longer cache the old pod addresses"
           .formatted(Steps.DNS_CACHE_TIME.toSeconds());
     }
-    return findServerThatIsDown(source, hasLeft ? 0 : ordinal)
+    SourceObjects.findScaleDownProblem(source)
+        .ifPresent(problem -> {
+          throw new Steps.Stopped(problem + " Then run the same command again.");
+        });
+    // The status may be old, so the servers that must keep the quorum are asked again.
+    var problem =
+        hasLeft
+            ? findUnconfirmedServer(source)
+            : takeover.findServerThatIsDown(
+                source.getMetadata().getNamespace(),
+                source.getMetadata().getName(),
+                ordinal,
+                clientPort(source));
+    return problem
+        .or(takeover::findVoterThatIsDown)
         .orElseGet(() -> {
           servers.scale(source, "Stop", ordinal, ordinal);
           redirect(source);
@@ -156,26 +181,40 @@ public final class Cutover {
         });
   }
 
-  /** The status may be old, so the servers that must keep the quorum are asked again. */
-  private Optional<String> findServerThatIsDown(StatefulSet source, int remainingSourceServers) {
-    int port = SourceEnsembleReader.clientPort(StatefulSetSettings.of(steps.client(), source));
-    return Stream.concat(
-            IntStream.range(0, remainingSourceServers)
-                .mapToObj(n -> podName(source, n))
-                .map(name ->
-                    findProblem(
-                        name,
-                        steps.resource(Pod.class, source.getMetadata().getNamespace(), name).get(),
-                        port)),
-            takeover.memberPods().stream()
-                .map(pod -> findProblem(pod.getMetadata().getName(), pod, ServerLine.CLIENT_PORT)))
-        .flatMap(Optional::stream)
-        .findFirst();
+  /**
+   * Describes a source server that has not confirmed that it leads no ensemble, and stops the
+   * command if one does. Ready shows only that the members have their own quorum, which they can
+   * also form on the PVCs of an earlier ensemble.
+   */
+  private Optional<String> findUnconfirmedServer(StatefulSet source) {
+    String namespace = source.getMetadata().getNamespace();
+    String scale =
+        "kubectl -n %s scale statefulset %s --replicas=0"
+            .formatted(namespace, source.getMetadata().getName());
+    Optional<String> unconfirmed = Optional.empty();
+    for (int n = 0; n < replicas(source); n++) {
+      String pod = podName(source, n);
+      var leads =
+          steps
+              .servers()
+              .leads(steps.resource(Pod.class, namespace, pod).get(), clientPort(source));
+      if (leads.equals(Probed.known(true))) {
+        throw new Steps.Stopped(
+            ("%s leads a separate ensemble, so the source was not stopped. Compare the data of the two. If the members have the current"
+                    + " data, stop the source, and run the same command again: %s")
+                .formatted(pod, scale));
+      }
+      if (leads instanceof Probed.Unknown<?>(String reason)) {
+        unconfirmed =
+            Optional.of(
+                "%s does not respond (%s); if the members have the current data, you can stop the source yourself: %s"
+                    .formatted(pod, reason, scale));
+      }
+    }
+    return unconfirmed;
   }
 
-  private Optional<String> findProblem(String name, Pod pod, int port) {
-    return steps.servers().mode(pod, port) instanceof Probed.Unknown<?>(String reason)
-        ? Optional.of("%s is not serving: %s".formatted(name, reason))
-        : Optional.empty();
+  private int clientPort(StatefulSet source) {
+    return SourceEnsembleReader.clientPort(StatefulSetSettings.of(steps.client(), source));
   }
 }

@@ -2,10 +2,12 @@ package dev.quorate.cli.adopt.steps;
 
 import dev.quorate.cli.adopt.SourceNameRedirector;
 import dev.quorate.cli.adopt.source.SourceObjects;
+import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.validation.context.LabelSelectors;
 import dev.quorate.model.ResourceNames;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -22,12 +24,25 @@ import java.util.stream.Stream;
 /**
  * Detaches what a migrated ensemble still uses from the tools that installed its source, so that
  * they can neither delete nor revert it.
- *
- * @param allowsMissingRecord whether the user has confirmed that Helm's record need not be changed
  */
-public record Finish(Steps steps, Takeover takeover, boolean allowsMissingRecord) {
+public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
+  private static final String REMOVE_MIGRATION = "{\"spec\":{\"migrateFrom\":null}}";
+
+  /**
+   * What the user has confirmed, because the command cannot find it out.
+   *
+   * @param missingRecord Helm's record need not be changed
+   * @param suspendedFlux Flux's HelmRelease is suspended or deleted
+   */
+  public record Confirmed(boolean missingRecord, boolean suspendedFlux) {}
+
   /** Finishes an adoption in place or a migration. */
   public void run(boolean deleteOldVolumes) {
+    if (deleteOldVolumes
+        && takeover.sourceStatefulSet().filter(set -> !isPlaceholder(set)).isEmpty()) {
+      steps.say(
+          "--delete-old-volumes deletes nothing, because no StatefulSet of a migration's source was found.");
+    }
     if (!takeover.isMigration() && !names().isAdopted()) {
       steps.say(
           "%s has neither spec.adopt nor spec.migrateFrom, so there is nothing left to finish."
@@ -94,10 +109,15 @@ public record Finish(Steps steps, Takeover takeover, boolean allowsMissingRecord
     OldRelease.require(
             steps,
             saved.map(objects -> installed(objects.statefulSet())).orElse(services.getLast()),
-            allowsMissingRecord)
+            confirmed)
         .detach(kept, names().cluster(), services.getFirst());
     if (!names().origin().isAdoptedStatefulSet()) {
-      new PravegaOwnership(steps, statefulSet).leftovers().forEach(this::delete);
+      // The name alone does not show that the Pravega operator has created an object.
+      new PravegaOwnership(steps, statefulSet)
+          .leftovers().stream()
+              .filter(
+                  object -> names().cluster().equals(object.getMetadata().getLabels().get("app")))
+              .forEach(this::delete);
     }
     retirePreviousCredentials();
     saved.ifPresent(_ ->
@@ -151,7 +171,15 @@ public record Finish(Steps steps, Takeover takeover, boolean allowsMissingRecord
   }
 
   private void finishMigration(boolean deleteOldVolumes) {
-    var source = takeover.sourceStatefulSet();
+    var source =
+        switch (takeover.readSourceStatefulSet()) {
+          case Probed.Known<Optional<StatefulSet>>(var found) -> found;
+          case Probed.Unknown<Optional<StatefulSet>>(String reason) ->
+              throw new Steps.Stopped(
+                  ("Nothing was changed, because %s. If the source runs there, get that permission. If it runs outside this Kubernetes"
+                          + " cluster, only remove spec.migrateFrom: kubectl -n %s patch zkc %s --type=merge -p '%s'")
+                      .formatted(reason, names().namespace(), names().cluster(), REMOVE_MIGRATION));
+        };
     source
         .filter(statefulSet -> !isPlaceholder(statefulSet))
         .ifPresent(statefulSet -> retire(statefulSet, deleteOldVolumes));
@@ -162,14 +190,13 @@ public record Finish(Steps steps, Takeover takeover, boolean allowsMissingRecord
         .filter(place ->
             source
                 .map(statefulSet -> !isPlaceholder(statefulSet))
-                .orElseGet(() -> takeover.readAtSource(this::hasDetachedService).orElse(false)))
+                .orElseGet(() -> hasDetachedService(place)))
         .ifPresent(place ->
             steps.change(
                 "Create an empty StatefulSet %s with a different selector, so that the old manifests cannot start the old servers"
                     .formatted(place.name()),
                 () -> steps.client().resource(placeholder(place)).create()));
-    steps.change(
-        "Remove spec.migrateFrom", () -> takeover.patch("{\"spec\":{\"migrateFrom\":null}}"));
+    steps.change("Remove spec.migrateFrom", () -> takeover.patch(REMOVE_MIGRATION));
   }
 
   private boolean hasDetachedService(Takeover.Source place) {
@@ -196,7 +223,7 @@ public record Finish(Steps steps, Takeover takeover, boolean allowsMissingRecord
             .collect(Collectors.toCollection(ArrayList::new));
     services.add(
         steps.resource(Service.class, namespace, source.getSpec().getServiceName()).require());
-    OldRelease.require(steps, installed(source), allowsMissingRecord)
+    OldRelease.require(steps, installed(source), confirmed)
         .detach(
             Stream.<HasMetadata>concat(services.stream(), Stream.of(source)).toList(),
             names().cluster(),
@@ -206,7 +233,7 @@ public record Finish(Steps steps, Takeover takeover, boolean allowsMissingRecord
             .filter(pvc -> SourceObjects.isPvcOf(source, pvc))
             .toList();
     if (deleteOldVolumes) {
-      pvcs.forEach(this::delete);
+      deletePvcs(pvcs, namespace);
     } else if (!pvcs.isEmpty()) {
       steps.say(
           "The old volumes remain. To delete them: kubectl -n %s delete pvc %s"
@@ -222,6 +249,26 @@ public record Finish(Steps steps, Takeover takeover, boolean allowsMissingRecord
         () -> resource.withPropagationPolicy(DeletionPropagation.ORPHAN).delete());
     steps.await(
         () -> Optional.ofNullable(resource.get()).map(_ -> "the StatefulSet is being deleted"));
+  }
+
+  private void deletePvcs(List<PersistentVolumeClaim> pvcs, String namespace) {
+    steps.await(() -> takeover.findVoterThatIsDown().or(() -> findUserOf(pvcs, namespace)));
+    pvcs.forEach(this::delete);
+    steps.await(() ->
+        pvcs.stream()
+            .filter(pvc -> steps.client().resource(pvc).get() != null)
+            .findFirst()
+            .map(pvc -> "PVC %s is being deleted".formatted(pvc.getMetadata().getName())));
+  }
+
+  private Optional<String> findUserOf(List<PersistentVolumeClaim> pvcs, String namespace) {
+    var pvcNames = pvcs.stream().map(pvc -> pvc.getMetadata().getName()).toList();
+    return steps.client().pods().inNamespace(namespace).list().getItems().stream()
+        .flatMap(pod ->
+            SourceObjects.pvcNames(pod)
+                .filter(pvcNames::contains)
+                .map(pvc -> "pod %s still uses PVC %s".formatted(pod.getMetadata().getName(), pvc)))
+        .findFirst();
   }
 
   private static boolean isPlaceholder(StatefulSet statefulSet) {

@@ -6,6 +6,7 @@ import dev.quorate.api.ZookeeperClusterSpec;
 import dev.quorate.cli.adopt.SourceNameRedirector;
 import dev.quorate.cli.adopt.source.PravegaResource;
 import dev.quorate.cli.adopt.source.SourceInstaller;
+import dev.quorate.cli.adopt.source.SourcePreparation;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;
 import dev.quorate.model.AuthStage;
@@ -136,6 +137,11 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
           ("There is no Secret %s in namespace %s, so there is no adoption to roll back, or it is finished. If an earlier operator"
                   + " release adopted the ensemble, give the source's manifests with --from-file.")
               .formatted(names.rollbackSecret(), names.namespace()));
+    }
+    if (pods().stream().anyMatch(InPlaceRollback::isMember)) {
+      throw new CommandException(
+          "Nothing was changed. Some pods are still members, and there is no Secret %s. Give the source's manifests with --from-file."
+              .formatted(names.rollbackSecret()));
     }
     if (hasCluster) {
       requireAdopted(takeover().resource().require().getSpec());
@@ -312,6 +318,11 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
     var template =
         sharesEnsemble
             ? Preparation.preparedTemplate(steps, previous, image)
+                .orElseThrow(() ->
+                    new CommandException(
+                        ("Nothing was changed, because the previous servers would start without dynamic reconfiguration, and may fail to join"
+                                + " the members. First %s. To use a changed StatefulSet, give the source's manifests with --from-file.")
+                            .formatted(SourcePreparation.ROLLBACK_STEPS)))
             : Preparation.withImage(previous, image).getSpec().getTemplate();
     SourceRestart.begin(previous, template, steps.client().getKubernetesSerialization());
     return previous;

@@ -3,6 +3,7 @@ package dev.quorate.cli.adopt.steps;
 import dev.quorate.cli.adopt.source.FluxRelease;
 import dev.quorate.cli.adopt.source.HelmRelease;
 import dev.quorate.cli.adopt.source.SourceOwner;
+import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ServiceClientPort;
@@ -37,25 +38,35 @@ record OldRelease(
    *
    * @param installed an object that shows who installed the source
    */
-  static OldRelease require(Steps steps, HasMetadata installed, boolean allowsMissingRecord) {
+  static OldRelease require(Steps steps, HasMetadata installed, Finish.Confirmed confirmed) {
     var revisions = HelmRelease.revisionsOf(steps.client(), installed);
     var owner = SourceOwner.of(installed, revisions);
     var flux = owner.helmRelease().flatMap(_ -> FluxRelease.of(installed));
-    // Flux compares a digest of Helm's record, and would answer its change with an upgrade.
-    flux.filter(release -> release.isActive(steps.client()))
-        .ifPresent(release -> {
-          throw new Steps.Stopped(
-              ("Nothing was changed, because Flux would undo it. Set spec.suspend to true in the HelmRelease %1$s, also in Git:"
-                      + " flux suspend helmrelease %1$s -n %2$s")
-                  .formatted(release.name(), release.namespace()));
-        });
-    if (owner.helmRelease().isPresent() && revisions.isEmpty() && !allowsMissingRecord) {
+    flux.ifPresent(release -> requireSuspended(steps, release, confirmed.suspendedFlux()));
+    if (owner.helmRelease().isPresent() && revisions.isEmpty() && !confirmed.missingRecord()) {
       throw new Steps.Stopped(
           ("Nothing was changed, because no Secret has Helm's record of the release %s, so an uninstall would still delete the"
                   + " ensemble's Services. If the release no longer exists, or you will never uninstall it, add --without-helm-record.")
               .formatted(owner.helmRelease().get()));
     }
     return new OldRelease(steps, owner, flux, revisions);
+  }
+
+  /** Flux compares a digest of Helm's record, and would answer its change with an upgrade. */
+  private static void requireSuspended(Steps steps, FluxRelease release, boolean isConfirmed) {
+    var isSuspended = release.isSuspended(steps.client());
+    if (isSuspended.equals(Probed.known(false))) {
+      throw new Steps.Stopped(
+          ("Nothing was changed, because Flux would undo it. Set spec.suspend to true in the HelmRelease %1$s, also in Git:"
+                  + " flux suspend helmrelease %1$s -n %2$s")
+              .formatted(release.name(), release.namespace()));
+    }
+    if (isSuspended instanceof Probed.Unknown<?>(String reason) && !isConfirmed) {
+      throw new Steps.Stopped(
+          ("Nothing was changed, because it is unknown whether the HelmRelease %s/%s is suspended: %s. If it is active, Flux takes the"
+                  + " objects back. If it is suspended or deleted, add --flux-suspended.")
+              .formatted(release.namespace(), release.name(), reason));
+    }
   }
 
   /** Detaches the objects for an ensemble, and prints what the user must do with the release. */

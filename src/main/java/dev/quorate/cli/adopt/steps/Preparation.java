@@ -6,9 +6,9 @@ import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.SourceMembership;
 import dev.quorate.cli.adopt.source.SourcePreparation;
 import dev.quorate.cli.adopt.source.StatefulSetSettings;
-import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.validation.context.ValidationTables;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -22,19 +22,29 @@ import java.util.stream.Stream;
  * @param image replaces the image of the servers in the same restart
  */
 public record Preparation(Steps steps, Optional<String> image) {
+  private static final String REMOVE_HIERARCHY =
+      "Stop all servers, remove the group.N and weight.N lines, and start them again";
 
   /** Prepares the StatefulSet with this name. */
   public void run(String name) {
-    var source =
-        new SourceEnsembleReader(steps.api(), steps.servers()).read(name, steps.api().namespace());
+    var source = read(name);
     var statefulSet = source.objects().orElseThrow().statefulSet();
-    var template = preparedTemplate(steps, statefulSet, image);
-    boolean changesTemplate = !template.equals(statefulSet.getSpec().getTemplate());
-    if (!changesTemplate && !SourceRestart.isInProgress(statefulSet)) {
-      steps.say("The pod template of %s is prepared already.".formatted(name));
+    var current = statefulSet.getSpec().getTemplate();
+    boolean isResumed = SourcePreparation.isInProgress(statefulSet);
+    boolean needsNoTemplate = image.isEmpty() && (isResumed || !source.needsPreparation());
+    var template =
+        preparedTemplate(steps, statefulSet, image)
+            .or(() -> Optional.of(current).filter(_ -> needsNoTemplate))
+            .orElseThrow(() ->
+                new Steps.Stopped(
+                    "Nothing was changed, because this command cannot configure the image or the start script of %s. Instead, %s."
+                        .formatted(name, SourcePreparation.MANUAL_STEPS)));
+    boolean changesTemplate = !template.equals(current);
+    if (!changesTemplate && !isResumed) {
+      reportResult(source);
       return;
     }
-    if (!SourceRestart.isInProgress(statefulSet)) {
+    if (!isResumed) {
       requireSafeToRestart(source, statefulSet, image);
     }
     var dominant =
@@ -58,22 +68,66 @@ public record Preparation(Steps steps, Optional<String> image) {
                       SourceRestart.begin(
                           live, template, steps.client().getKubernetesSerialization())));
     }
-    new SourceRestart(steps, statefulSet, dominant).run(_ -> {});
-    steps.conclude(
+    new SourceRestart(steps, statefulSet, dominant).checking(this::requireEffect).run(_ -> {});
+    if (steps.isDryRun()) {
+      steps.conclude("");
+    } else {
+      reportResult(read(name));
+    }
+  }
+
+  private SourceEnsemble read(String name) {
+    return new SourceEnsembleReader(steps.api(), steps.servers())
+        .read(name, steps.api().namespace());
+  }
+
+  /** Without its zoo.cfg, the result shows only after the last restart. */
+  private void requireEffect(Pod pod) {
+    String name = pod.getMetadata().getName();
+    switch (steps.servers().hasPreparedSettings(pod)) {
+      case Probed.Unknown<Boolean>(String reason) ->
+          steps.say("It is unknown whether %s has the new settings: %s".formatted(name, reason));
+      case Probed.Known<Boolean>(var isPrepared) -> {
+        if (!isPrepared) {
+          throw new Steps.Stopped(
+              ("%1$s has restarted without the new settings, so no other pod was restarted. Its image or start script ignores the pod"
+                      + " template. Instead, %2$s. When %1$s has the settings, run this command again: it restarts the remaining pods, and"
+                      + " restores the update strategy of the StatefulSet, which is OnDelete until then.")
+                  .formatted(name, SourcePreparation.MANUAL_STEPS));
+        }
+      }
+    }
+  }
+
+  /** Judges the running servers by the same rule as {@code adopt check}. */
+  private void reportResult(SourceEnsemble source) {
+    Stream.<Probed<?>>concat(source.members().values().stream(), Stream.of(source.membership()))
+        .forEach(fact -> {
+          if (fact instanceof Probed.Unknown<?>(String reason)) {
+            throw new Steps.Stopped(
+                "It is unknown whether all servers of %s are prepared: %s. Run the same command again when they serve."
+                    .formatted(source.name(), reason));
+          }
+        });
+    if (source.needsPreparation()) {
+      throw new Steps.Stopped(
+          "The running servers of %s are not prepared, and this command can change nothing more. %s."
+              .formatted(
+                  source.name(),
+                  source.isHierarchical()
+                      ? REMOVE_HIERARCHY
+                      : "Instead, " + SourcePreparation.MANUAL_STEPS));
+    }
+    steps.say(
         "%1$s is prepared. Next: kubectl zk adopt check %1$s -n %2$s"
-            .formatted(name, source.namespace()));
+            .formatted(source.name(), source.namespace()));
   }
 
   /** Returns the pod template with which the servers can share an ensemble with members. */
-  static PodTemplateSpec preparedTemplate(
+  static Optional<PodTemplateSpec> preparedTemplate(
       Steps steps, StatefulSet statefulSet, Optional<String> image) {
     return SourcePreparation.prepare(
-            StatefulSetSettings.of(steps.client(), withImage(statefulSet, image)))
-        .orElseThrow(() ->
-            new CommandException(
-                "Nothing was changed, because it is unknown how the image of %s is configured. In its manifests, %s."
-                    .formatted(
-                        statefulSet.getMetadata().getName(), SourcePreparation.MANUAL_STEPS)));
+        StatefulSetSettings.of(steps.client(), withImage(statefulSet, image)));
   }
 
   static StatefulSet withImage(StatefulSet statefulSet, Optional<String> image) {
@@ -116,7 +170,8 @@ public record Preparation(Steps steps, Optional<String> image) {
           Optional.of("The source's server list is unknown: " + reason);
       case Probed.Known<SourceMembership>(var membership) ->
           Optional.of(
-                  "A rolling restart cannot safely replace this hierarchical quorum. Stop all servers, remove the group.N and weight.N lines, and start them again")
+                  "A rolling restart cannot safely replace this hierarchical quorum. "
+                      + REMOVE_HIERARCHY)
               .filter(_ -> !membership.canChangeToMajority());
     };
   }

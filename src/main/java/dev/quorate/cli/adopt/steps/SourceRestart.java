@@ -1,11 +1,13 @@
 package dev.quorate.cli.adopt.steps;
 
 import dev.quorate.cli.adopt.source.SourceEnsembleReader;
+import dev.quorate.cli.adopt.source.SourceObjects;
+import dev.quorate.cli.adopt.source.SourcePreparation;
 import dev.quorate.cli.adopt.source.StatefulSetSettings;
 import dev.quorate.cli.cluster.PodSummaries;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.model.Labels;
 import dev.quorate.model.ServerMode;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -25,13 +27,12 @@ import java.util.stream.Stream;
  * restarts nothing itself.
  */
 final class SourceRestart {
-  /** The annotation that holds the original update strategy until the restart is over. */
-  private static final String SAVED_STRATEGY = Labels.GROUP + "/update-strategy";
-
   private final Steps steps;
   private final StatefulSet statefulSet;
   private final Optional<String> dominantPod;
   private final int clientPort;
+
+  private Consumer<Pod> restartedPodCheck = _ -> {};
 
   /** When the leader may restart, as a value of {@link System#nanoTime}; empty until it is next. */
   private OptionalLong leaderDue = OptionalLong.empty();
@@ -49,19 +50,24 @@ final class SourceRestart {
         SourceEnsembleReader.clientPort(StatefulSetSettings.of(steps.client(), statefulSet));
   }
 
-  static boolean isInProgress(StatefulSet statefulSet) {
-    return statefulSet.getMetadata().getAnnotations().containsKey(SAVED_STRATEGY);
-  }
-
   /** Changes the template of a StatefulSet object in a way that restarts no pod yet. */
   static void begin(
       StatefulSet statefulSet, PodTemplateSpec template, KubernetesSerialization json) {
     var strategy =
         Objects.requireNonNullElseGet(
             statefulSet.getSpec().getUpdateStrategy(), StatefulSetUpdateStrategy::new);
-    statefulSet.getMetadata().getAnnotations().putIfAbsent(SAVED_STRATEGY, json.asJson(strategy));
+    statefulSet
+        .getMetadata()
+        .getAnnotations()
+        .putIfAbsent(SourcePreparation.SAVED_STRATEGY, json.asJson(strategy));
     statefulSet.getSpec().setUpdateStrategy(new StatefulSetUpdateStrategy(null, "OnDelete"));
     statefulSet.getSpec().setTemplate(template);
+  }
+
+  /** Sets a check of each pod with the new template, which can stop the next restart. */
+  SourceRestart checking(Consumer<Pod> check) {
+    restartedPodCheck = check;
+    return this;
   }
 
   /**
@@ -83,7 +89,10 @@ final class SourceRestart {
             steps.edit(
                 statefulSet,
                 live ->
-                    Optional.ofNullable(live.getMetadata().getAnnotations().remove(SAVED_STRATEGY))
+                    Optional.ofNullable(
+                            live.getMetadata()
+                                .getAnnotations()
+                                .remove(SourcePreparation.SAVED_STRATEGY))
                         .ifPresent(saved ->
                             live.getSpec()
                                 .setUpdateStrategy(
@@ -135,6 +144,12 @@ final class SourceRestart {
     if (blocker.isPresent() || order.remaining().isEmpty()) {
       return blocker;
     }
+    if (leaderDue.isEmpty()) {
+      order.servers().stream()
+          .filter(server -> !server.outdated())
+          .flatMap(server -> Stream.ofNullable(pod(server.pod())))
+          .forEach(restartedPodCheck);
+    }
     var next = order.remaining().getFirst();
     if (next.leads()
         && leaderDue.isEmpty()
@@ -144,6 +159,7 @@ final class SourceRestart {
     }
     var pod = pod(next.pod());
     if (isOutdated(pod, revision)) {
+      SourceObjects.pvcNames(pod).forEach(pvc -> requirePvcOutlivesPod(pvc, next.pod()));
       steps.change(
           describe(next),
           () -> {
@@ -153,6 +169,19 @@ final class SourceRestart {
     }
     leaderDue = OptionalLong.empty();
     return Optional.of(next.pod() + " is restarting");
+  }
+
+  private void requirePvcOutlivesPod(String name, String pod) {
+    var pvc =
+        steps
+            .resource(PersistentVolumeClaim.class, statefulSet.getMetadata().getNamespace(), name)
+            .get();
+    if (pvc == null || pvc.isMarkedForDeletion()) {
+      throw new Steps.Stopped(
+          ("%s was not restarted, because PVC %s is being deleted and would be lost with the pod. Back up its data, delete the pod"
+                  + " yourself, and run the same command again.")
+              .formatted(pod, name));
+    }
   }
 
   private Stream<String> podNames() {
@@ -192,9 +221,6 @@ final class SourceRestart {
    */
   private Probed<ServerMode> mode(Pod pod) {
     var mode = steps.servers().mode(pod, clientPort);
-    if (mode.equals(Probed.known(ServerMode.READ_ONLY))) {
-      return Probed.unknown("it is read-only");
-    }
     return mode.ifKnown().isPresent() && !Readiness.isPodReady(pod)
         ? Probed.unknown("its pod is not ready")
         : mode;

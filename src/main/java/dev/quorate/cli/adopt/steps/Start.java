@@ -101,12 +101,16 @@ public record Start(Steps steps) {
   }
 
   private void follow(Takeover takeover) {
+    if (takeover.names().origin().migration().orElseThrow().forward()) {
+      steps.say(
+          "spec.migrateFrom.until is Moved, so the cutover has been requested. Next: "
+              + takeover.command("cutover"));
+      return;
+    }
     steps.change("Let the new members copy the data", () -> {});
     steps.await(() ->
         Optional.of(takeover.ready())
-            .filter(ready ->
-                !Takeover.is(ready, Reason.FOLLOWING_SOURCE)
-                    && !takeover.names().origin().migration().orElseThrow().forward())
+            .filter(ready -> !Takeover.is(ready, Reason.FOLLOWING_SOURCE))
             .map(ChangeProgress::describe));
     new Cutover(steps, takeover).withoutPodNames().redirectClients();
     steps.conclude(

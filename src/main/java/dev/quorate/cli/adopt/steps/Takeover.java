@@ -7,6 +7,7 @@ import dev.quorate.cli.cluster.ChangeProgress;
 import dev.quorate.cli.cluster.ClusterFinder;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.text.CommandHints;
+import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.validation.OriginMapper;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Labels;
@@ -24,8 +25,8 @@ import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -109,27 +110,54 @@ public record Takeover(Steps steps, ResourceNames names) {
         .findFirst();
   }
 
-  /** Returns the source's StatefulSet, unless the source runs elsewhere or Quorate manages it. */
+  /**
+   * Returns the source's StatefulSet, unless the source runs elsewhere or Quorate manages it. An
+   * external host such as zk-1.example.com looks like a pod in a namespace that the user may not
+   * read, so a source that cannot be read may count as external.
+   */
   Optional<StatefulSet> sourceStatefulSet() {
-    return readAtSource(
-            source -> steps.resource(StatefulSet.class, source.namespace(), source.name()).get())
-        .filter(set -> !isManaged(set));
+    return readSourceStatefulSet().ifKnown().flatMap(set -> set);
   }
 
-  /**
-   * An external host such as zk-1.example.com looks like a pod in a namespace that the user may not
-   * read.
-   */
-  <T> Optional<T> readAtSource(Function<Source, T> read) {
+  /** Like {@link #sourceStatefulSet}, but unknown if the source may or may not be external. */
+  Probed<Optional<StatefulSet>> readSourceStatefulSet() {
     try {
-      return source().map(read);
+      return Probed.known(
+          source()
+              .map(
+                  place -> steps.resource(StatefulSet.class, place.namespace(), place.name()).get())
+              .filter(set -> !isManaged(set)));
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN
           || sourceServers().getFirst().host().contains(".svc")) {
         throw e;
       }
-      return Optional.empty();
+      var place = source().orElseThrow();
+      return Probed.unknown(
+          "you may not read StatefulSet %s in namespace %s"
+              .formatted(place.name(), place.namespace()));
     }
+  }
+
+  /** Queries each voter that the spec asks for, because the status may be old. */
+  Optional<String> findVoterThatIsDown() {
+    return findServerThatIsDown(
+        names.namespace(),
+        names.votersStatefulSet(),
+        Objects.requireNonNullElse(resource().require().getSpec().replicas(), 3),
+        ServerLine.CLIENT_PORT);
+  }
+
+  /** Describes the first of a StatefulSet's pods that does not serve. */
+  Optional<String> findServerThatIsDown(String namespace, String set, int count, int port) {
+    return IntStream.range(0, count)
+        .mapToObj(n -> set + "-" + n)
+        .flatMap(name ->
+            steps.servers().mode(steps.resource(Pod.class, namespace, name).get(), port)
+                    instanceof Probed.Unknown<?>(String reason)
+                ? Stream.of("%s is not serving: %s".formatted(name, reason))
+                : Stream.empty())
+        .findFirst();
   }
 
   static boolean isManaged(StatefulSet statefulSet) {

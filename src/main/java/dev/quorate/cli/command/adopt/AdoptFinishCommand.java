@@ -38,6 +38,12 @@ final class AdoptFinishCommand implements Callable<Integer> {
           "Continue although no Secret has Helm's record of the old release. Never uninstall that release afterwards.")
   private boolean withoutHelmRecord;
 
+  @Option(
+      names = "--flux-suspended",
+      description =
+          "Confirm that Flux's HelmRelease is suspended or deleted, if the command cannot read it.")
+  private boolean fluxSuspended;
+
   @Mixin private StepOptions options;
 
   private final CommandContext context;
@@ -51,7 +57,10 @@ final class AdoptFinishCommand implements Callable<Integer> {
     return options.run(
         context,
         steps ->
-            new Finish(steps, Takeover.require(steps, name.get()), withoutHelmRecord)
+            new Finish(
+                    steps,
+                    Takeover.require(steps, name.get()),
+                    new Finish.Confirmed(withoutHelmRecord, fluxSuspended))
                 .run(deleteOldVolumes));
   }
 }

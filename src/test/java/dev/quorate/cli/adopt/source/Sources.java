@@ -60,6 +60,19 @@ public final class Sources {
     return new Sources(kind);
   }
 
+  /** Returns a source whose start script is in a ConfigMap, with one text replaced. */
+  public static Sources withStartScript(String text, String replacement) {
+    var source = new Sources(SourceKind.OFFICIAL_IMAGE);
+    Stream.of(
+            source
+                .kind
+                .manifest("start-script", "ns", "zk")
+                .replace(text, replacement)
+                .split("(?m)^---\n"))
+        .forEach(source::with);
+    return source;
+  }
+
   /** Adds an object, with the defaults that matter here. */
   public Sources with(String yaml) {
     HasMetadata object = JSON.unmarshal("---\n" + yaml);
