@@ -52,6 +52,9 @@ public final class ResourceKeys {
    */
   public static final String ADMIN_ADDRESS = "admin-address";
 
+  /** Membership ConfigMap: makes each member without data exit, which proves that it is empty. */
+  public static final String CONFIRM_EMPTY = "confirm-empty";
+
   /** Membership ConfigMap: makes pods report the number of plaintext client sessions. */
   public static final String COUNT_PLAINTEXT = "count-plaintext";
 

@@ -66,11 +66,15 @@ public record Topology(
    * @param restoring whether an in-place restore is in progress
    * @param lastRunningVersion the oldest ZooKeeper version among the members when a member last
    *     responded
+   * @param needsEmptyConfirmation whether the members without data must stop and confirm that
    */
   public record StoredData(
-      Optional<String> history, boolean restoring, Optional<ZooKeeperVersion> lastRunningVersion) {
+      Optional<String> history,
+      boolean restoring,
+      Optional<ZooKeeperVersion> lastRunningVersion,
+      boolean needsEmptyConfirmation) {
     public static final StoredData UNKNOWN =
-        new StoredData(Optional.empty(), false, Optional.empty());
+        new StoredData(Optional.empty(), false, Optional.empty(), false);
   }
 
   /** Returns a copy whose PDB allows no eviction of a voter. */

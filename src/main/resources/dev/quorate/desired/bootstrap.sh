@@ -48,6 +48,32 @@ wait_for_answer() {
   done
 }
 
+# ---- confirming that the volumes are empty ---------------------------------------------------------------------------
+
+# A running server can receive data at any time, and does not report whether it has any. So before the operator gives up
+# ephemeral data, it asks the members to exit if they are empty. They repeat that exit for as long as the operator asks.
+is_asked_to_confirm() {
+  [[ $(first_word "$QUORATE_MEMBERSHIP_DIR/confirm-empty") == true ]]
+}
+
+is_empty() {
+  ! has_transactions && [[ -z $(list_set_aside_databases) ]]
+}
+
+# Call this only while no server runs.
+confirm_empty_if_asked() {
+  is_asked_to_confirm && is_empty || return 0
+  say "server.$id confirms that it has no data, and does not start while the operator asks for that confirmation"
+  exit "$CONFIRMED_EMPTY"
+}
+
+kill_empty_server_when_asked() {
+  while is_empty && kill -0 "$1" 2>/dev/null; do
+    ! is_asked_to_confirm || kill -KILL "$1" 2>/dev/null || true
+    sleep 1
+  done
+}
+
 # ---- a new history ---------------------------------------------------------------------------------------------------
 
 # After a majority is permanently lost, an administrator chooses one member, and the ensemble continues from its data. Members
@@ -58,29 +84,31 @@ first_line() {
   printf '%s' "$line"
 }
 
+desired_history() {
+  first_line "$QUORATE_MEMBERSHIP_DIR/history"
+}
+
 is_of_another_history() {
   local desired
-  desired=$(first_line "$QUORATE_MEMBERSHIP_DIR/history")
+  desired=$(desired_history)
   [[ -n $desired && $desired != "$(first_line "$conf/history")" ]]
 }
 
 write_history() {
   local desired
-  desired=$(first_line "$QUORATE_MEMBERSHIP_DIR/history")
+  desired=$(desired_history)
   [[ -z $desired ]] || write_durably "$conf/history" <<<"$desired"
 }
 
-# A member sets its own data aside before it copies the data of another history. If the volume has no space for a second copy,
-# the folders that were set aside earlier are deleted first. That is safe because the current data is complete.
-make_room_for_history() {
-  local folder needed
-  is_of_another_history && [[ $(recorded_state) == member ]] && has_database || return 0
-  needed=$(du -sk "$data/version-2" | tr -dc '0-9\t' | cut -f 1)
-  for folder in "$data"/set-aside-*; do # sorted by name, so the oldest comes first
-    (($(df -k --output=avail "$data" | tail -n 1 | tr -dc 0-9) < needed)) || return 0
-    say "deleting $folder to free disk space for the restored or recovered data"
-    rm -rf "$folder"
-  done
+# The ID of a history is the user's request: "restore BACKUP ...", "POD ..." or "POD set-aside-TIME ...". The container that
+# restores a backup also records the history, so it has not run if this function finds such a request.
+select_requested_data() {
+  local subject source
+  read -r subject source _ <<<"$(desired_history)"
+  [[ $subject != restore ]] ||
+    refuse "$NOBODY_TO_JOIN" "the backup $source has not been restored to this volume. Nothing was changed." \
+      "Request the restore again or, to continue without the backup, run kubectl zk recover."
+  [[ $source != set-aside-* ]] || use_set_aside_database "$source"
 }
 
 # Applies only if this member is the only one in the membership list. Its epoch must be higher than any epoch that clients may
@@ -88,7 +116,10 @@ make_room_for_history() {
 # minute. The history is recorded last, so that an interrupted attempt is repeated.
 begin_history() {
   local epoch accepted minutes folder lists
-  has_only_this_member "$membership" && has_database || return 0
+  has_only_this_member "$membership" || return 0
+  select_requested_data
+  has_database || return 0
+  mark_as_not_served
   epoch=$(first_word "$data/version-2/currentEpoch")
   accepted=$(first_word "$data/version-2/acceptedEpoch")
   epoch=$((10#${epoch:-0} > 10#${accepted:-0} ? 10#${epoch:-0} : 10#${accepted:-0}))
@@ -102,7 +133,6 @@ begin_history() {
   fi
   write_durably "$data/version-2/acceptedEpoch" <<<"$epoch"
   write_durably "$data/version-2/currentEpoch" <<<"$epoch"
-  mkdir -p "$conf"
   grep "^server\.$id=" "$membership" | write_durably "$conf/zoo.cfg.dynamic.$(printf '%x' $((epoch << 32)))"
   write_history
   say "server.$id starts as the only member after a recovery or restore; the other members will copy its data"
@@ -116,7 +146,7 @@ begin_history() {
 readonly MAX_UPLOAD_AGE_SECONDS=900
 
 take_up_backup() {
-  local uploaded=$data/to-restore taken=$data/taking-up blocker volume folder
+  local uploaded=$data/to-restore taken=$data/taking-up blocker volume
   if [[ -d $uploaded ]]; then
     blocker=$(find_restore_blocker "$uploaded")
     if [[ -n $blocker ]]; then
@@ -128,11 +158,9 @@ take_up_backup() {
     fi
   fi
   [[ -d $taken ]] || return 0
+  mark_as_not_served
   for volume in "${volumes[@]}"; do
-    if [[ -e $volume/version-2 ]]; then
-      folder=$(set_aside_folder "$volume")
-      mv "$volume/version-2" "$folder/"
-    fi
+    set_aside_database "$volume"
   done
   [[ $log == "$data" ]] || mkdir "$log/version-2"
   mv "$taken" "$data/version-2"

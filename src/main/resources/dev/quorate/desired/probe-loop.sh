@@ -17,6 +17,12 @@ recently_reported_ready() {
   [[ $reported_at =~ ^[0-9]+$ ]] && ((now - reported_at <= 5))
 }
 
+# From now on, the start script may delete the data that the current data has replaced.
+record_that_data_has_served() {
+  local marker=$QUORATE_DATA_DIR/conf/not-served-yet
+  [[ ! -e $marker ]] || rm -f "$marker" 2>/dev/null || true
+}
+
 run_check() {
   # shellcheck source-path=SCRIPTDIR
   source "${BASH_SOURCE[0]%/*}/probe.sh" "$1"
@@ -59,6 +65,7 @@ case ${1:-} in
       poll ready 0.2 0 20
     fi
     record_ready_time "$(printf '%(%s)T' -1)"
+    record_that_data_has_served
     ;;
   *)
     printf 'quorate: usage: probe-loop.sh started|alive|ready\n'

@@ -75,12 +75,14 @@ run_server() {
   # By default zkServer.sh kills the JVM when the heap is full, and the exit code would then not show the cause.
   SERVER_JVMFLAGS="-XX:OnOutOfMemoryError:= $SNAPSHOT_JIT_OPTIONS ${SERVER_JVMFLAGS:-}" zkServer.sh start-foreground &
   server=$!
+  if [[ $(recorded_state) == joiner ]]; then kill_empty_server_when_asked "$server" & fi
   trap 'dumped=yes; kill -QUIT "$server" || true' QUIT
   while true; do
     code=0 dumped=
     wait "$server" 2>/dev/null || code=$?
     [[ -n $dumped ]] || break
   done
+  confirm_empty_if_asked
   case $code in
     0) ;;
     1) repeat_snapshot_problem ;;

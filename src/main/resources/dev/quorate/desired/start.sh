@@ -13,11 +13,12 @@
 #   45  the volume cannot be written, or a command failed
 #   46  the configuration or the superuser's digest is missing
 #   47  the disk of a voter was found empty; reported once, then the member joins as an observer
+#   48  the member confirms that its volumes are empty, because the operator has asked
 set -Eeuo pipefail
 shopt -s nullglob
 
 readonly BAD_ENVIRONMENT=40 FOREIGN_VOLUME=41 BAD_MEMBERSHIP=42 NOBODY_TO_JOIN=43
-readonly NAME_UNRESOLVED=44 WRITE_FAILED=45 BAD_CONFIGURATION=46 DISK_WIPED=47
+readonly NAME_UNRESOLVED=44 WRITE_FAILED=45 BAD_CONFIGURATION=46 DISK_WIPED=47 CONFIRMED_EMPTY=48
 readonly KEPT_DYNAMIC_CONFIGS=5 KEPT_DAYS=7 MIN_FREE_PERCENT=10
 
 say() {
@@ -58,6 +59,7 @@ read_environment() {
   membership=$QUORATE_MEMBERSHIP_DIR/servers
   bootstrapped_marker=$QUORATE_RUN_DIR/quorate-bootstrapped
   wipe_reported_marker=$QUORATE_RUN_DIR/quorate-wipe-told
+  set_aside_time=$(date -u +%Y%m%dT%H%M%SZ)
   volumes=("$data")
   [[ $log == "$data" ]] || volumes+=("$log")
 }
@@ -127,61 +129,6 @@ recorded_state() {
 
 write_record() {
   [[ $(recorded_state) == "$1" ]] || printf 'state=%s\n' "$1" | write_durably "$record"
-}
-
-# Creates a folder that no earlier start has used, so that nothing is ever overwritten.
-set_aside_folder() {
-  local base number=1 folder
-  base=$1/set-aside-$(date -u +%Y%m%dT%H%M%SZ)
-  folder=$base
-  while [[ -e $folder ]]; do
-    number=$((number + 1))
-    folder=$base-$number
-  done
-  mkdir -m 700 "$folder"
-  printf '%s' "$folder"
-}
-
-set_aside() {
-  local volume item folder moved
-  rm -f "$conf/zoo.cfg" "$conf/zoo.cfg.tmp" # generated at each start, and contains a secret
-  for volume in "${volumes[@]}"; do
-    moved=()
-    for item in version-2 conf ${foreign:+myid}; do
-      [[ ! -e $volume/$item ]] || moved+=("$volume/$item")
-    done
-    if ((${#moved[@]} > 0)); then
-      folder=$(set_aside_folder "$volume")
-      mv "${moved[@]}" "$folder/"
-      say "set aside the old data of $volume in $folder; you can delete that directory when you do not need the data"
-    fi
-  done
-}
-
-free_percent() {
-  local used
-  used=$(df --output=pcent "$1" | tail -n 1 | tr -dc 0-9)
-  printf '%s' $((100 - ${used:-0}))
-}
-
-# Call this only while the member has data that a leader has confirmed. Otherwise the data that was set aside may be the last
-# copy.
-prune_set_aside_folders() {
-  local volume folder now
-  printf -v now '%(%s)T' -1
-  for volume in "${volumes[@]}"; do
-    for folder in "$volume"/set-aside-*; do # sorted by name, so the oldest comes first
-      [[ -w $folder ]] || continue
-      if ((now - $(stat -c %Y "$folder") > KEPT_DAYS * 86400)); then
-        say "$folder is older than $KEPT_DAYS days; deleting it"
-      elif (($(free_percent "$volume") < MIN_FREE_PERCENT)); then
-        say "deleting $folder, because less than $MIN_FREE_PERCENT% of $volume is free"
-      else
-        continue
-      fi
-      rm -rf "$folder"
-    done
-  done
 }
 
 forget_marker() {
@@ -260,8 +207,7 @@ operator_allows_bootstrap() {
 }
 
 has_database() {
-  local snapshots=("$data"/version-2/snapshot.*)
-  ((${#snapshots[@]} > 0)) && [[ -d $log/version-2 ]]
+  has_snapshot "$data" && [[ -d $log/version-2 ]]
 }
 
 # Succeeds if the volume is not that of a current member. Sets $volume_problem to the first reason, and sets $wiped if data
@@ -273,6 +219,7 @@ find_volume_problem() {
     volume_problem="the volume belongs to another member"
   elif [[ ! -e $data/version-2 && ! -e $log/version-2 && ! -e $conf ]]; then
     volume_problem="the volume is empty"
+    is_empty || volume_problem="the volume has only set-aside data"
     wiped=yes
   elif [[ -z $recorded_id ]]; then
     volume_problem="the volume has no myid file"
@@ -380,17 +327,19 @@ bootstrap() {
 join() {
   grep -v "^server\.$id=" "$membership" | grep -q ':participant;' ||
     refuse "$NOBODY_TO_JOIN" "$volume_problem, $bootstrap_blocker, and there is no other voter to copy the data from." \
-      "Nothing was changed. Restore the volume of server.$id or, to start empty, delete the ZookeeperCluster and its PVCs and create it again."
+      "Nothing was changed. $(recovery_advice) If none has, restore the volume of server.$id or a backup."
+  confirm_empty_if_asked
   report_wipe_once
+  wait_until_replacement_serves
   make_room_for_history
   say "server.$id joins as an observer: $volume_problem, and $bootstrap_blocker"
   if can_resume_join; then
     say "keeping the data that was already copied, and rebuilding the dynamic configuration"
-    ! has_database || prune_set_aside_folders
+    prune_set_aside_folders
     [[ ! -e $conf/zoo.cfg.dynamic.next ]] || names_me "$conf/zoo.cfg.dynamic.next" || rm -f "$conf/zoo.cfg.dynamic.next"
   else
     set_aside
-    mkdir -p "$conf"
+    mark_as_not_served
   fi
   forget_marker
   write_identity
@@ -513,6 +462,8 @@ main() {
 
 # shellcheck source-path=SCRIPTDIR
 source "${BASH_SOURCE[0]%/*}/client-port.sh"
+# shellcheck source-path=SCRIPTDIR
+source "${BASH_SOURCE[0]%/*}/set-aside.sh"
 # shellcheck source-path=SCRIPTDIR
 source "${BASH_SOURCE[0]%/*}/bootstrap.sh"
 # shellcheck source-path=SCRIPTDIR

@@ -162,7 +162,7 @@ final class ClusterFactsFixture {
             Optional.empty(),
             false,
             false,
-            false));
+            Optional.empty()));
     volumes.put(name, new VolumeSizes(OptionalDouble.of(10 * 1024 * MIB), OptionalDouble.empty()));
     return this;
   }

@@ -193,7 +193,7 @@ class ClusterStatusGateTest {
             Optional.empty(),
             false,
             false,
-            false);
+            Optional.empty());
     assertThat(blockersOf(healthyCluster().withPod(pod)))
         .containsExactly("pod zk-1 is not ready: CrashLoopBackOff, 2 restarts");
   }
@@ -211,7 +211,7 @@ class ClusterStatusGateTest {
             Optional.empty(),
             false,
             false,
-            false);
+            Optional.empty());
     assertThat(blockersOf(healthyCluster().withPod(pod)))
         .containsExactly("pod zk-1 is not ready: Running, not ready");
   }

@@ -2,8 +2,10 @@ package dev.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.ensemble.state.health.MemberExitCode;
+import dev.quorate.model.Labels;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
@@ -81,6 +83,38 @@ class RecoverCommandTest {
     createEnsemble("empty", 1, 0, "the volume is empty");
 
     assertThat(cli.run("recover", "empty").err()).contains("No member has readable data");
+  }
+
+  @Test
+  void setAsideDataOfAMemberThatCannotStartIsShownAndCanBeChosen() {
+    var directory = "set-aside-20260101T000000Z";
+    createEnsemble(
+        "aside", 3, 0, "'The volume has set-aside data: %s. To see'".formatted(directory));
+
+    var preview = cli.run("recover", "aside", "--yes");
+    assertThat(preview.exitCode()).isEqualTo(ExitCode.ERROR);
+    assertThat(preview.out()).contains("aside-0/" + directory);
+    assertThat(preview.err()).endsWith("--from aside-0/%s%n".formatted(directory));
+
+    assertThat(cli.run("recover", "aside", "--from", "aside-0/" + directory, "--yes").exitCode())
+        .isZero();
+    var resource =
+        served
+            .client()
+            .resources(ZookeeperCluster.class)
+            .inNamespace("default")
+            .withName("aside")
+            .get();
+    assertThat(resource.getMetadata().getAnnotations().get(Labels.RECOVER_FROM))
+        .startsWith("aside-0 %s ".formatted(directory));
+  }
+
+  @Test
+  void malformedDirectoryIsRejected() {
+    createEnsemble("typo", 3, 0, "the volume is damaged");
+
+    assertThat(cli.run("recover", "typo", "--from", "typo-0/version-2").err())
+        .contains("--from", "POD/set-aside-TIME");
   }
 
   /** The voters without a pod may have newer data on their volumes. */

@@ -123,7 +123,7 @@ final class SampleScreens {
                     Optional.empty(),
                     false,
                     false,
-                    false)));
+                    Optional.empty())));
     screens.put(
         "status-all",
         ClusterList.of(

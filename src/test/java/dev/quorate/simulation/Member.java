@@ -1,6 +1,7 @@
 package dev.quorate.simulation;
 
 import dev.quorate.ensemble.state.PodFacts;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -59,7 +60,15 @@ record Member(int uid, Optional<Pvc> pvc, Disk disk, Optional<Pod> pod) {
     }
 
     Pod withMode(Mode newMode) {
-      return new Pod(uid, termination, newMode, template, password, bootstrap, marks);
+      var kept = new HashSet<>(marks);
+      kept.remove(Mark.CONFIRMED_EMPTY);
+      return new Pod(uid, termination, newMode, template, password, bootstrap, Set.copyOf(kept));
+    }
+
+    Pod confirmingEmpty() {
+      var all = new HashSet<>(marks);
+      all.add(Mark.CONFIRMED_EMPTY);
+      return withMode(Mode.DOWN).withMarks(Set.copyOf(all));
     }
 
     Pod withPassword(int newPassword) {
@@ -114,7 +123,9 @@ record Member(int uid, Optional<Pvc> pvc, Disk disk, Optional<Pod> pod) {
     /** It has the init container that restores a backup. */
     RESTORES,
     /** The user has requested that the member is replaced. */
-    TO_REPLACE
+    TO_REPLACE,
+    /** Its container has exited to confirm that it has no data, and has not started since. */
+    CONFIRMED_EMPTY
   }
 
   /** Whether a pod is terminating, and why. */

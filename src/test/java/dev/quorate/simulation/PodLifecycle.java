@@ -198,12 +198,32 @@ final class PodLifecycle {
       return simState; // refuses to start: there is no member to sync from
     }
     Disk disk = simState.member(ordinal).disk();
+    if (mounted.asksIfEmpty() && !disk.hasDatabase()) {
+      return confirmEmpty(simState, ordinal);
+    }
+    if (disk.hasDatabase()
+        && isOfAnotherHistory(disk, mounted)
+        && mounted.all().count() == 1
+        && simState.leader().isEmpty()) {
+      return simState; // keeps its data until the chosen member serves
+    }
     boolean confirmed = disk.joiner() || mounted.observers().contains(ordinal);
     Disk kept =
         (confirmed && !isOfAnotherHistory(disk, mounted) ? disk : Disk.EMPTY)
             .inLineage(mounted.history());
     return simState.change(
         ordinal, m -> m.with(kept.startedAsJoiner(true)).started(Mode.JOINING, simState));
+  }
+
+  /** Returns the members whose servers run without data although the operator asks about that. */
+  static MemberBitSet askedToConfirm(SimState simState) {
+    return simState.membership().filter(MembershipRecord::asksIfEmpty).isPresent()
+        ? simState.membersWhere(m -> m.mode() == Mode.JOINING && !m.disk().hasDatabase())
+        : MemberBitSet.NONE;
+  }
+
+  static SimState confirmEmpty(SimState simState, int ordinal) {
+    return simState.change(ordinal, m -> m.withPod(m.pod().map(Member.Pod::confirmingEmpty)));
   }
 
   private static boolean isCurrent(Disk disk, int ordinal, MembershipRecord mounted) {

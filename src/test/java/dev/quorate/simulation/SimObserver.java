@@ -58,6 +58,10 @@ record SimObserver(Optional<SimStatefulSet> statefulSet, Optional<Member.Pod> po
       var created = Member.Pod.of(nextUid, statefulSet.orElseThrow().template(), false);
       return new SimObserver(statefulSet, Optional.of(created), nextUid + 1);
     }
+    if (!hasData()
+        && state.membership().filter(SimState.MembershipRecord::asksIfEmpty).isPresent()) {
+      return new SimObserver(statefulSet, pod.map(Member.Pod::confirmingEmpty), nextUid);
+    }
     var mode = state.leader().isPresent() || hasData() ? Mode.FOLLOWING : Mode.JOINING;
     return new SimObserver(statefulSet, pod.map(p -> p.withMode(mode)), nextUid);
   }

@@ -54,7 +54,8 @@ final class SimRenderer {
                 topology.servers(),
                 topology.formed(),
                 topology.maxUnavailable(),
-                topology.data().history()));
+                topology.data().history(),
+                topology.data().needsEmptyConfirmation()));
     return new DesiredResources(
         rest.serviceAccount(),
         pods.configuration(),

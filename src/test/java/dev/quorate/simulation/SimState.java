@@ -55,11 +55,17 @@ record SimState(
    * @param formed whether it records that a quorum has ever served
    * @param history the marker of the history that volumes must belong to; empty text for any
    * @param version the object's version; a write based on a different version is rejected
+   * @param asksIfEmpty whether members without data must exit to confirm that
    */
   record MembershipRecord(
-      MemberBitSet voters, MemberBitSet observers, boolean formed, int version, String history) {
+      MemberBitSet voters,
+      MemberBitSet observers,
+      boolean formed,
+      int version,
+      String history,
+      boolean asksIfEmpty) {
     MembershipRecord(MemberBitSet voters, MemberBitSet observers, boolean formed, int version) {
-      this(voters, observers, formed, version, "");
+      this(voters, observers, formed, version, "", false);
     }
 
     MemberBitSet all() {
@@ -71,7 +77,8 @@ record SimState(
       return voters.equals(other.voters)
           && observers.equals(other.observers)
           && formed == other.formed
-          && history.equals(other.history);
+          && history.equals(other.history)
+          && asksIfEmpty == other.asksIfEmpty;
     }
   }
 

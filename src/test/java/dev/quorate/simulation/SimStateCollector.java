@@ -288,6 +288,9 @@ record SimStateCollector(
     var clock = objects.clock();
     var lastExit =
         isVoter && clock.isRunning() ? lastExit(ordinal) : Optional.<PodFacts.Exit>empty();
+    if (pod.marks().contains(Member.Mark.CONFIRMED_EMPTY)) {
+      lastExit = Optional.of(new PodFacts.Exit(MemberExitCode.CONFIRMED_EMPTY.code(), "Error", ""));
+    }
     return new PodFacts(
         resourceNames.pod(id),
         Integer.toString(pod.uid()),
@@ -312,7 +315,8 @@ record SimStateCollector(
         new PodFacts.ServerProcess(
             runs
                 ? new ContainerState.Running(true)
-                : new ContainerState.Waiting("ContainerCreating", ""),
+                : new ContainerState.Waiting(
+                    lastExit.isPresent() ? "CrashLoopBackOff" : "ContainerCreating", ""),
             Optional.empty(),
             lastExit.isPresent() ? 1 : 0,
             lastExit,

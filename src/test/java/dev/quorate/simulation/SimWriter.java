@@ -124,7 +124,8 @@ final class SimWriter implements UnmodelledWrites {
               PARSED_MEMBERSHIPS.computeIfAbsent(
                   map.getData().get("servers"), WrittenObjectParser::parseMembership),
               "true".equals(map.getData().get("formed")),
-              map.getData().getOrDefault("history", ""));
+              map.getData().getOrDefault("history", ""),
+              map.getData().containsKey("confirm-empty"));
       case StatefulSet set when isOfObservers(set) -> scaleObservers(set);
       case StatefulSet set -> {
         replicas = Optional.of(set.getSpec().getReplicas());
@@ -142,8 +143,11 @@ final class SimWriter implements UnmodelledWrites {
         : applyWrite(nextFault(), w -> w.withClientsAdmitted(clients));
   }
 
-  private WriteResult writeMembership(MembershipRecord servers, boolean formed, String history) {
-    var desired = new MembershipRecord(servers.voters(), servers.observers(), formed, 0, history);
+  private WriteResult writeMembership(
+      MembershipRecord servers, boolean formed, String history, boolean asksIfEmpty) {
+    var desired =
+        new MembershipRecord(
+            servers.voters(), servers.observers(), formed, 0, history, asksIfEmpty);
     writtenMembership = Optional.of(desired);
     if (seen.membership().filter(desired::hasSameContent).isPresent()) {
       return WriteResult.unchanged();
@@ -158,7 +162,12 @@ final class SimWriter implements UnmodelledWrites {
                 w.withMembership(
                     Optional.of(
                         new MembershipRecord(
-                            desired.voters(), desired.observers(), formed, version, history))));
+                            desired.voters(),
+                            desired.observers(),
+                            formed,
+                            version,
+                            history,
+                            asksIfEmpty))));
   }
 
   private WriteResult scale(StatefulSet set) {

@@ -72,6 +72,14 @@ final class Transitions {
                     () ->
                         PodLifecycle.runStartScript(
                             simState, i, simState.membership(), simOperator.disabled()))));
+    PodLifecycle.askedToConfirm(simState)
+        .ordinals()
+        .forEach(i ->
+            transitions.add(
+                transition(
+                    "confirms empty " + i,
+                    Actor.PLATFORM,
+                    () -> PodLifecycle.confirmEmpty(simState, i))));
     addElections(simState, transitions);
     transitions.addAll(SimObserver.spontaneous(simState));
     addTrial(simState, transitions);

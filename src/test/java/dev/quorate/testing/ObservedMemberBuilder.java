@@ -167,6 +167,12 @@ public final class ObservedMemberBuilder {
     restarts = times;
   }
 
+  /** The kubelet reports a new exit like this at first, and keeps the previous one as the last. */
+  public void setJustExited(Exit exit) {
+    setNotRunning(Phase.RUNNING, new ContainerState.Terminated(exit));
+    served = false;
+  }
+
   void setFailed(String reason) {
     setNotRunning(Phase.FAILED, new ContainerState.Terminated(new Exit(137, "Error", "")));
     problem = Optional.of(reason);

@@ -105,6 +105,11 @@ public final class ScriptedEnsemble implements AutoCloseable {
     Files.writeString(membership().resolve("history"), mark);
   }
 
+  /** Asks the members to confirm that their volumes are empty, as the operator does. */
+  public void askToConfirmEmpty() throws IOException {
+    Files.writeString(membership().resolve("confirm-empty"), "true");
+  }
+
   public void writeZooCfg(String text) throws IOException {
     writeConfigFiles(Map.of("zoo.cfg", text));
   }

@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
 record DiskSpaceReclaimer(Path data, Path log, FreeSpaceProbe freeSpace) {
   private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceReclaimer.class);
 
+  /** Exists in {@code conf} from the installation of new data until the member is first ready. */
+  static final String NOT_SERVED_MARKER = "not-served-yet";
+
   /** The space that the member needs for its first transaction log. */
   private static final long RESERVE_BYTES = 64L << 20;
 
@@ -84,13 +87,14 @@ record DiskSpaceReclaimer(Path data, Path log, FreeSpaceProbe freeSpace) {
   }
 
   /**
-   * If the member has synced only part of its data, the data that was set aside may be the last
-   * complete copy.
+   * If the member has synced only part of its data, or has never served with it, the data that was
+   * set aside may be the last usable copy.
    */
   private boolean hasCompleteData() throws IOException {
     var marker = data.resolve("conf/started-as");
     return Files.exists(marker)
         && Files.readAllLines(marker).contains("state=member")
+        && Files.notExists(data.resolve("conf").resolve(NOT_SERVED_MARKER))
         && !openSnapLog().findNValidSnapshots(1).isEmpty();
   }
 

@@ -174,6 +174,7 @@ public record RestoreJob(
     diskSpace().protectSnapshotIfTwoFit(files);
     var conf = Files.createDirectory(work.resolve(CONF_DIR));
     Files.writeString(conf.resolve("started-as"), "state=member\n");
+    Files.createFile(conf.resolve(DiskSpaceReclaimer.NOT_SERVED_MARKER));
     Files.writeString(conf.resolve(RESTORED_MARKER), clusterUid() + "\n");
     Files.writeString(conf.resolve(RESULT_FILE), TaskJson.write(backup.result()) + "\n");
     if (task.history() != null) {

@@ -1,7 +1,6 @@
 package dev.quorate.cli.cluster;
 
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.ensemble.state.health.DataLossCheck;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
@@ -46,7 +45,7 @@ public final class PodSummaries {
         requestedAction(annotations),
         Labels.REFUSED.equals(annotations.get(Labels.PLAINTEXT)),
         AuthStage.of(annotations).sasl() == AuthStage.Sasl.REQUIRED,
-        server.filter(PodSummaries::isEmptyOnlyVoter).isPresent());
+        server.flatMap(PodSummaries::currentExit));
   }
 
   /** Whether the pod cannot be scheduled, or one of its containers cannot start or has crashed. */
@@ -60,14 +59,15 @@ public final class PodSummaries {
                 .anyMatch(PodSummaries::hasFailed));
   }
 
-  private static boolean isEmptyOnlyVoter(ContainerStatus server) {
-    return Stream.of(server.getState(), server.getLastState())
-        .filter(state -> state != null && !Boolean.TRUE.equals(server.getReady()))
-        .flatMap(state -> Stream.ofNullable(state.getTerminated()))
-        .limit(1)
+  /** See {@link PodFacts#currentExit}. */
+  private static Optional<PodFacts.Exit> currentExit(ContainerStatus server) {
+    var state = Objects.requireNonNullElseGet(server.getState(), ContainerState::new);
+    boolean isBackingOff =
+        state.getWaiting() != null && "CrashLoopBackOff".equals(state.getWaiting().getReason());
+    return Optional.ofNullable(isBackingOff ? server.getLastState() : state)
+        .map(ContainerState::getTerminated)
         .map(exit ->
-            new PodFacts.Exit(exit.getExitCode(), "", Objects.toString(exit.getMessage(), "")))
-        .anyMatch(DataLossCheck::isEmptyOnlyVoterExit);
+            new PodFacts.Exit(exit.getExitCode(), "", Objects.toString(exit.getMessage(), "")));
   }
 
   private static boolean hasFailed(ContainerStatus container) {

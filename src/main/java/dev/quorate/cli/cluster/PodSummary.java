@@ -1,5 +1,6 @@
 package dev.quorate.cli.cluster;
 
+import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.ServerLine;
 import java.util.Optional;
 
@@ -13,8 +14,7 @@ import java.util.Optional;
  *     yet
  * @param needsTls whether its server rejects plaintext sessions, and may have no port for them
  * @param requiresSasl whether its server closes sessions that do not log in
- * @param isEmptyOnlyVoter whether its server cannot start because it has no data, and no other
- *     voter to copy it from
+ * @param exit how its ZooKeeper container has exited; empty if that container may have run since
  */
 public record PodSummary(
     String name,
@@ -26,7 +26,7 @@ public record PodSummary(
     Optional<String> requestedAction,
     boolean needsTls,
     boolean requiresSasl,
-    boolean isEmptyOnlyVoter) {
+    Optional<PodFacts.Exit> exit) {
   public static final String RUNNING = "Running";
 
   public boolean isRunning() {

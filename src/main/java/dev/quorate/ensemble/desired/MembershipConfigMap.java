@@ -30,6 +30,9 @@ final class MembershipConfigMap {
         .lastRunningVersion()
         .ifPresent(version -> data.put(ResourceKeys.LAST_RUNNING_VERSION, version.toString()));
     topology.data().history().ifPresent(marker -> data.put(ResourceKeys.HISTORY, marker));
+    if (topology.data().needsEmptyConfirmation()) {
+      data.put(ResourceKeys.CONFIRM_EMPTY, "true");
+    }
     if (topology.security().adminOnLoopback()) {
       data.put(ResourceKeys.ADMIN_ADDRESS, AdminServerAddress.LOOPBACK);
     }

@@ -294,6 +294,20 @@ public record PodFacts(
         : process.lastExit();
   }
 
+  /**
+   * The exit of the ZooKeeper container, if it is certain that the container has not run since.
+   * After a node reboot, the kubelet can report a waiting container with the exit of a much earlier
+   * run.
+   */
+  public Optional<Exit> currentExit() {
+    return switch (process.container()) {
+      case ContainerState.Terminated(Exit exit) -> Optional.of(exit);
+      case ContainerState.Waiting(String reason, _) when reason.equals("CrashLoopBackOff") ->
+          process.lastExit();
+      default -> Optional.empty();
+    };
+  }
+
   /** The latest exit of the ZooKeeper container, unless the server has been ready since. */
   public Optional<Exit> unrecoveredExit() {
     return latestExit()

@@ -114,4 +114,14 @@ class DiskSpaceReclaimerTest {
         .hasMessageContaining("the current data is unchanged");
     assertThat(files()).isEqualTo(all);
   }
+
+  /** The data that an earlier restore has set aside is the only data that has ever served. */
+  @Test
+  void nothingIsDeletedIfTheCurrentDataHasNeverServed() throws IOException {
+    file("conf/not-served-yet", "");
+    var all = files();
+    assertThatThrownBy(() -> filesLeftAfterReclaiming(5, 10))
+        .hasMessageContaining("the current data is unchanged");
+    assertThat(files()).isEqualTo(all);
+  }
 }

@@ -53,7 +53,8 @@ class ConnectionAddressesTest {
             topology.security().hasServerCertificate(),
             topology.security().usesTrustStore(),
             topology.security().adminOnLoopback()),
-        new Topology.StoredData(Optional.empty(), false, topology.data().lastRunningVersion()),
+        new Topology.StoredData(
+            Optional.empty(), false, topology.data().lastRunningVersion(), false),
         PodDnsMode.POD_ADDRESS);
   }
 }

@@ -138,7 +138,7 @@ public record DesiredResourcesCase(Path folder) {
             ensemble().tls().flatMap(TlsSettings::certificate).isPresent(),
             formed.security().usesTrustStore(),
             Optional.ofNullable(read.adminOnLoopback()).orElse(false)),
-        new Topology.StoredData(Optional.empty(), false, formed.data().lastRunningVersion()),
+        new Topology.StoredData(Optional.empty(), false, formed.data().lastRunningVersion(), false),
         PodDnsMode.POD_ADDRESS);
   }
 

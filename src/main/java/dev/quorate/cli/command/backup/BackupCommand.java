@@ -1,16 +1,12 @@
 package dev.quorate.cli.command.backup;
 
 import dev.quorate.backup.BackupFile;
-import dev.quorate.backup.Directories;
-import dev.quorate.backup.MemberFileReceiver;
-import dev.quorate.backup.OfflineDatabase;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
-import dev.quorate.cli.cluster.MemberScript;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.command.DefaultFileName;
 import dev.quorate.cli.command.ExitCode;
@@ -40,40 +36,6 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExample:%n",
     footer = "  kubectl zk backup zk --file zk.snapshot.gz")
 public final class BackupCommand implements Callable<Integer> {
-  /**
-   * Sends the two newest snapshots, and then the transaction logs, which therefore cover the time
-   * during which the snapshots were written. The newest snapshot may be incomplete; in that case
-   * the previous one is used.
-   */
-  private static final MemberScript SEND_DATA_FILES =
-      new MemberScript(
-          """
-          set -euo pipefail
-          shopt -s nullglob # a new ensemble has no log yet
-          data=$QUORATE_DATA_DIR/version-2
-          log=${QUORATE_DATA_LOG_DIR:-$QUORATE_DATA_DIR}/version-2
-          send() {
-            local file size
-            for file; do
-              size=$(stat -c %s "$file")
-              printf '%s %s\\n' "$size" "${file##*/}"
-              head -c "$size" "$file"
-            done
-          }
-          snapshots=("$data"/snapshot.*)
-          if ((${#snapshots[@]} == 0)); then
-            echo 'no snapshot found in the data directory' >&2
-            exit 1
-          fi
-          {
-            mapfile -t newest < <(ls -t "${snapshots[@]}" | head -n 2)
-            send "${newest[@]}"
-            send "$log"/log.*
-            [[ ! -e $data/currentEpoch ]] || send "$data/currentEpoch"
-            echo 0 end
-          } | gzip -1
-          """);
-
   @Parameters(paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
   private String name;
 
@@ -83,6 +45,13 @@ public final class BackupCommand implements Callable<Integer> {
       description =
           "File to create (default: NAMESPACE-NAME-TIME.snapshot.gz in the current directory).")
   private Path file;
+
+  @Option(
+      names = "--from",
+      paramLabel = "POD/DIRECTORY",
+      description =
+          "Set-aside data to download, as 'kubectl zk recover' lists it (default: the current data of a ready member).")
+  private String from;
 
   @Mixin private ClusterOptions options;
 
@@ -107,8 +76,7 @@ public final class BackupCommand implements Callable<Integer> {
       // The database is not kept in a variable, so that only one copy is in memory when the file is
       // read back.
       var summary =
-          downloadDatabase(apiConnection, chooseSourcePod(facts))
-              .writeBackup(target.toAbsolutePath());
+          chooseDatabase(facts).download(apiConnection).writeBackup(target.toAbsolutePath());
       BackupFile.verify(target, summary);
       context
           .out()
@@ -119,6 +87,19 @@ public final class BackupCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new CommandException("The backup failed: " + e.getMessage());
     }
+  }
+
+  private MemberDatabase chooseDatabase(ClusterFacts facts) {
+    if (from == null) {
+      return MemberDatabase.current(chooseSourcePod(facts));
+    }
+    var database = MemberDatabase.parse("--from", from);
+    if (facts.requirePods().stream().noneMatch(pod -> pod.name().equals(database.pod()))) {
+      throw new CommandException(
+          "--from: %s has no pod %s. Use a name that kubectl zk recover shows."
+              .formatted(name, database.pod()));
+    }
+    return database;
   }
 
   /** Chooses a ready member, preferably a follower, because the leader has the highest load. */
@@ -134,21 +115,5 @@ public final class BackupCommand implements Callable<Integer> {
             new CommandException(
                 "Cannot back up %s because no member is ready. To find the cause, run kubectl zk doctor."
                     .formatted(name)));
-  }
-
-  /**
-   * Copies a member's snapshots and transaction logs, and loads them into one consistent database.
-   */
-  static OfflineDatabase downloadDatabase(ApiConnection apiConnection, String pod)
-      throws IOException {
-    var folder = Files.createTempDirectory("quorate-backup");
-    try {
-      SEND_DATA_FILES.run(
-          new MemberScript.Target(apiConnection.client(), apiConnection.namespace(), pod),
-          stdout -> MemberFileReceiver.receive(stdout, folder));
-      return OfflineDatabase.loadFromMember(folder);
-    } finally {
-      Directories.deleteRecursively(folder);
-    }
   }
 }

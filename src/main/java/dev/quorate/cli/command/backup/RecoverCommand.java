@@ -8,32 +8,22 @@ import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;
-import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.RequestGuard;
-import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.Lines;
-import dev.quorate.cli.text.Table;
-import dev.quorate.ensemble.validation.rule.RecoveryRules;
 import dev.quorate.model.CancelCommands;
 import dev.quorate.model.Labels;
-import dev.quorate.model.ResourceNames;
-import dev.quorate.model.Role;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -59,16 +49,27 @@ import picocli.CommandLine.Parameters;
       "  kubectl zk recover zk --from zk-1 --yes"
     })
 public final class RecoverCommand implements Callable<Integer> {
-  private static final MemberScript LIST_SNAPSHOTS =
-      new MemberScript("compgen -G \"$QUORATE_DATA_DIR/version-2/snapshot.*\" || true");
+  private static final String RESTORE_ADVICE =
+      "No member has readable data. Restore a backup instead; see docs/how-to/restore.md.";
+
+  /** With ephemeral storage, the pod stays, and so does the start script of its release. */
+  private static final MemberScript REQUIRE_SET_ASIDE_SUPPORT =
+      new MemberScript(
+          """
+          [[ -e $QUORATE_CONFIG_DIR/set-aside.sh ]] || {
+            echo "its start script is too old to use set-aside data. Download the data with kubectl zk backup --from." >&2
+            exit 1
+          }
+          """);
 
   @Parameters(paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
   private String name;
 
   @Option(
       names = "--from",
-      paramLabel = "POD",
-      description = "Pod whose data is kept (default: the member with the newest data).")
+      paramLabel = "POD[/DIRECTORY]",
+      description =
+          "Pod whose data is kept, or one of its set-aside directories (default: the member with the newest data).")
   private String from;
 
   @Option(
@@ -83,13 +84,6 @@ public final class RecoverCommand implements Callable<Integer> {
   public RecoverCommand(CommandContext context) {
     this.context = context;
   }
-
-  /**
-   * A summary of one member's data, or the error that prevented reading it.
-   *
-   * @param wasInspected false if the command could not look at the volume, which may have data
-   */
-  private record ReadResult(Optional<DataSummary> data, boolean wasInspected, String error) {}
 
   /**
    * A summary of a member's data, ordered as in ZooKeeper's leader election: by epoch, then by
@@ -121,15 +115,25 @@ public final class RecoverCommand implements Callable<Integer> {
       }
       if (facts.hasQuorum()) {
         throw new CommandException(
-            "%s has a quorum, so there is nothing to recover.".formatted(name));
+            "%s has a quorum, so there is nothing to recover.%s"
+                .formatted(name, describeSetAsideData(apiConnection, facts)));
       }
-      var results = readVoters(apiConnection, facts);
-      var chosen = chooseSourceMember(facts, results);
-      Lines.print(context.out(), formatPreview(facts, results, chosen));
+      var survey = VolumeSurvey.of(apiConnection, facts);
+      if (!survey.isEmpty()) {
+        Lines.print(context.out(), survey.toTable().lines(options.colorMode(context)));
+      }
+      var chosen = from == null ? chooseNewest(facts, survey) : chooseRequested(survey);
+      if (chosen.isSetAside()
+          && facts.hasEphemeralStorage()
+          && survey.readable().contains(chosen)) {
+        REQUIRE_SET_ASIDE_SUPPORT.readText(MemberDatabase.target(apiConnection, chosen.pod()));
+      }
+      Lines.print(context.out(), formatPreview(facts, survey, chosen));
       if (!yes) {
         return ExitCode.OK;
       }
-      var request = chosen + " " + context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+      var request =
+          chosen.requestPrefix() + " " + context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
       send(apiConnection, request);
       Lines.print(context.out(), List.of(commandHints.requestedMessage()));
       return finish(apiConnection, facts, request);
@@ -150,7 +154,8 @@ public final class RecoverCommand implements Callable<Integer> {
     return facts.isRecovering()
         && facts
             .annotation(Labels.RECOVER_FROM)
-            .filter(value -> from == null || (value + " ").startsWith(from + " "))
+            .filter(
+                value -> from == null || MemberDatabase.parse("--from", from).isRequestedBy(value))
             .isPresent();
   }
 
@@ -169,114 +174,95 @@ public final class RecoverCommand implements Callable<Integer> {
     }
   }
 
-  /** The operator recovers only from a voter. */
-  private static Map<String, ReadResult> readVoters(
-      ApiConnection apiConnection, ClusterFacts facts) {
-    var results = new TreeMap<String, ReadResult>();
-    var names = new ResourceNames(facts.namespace(), facts.name(), "");
-    facts.requirePods().stream()
-        .filter(pod -> RecoveryRules.parseVoter(pod.name(), names).isPresent())
-        .forEach(pod -> results.put(pod.name(), read(apiConnection, pod)));
-    // An earlier recovery from the wrong member has removed the other pods, but not their volumes.
-    if (!results.isEmpty() && !facts.hasEphemeralStorage()) {
-      int voters = Objects.requireNonNullElse(facts.resource().getSpec().replicas(), 3);
-      for (var id : names.serverIdMapping().idsOfOrdinalRange(Role.VOTER, 0, voters)) {
-        results.putIfAbsent(
-            names.pod(id), new ReadResult(Optional.empty(), false, "it has no pod"));
+  /** Users look here for the writes that a recovery or restore has discarded. */
+  private String describeSetAsideData(ApiConnection apiConnection, ClusterFacts facts) {
+    var found = new ArrayList<MemberDatabase>();
+    var unreadable = new ArrayList<String>();
+    for (var pod : facts.requirePods()) {
+      try {
+        MemberDatabase.list(apiConnection, pod.name()).stream()
+            .filter(MemberDatabase::isSetAside)
+            .forEach(found::add);
+      } catch (CommandException | KubernetesClientException _) {
+        unreadable.add(pod.name());
       }
     }
-    return results;
+    var text = new StringBuilder();
+    if (!found.isEmpty()) {
+      text.append(
+          " Members have set data aside: %s. To download it: %s --from %s"
+              .formatted(
+                  join(found),
+                  new CommandHints(facts.namespace(), name).command("backup"),
+                  found.getFirst()));
+    }
+    if (!unreadable.isEmpty()) {
+      text.insert(
+          0, " The command could not look for set-aside data in %s.".formatted(join(unreadable)));
+    }
+    return text.toString();
   }
 
-  private static ReadResult read(ApiConnection apiConnection, PodSummary pod) {
-    if (pod.isEmptyOnlyVoter()) {
-      return new ReadResult(Optional.empty(), true, "its volume is empty");
-    }
-    if (!pod.isRunning()) {
-      return new ReadResult(
-          Optional.empty(), false, "its container is not running: " + pod.state());
-    }
-    try {
-      var target =
-          new MemberScript.Target(apiConnection.client(), apiConnection.namespace(), pod.name());
-      if (LIST_SNAPSHOTS.readText(target).isEmpty()) {
-        return new ReadResult(Optional.empty(), true, "no snapshot found in the data directory");
-      }
-      var data = BackupCommand.downloadDatabase(apiConnection, pod.name());
-      var summary = new DataSummary(data.epoch(), data.zxid(), data.znodeCount());
-      return new ReadResult(Optional.of(summary), true, "");
-    } catch (IOException e) {
-      return new ReadResult(Optional.empty(), true, e.getMessage());
-    } catch (CommandException e) {
-      return new ReadResult(Optional.empty(), false, e.getMessage());
-    } catch (KubernetesClientException e) {
-      return new ReadResult(Optional.empty(), false, apiConnection.explain(e));
-    }
+  private static String join(List<?> names) {
+    return names.stream().map(Object::toString).collect(Collectors.joining(", "));
   }
 
-  private String chooseSourceMember(ClusterFacts facts, Map<String, ReadResult> results) {
-    var readable = new TreeMap<String, DataSummary>();
-    results.forEach((pod, member) -> member.data().ifPresent(data -> readable.put(pod, data)));
-    var unknown =
-        results.keySet().stream().filter(pod -> !results.get(pod).wasInspected()).toList();
-    if (from != null) {
-      if (!readable.containsKey(from) && !unknown.contains(from)) {
-        throw new CommandException(
-            "Cannot read the data of %s. Set --from to a member with readable data: %s."
-                .formatted(from, String.join(", ", readable.keySet())));
-      }
-      return from;
+  /** If the volume could not be inspected, the member itself checks that the directory exists. */
+  private MemberDatabase chooseRequested(VolumeSurvey survey) {
+    var requested = MemberDatabase.parse("--from", from);
+    if (survey.readable().contains(requested)
+        || survey.unknown().contains(requested)
+        || survey.unknown().contains(MemberDatabase.current(requested.pod()))) {
+      return requested;
     }
+    var usable = Stream.concat(survey.readable().stream(), survey.unknown().stream()).toList();
+    throw new CommandException(
+        "Cannot read the data of %s. %s"
+            .formatted(
+                requested,
+                usable.isEmpty()
+                    ? RESTORE_ADVICE
+                    : "Set --from to one of these: %s.".formatted(join(usable))));
+  }
+
+  private MemberDatabase chooseNewest(ClusterFacts facts, VolumeSurvey survey) {
     // A recovery from the only member discards nothing, so it is safe without a look at the data.
-    return readable.entrySet().stream()
-        .max(Map.Entry.comparingByValue(Comparator.naturalOrder()))
-        .map(Map.Entry::getKey)
-        .or(() ->
-            unknown.stream()
-                .filter(pod -> results.size() == 1 && facts.memberNames().equals(Set.of(pod)))
-                .findFirst())
-        .orElseThrow(() -> new CommandException(describeMissingData(facts, results, unknown)));
+    var unknown = survey.unknown();
+    if (survey.size() == 1
+        && unknown.size() == 1
+        && facts.memberNames().equals(Set.of(unknown.getFirst().pod()))) {
+      return unknown.getFirst();
+    }
+    return survey
+        .findNewestCurrent()
+        .orElseThrow(() -> new CommandException(describeMissingData(facts, survey)));
   }
 
-  private static String describeMissingData(
-      ClusterFacts facts, Map<String, ReadResult> results, List<String> unknown) {
-    if (results.isEmpty()) {
+  private String describeMissingData(ClusterFacts facts, VolumeSurvey survey) {
+    if (survey.isEmpty()) {
       return "No member has a pod, so no volume could be inspected. Run the command again when the pods exist.";
     }
-    if (facts.hasEphemeralStorage() && unknown.isEmpty()) {
-      return "No voter has data. Restore a backup (docs/how-to/restore.md), or start empty: remove spec.restoreFrom if it is set, and delete the pods: kubectl delete pod -n %s -l %s=%s,%s"
-          .formatted(facts.namespace(), Labels.CLUSTER, facts.name(), Labels.ROLE);
+    if (!survey.setAside().isEmpty()) {
+      return "No current data could be read, but there is set-aside data: %s. To preview a recovery from it: %s --from %s"
+          .formatted(
+              join(survey.setAside()),
+              new CommandHints(facts.namespace(), name).command("recover"),
+              survey.setAside().getLast());
     }
-    return unknown.isEmpty()
-        ? "No member has readable data. Restore a backup instead; see docs/how-to/restore.md."
-        : ("The volumes of these members could not be inspected, and may have intact data: %s. If you know"
-                + " which member has the newest data, name it with --from; see docs/how-to/disaster-recovery.md.")
-            .formatted(
-                unknown.stream()
-                    .map(pod -> "%s (%s)".formatted(pod, results.get(pod).error()))
-                    .collect(Collectors.joining(", ")));
+    if (!survey.unknown().isEmpty()) {
+      return ("The volumes of these members could not be inspected, and may have intact data: %s. If you know"
+              + " which member has the newest data, name it with --from; see docs/how-to/disaster-recovery.md.")
+          .formatted(survey.describeUnknown());
+    }
+    return facts.hasEphemeralStorage()
+        ? "No voter has data. Restore a backup (docs/how-to/restore.md), or start empty: remove spec.restoreFrom if it is set, and delete the pods: kubectl delete pod -n %s -l %s=%s,%s"
+            .formatted(facts.namespace(), Labels.CLUSTER, facts.name(), Labels.ROLE)
+        : RESTORE_ADVICE;
   }
 
   private List<String> formatPreview(
-      ClusterFacts facts, Map<String, ReadResult> results, String chosen) {
-    var table = new Table("MEMBER", "EPOCH", "LAST ZXID", "ZNODES");
-    results.forEach((pod, member) ->
-        table.addRow(
-            member
-                .data()
-                .map(data ->
-                    List.of(
-                        Cell.of(pod),
-                        Cell.of(Long.toString(data.epoch())),
-                        Cell.of("0x" + Long.toHexString(data.zxid())),
-                        Cell.of(Integer.toString(data.znodeCount()))))
-                .orElseGet(() ->
-                    List.of(
-                        Cell.of(pod),
-                        Cell.of(member.wasInspected() ? "none" : "unknown"),
-                        Cell.of(member.error()),
-                        Cell.of("")))));
-    var lines = new ArrayList<>(table.lines(options.colorMode(context)));
+      ClusterFacts facts, VolumeSurvey survey, MemberDatabase chosen) {
+    var lines = new ArrayList<String>();
     lines.addAll(
         List.of(
             "",
@@ -286,14 +272,17 @@ public final class RecoverCommand implements Callable<Integer> {
                     facts.hasEphemeralStorage()
                         ? "containers restart in their pods"
                         : "members stop",
-                    chosen),
-            "  - The previous data of the other members stays on their"
-                + " volumes for at least a week, or until they need the disk space.",
+                    chosen.pod()),
+            "  - The other members keep their data until %s serves. Then they set it aside for at least a week, or until they need the disk space."
+                .formatted(chosen.pod()),
             "  - Writes that only the lost members had are lost. You"
                 + " cannot find out whether such writes exist."));
-    if (results.size() > 1 && results.values().stream().anyMatch(r -> !r.wasInspected())) {
+    if (survey.size() > 1 && !survey.unknown().isEmpty()) {
       lines.add(
           "  - The members that show \"unknown\" may have newer data, which would be lost too.");
+    }
+    if (!chosen.isSetAside() && !survey.setAside().isEmpty()) {
+      lines.add("  - Set-aside data is not used. To recover from it, name it with --from.");
     }
     if (!yes) {
       lines.addAll(

@@ -57,6 +57,7 @@ public record MemberScripts(
             "clients.sh",
             "relay.pl",
             "server.sh",
+            "set-aside.sh",
             "tools.sh",
             PROBE,
             PROBE_LOOP);

@@ -119,6 +119,10 @@ public final class RecoveryRule implements PlanningRule {
     var names = input.ensemble().names();
     String member = input.podName(request.member());
     if (NewHistoryProgress.hasStarted(request, input.state())) {
+      if (EphemeralData.isEmpty(input.state().member(request.member()))) {
+        return RuleResult
+            .notApplicable(); // NoQuorumRule advises a recovery from a different member.
+      }
       String message =
           "%s starts as the only member when its container restarts. Do not delete the pod; run: kubectl zk recover %s -n %s --yes"
               .formatted(member, names.cluster(), names.namespace());
@@ -127,6 +131,15 @@ public final class RecoveryRule implements PlanningRule {
     var voters = voters(input);
     var withData =
         voters.stream().filter(id -> EphemeralData.mayHaveData(input.state().member(id))).toList();
+    var unconfirmed =
+        withData.stream()
+            .filter(id -> !id.equals(request.member()))
+            .filter(id -> EphemeralData.isUnconfirmed(input.state().member(id)))
+            .count();
+    if (withData.size() > voters.size() / 2 && withData.size() - unconfirmed <= voters.size() / 2) {
+      return RuleResult
+          .notApplicable(); // NoQuorumRule names the members that still have to confirm.
+    }
     var unfinished =
         input
             .state()
@@ -165,7 +178,8 @@ public final class RecoveryRule implements PlanningRule {
     var names = input.ensemble().names();
     String message =
         ("the earlier recovery has already started. To finish it, run: kubectl annotate zkc %1$s -n %2$s"
-                + " --overwrite %3$s='%4$s', and then: kubectl zk recover %1$s -n %2$s --yes")
+                + " --overwrite %3$s='%4$s', and then: kubectl zk recover %1$s -n %2$s --yes."
+                + " If its member cannot start, delete that member's pod, which discards its data")
             .formatted(
                 names.cluster(),
                 names.namespace(),

@@ -8,6 +8,7 @@ import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.TlsFacts.TrustStore;
+import dev.quorate.ensemble.state.health.EphemeralData;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.ensemble.state.health.MembershipDiff;
 import dev.quorate.ensemble.state.health.PodReadiness;
@@ -72,8 +73,28 @@ public final class TopologyResolver {
             // start.
             state.history().filter(_ -> formationState.isFormed()),
             NewHistoryProgress.isRestoring(ensemble, state),
-            state.lastKnownVersion()),
+            state.lastKnownVersion(),
+            needsEmptyConfirmation(ensemble, state, formationState)),
         VoterAddresses.podDnsMode(ensemble, state, voters, addresses.keySet()));
+  }
+
+  /**
+   * Three steps rely on members being empty: giving up the ephemeral data, deleting the pods of the
+   * lost ensemble, and starting a recovery beside running pods.
+   */
+  private static boolean needsEmptyConfirmation(
+      Ensemble ensemble, ObservedState state, FormationState formationState) {
+    if (!ensemble.hasEphemeralStorage() || state.quorum().isAvailable()) {
+      return false;
+    }
+    if (!formationState.isFormed()) {
+      return state.members().values().stream()
+          .anyMatch(member -> EphemeralData.waitsForLostEnsemble(state, member));
+    }
+    return EphemeralData.seemsLost(ensemble, state)
+        || NewHistoryProgress.findRequested(ensemble, state)
+            .filter(request -> request.backup().isEmpty())
+            .isPresent();
   }
 
   /** A pod does not start if it mounts a certificate that does not exist. */

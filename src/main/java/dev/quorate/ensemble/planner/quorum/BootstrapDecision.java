@@ -3,7 +3,6 @@ package dev.quorate.ensemble.planner.quorum;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedMember;
-import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.VolumeContent;
 import dev.quorate.ensemble.state.health.EphemeralData;
 import dev.quorate.model.MemberId;
@@ -55,36 +54,18 @@ public final class BootstrapDecision {
 
   private static boolean isEmpty(PlanInput input, ObservedMember member) {
     if (input.ensemble().hasEphemeralStorage() && member.id().role() == Role.OBSERVER) {
-      return !EphemeralData.mayHaveData(member) && !needsNewPod(input, member);
+      // An observer keeps its pod, and has no part in the bootstrap.
+      return member.pod().isEmpty()
+          || (EphemeralData.seemsEmpty(member) && !needsNewPod(input, member));
     }
     return (member.reportedVolumeContent().equals(Optional.of(VolumeContent.EMPTY))
             && !needsNewPod(input, member))
         || (input.ensemble().hasEphemeralStorage() && !hasNode(member));
   }
 
-  /**
-   * Whether the member's empty pod was started for an ensemble that has since lost its ephemeral
-   * data. Such a voter may not start with an empty database, and such an observer may have accepted
-   * an epoch that keeps it from following the new leader.
-   */
   static boolean needsNewPod(PlanInput input, ObservedMember member) {
-    if (!input.ensemble().hasEphemeralStorage() || !EphemeralData.isEmpty(member)) {
-      return false;
-    }
-    var pod = member.pod().orElseThrow();
-    if (member.id().role() == Role.OBSERVER) {
-      return input
-          .state()
-          .pods()
-          .anyMatch(voter ->
-              voter.bootstrap().isAwaitingDecision() && voter.createdAt().isAfter(pod.createdAt()));
-    }
-    boolean hasStarted =
-        pod.latestExit().isPresent() || pod.container() instanceof PodFacts.ContainerState.Running;
-    return pod.bootstrap()
-        .allowed()
-        .map(isAllowed -> !isAllowed)
-        .orElse(hasStarted && member.reportedVolumeContent().isEmpty());
+    return input.ensemble().hasEphemeralStorage()
+        && EphemeralData.waitsForLostEnsemble(input.state(), member);
   }
 
   private static boolean hasNode(ObservedMember member) {

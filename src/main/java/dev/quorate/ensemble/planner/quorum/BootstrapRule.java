@@ -7,6 +7,7 @@ import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.planner.membership.BrokenPods;
 import dev.quorate.ensemble.planner.membership.UnsyncedMembers;
+import dev.quorate.ensemble.state.health.EphemeralData;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RestoreSource;
@@ -43,6 +44,7 @@ public final class BootstrapRule implements PlanningRule {
   private static Optional<Action> findPodOfLostEnsemble(PlanInput input) {
     return input.state().members().values().stream()
         .filter(member -> BootstrapDecision.needsNewPod(input, member))
+        .filter(EphemeralData::isEmpty)
         .findFirst()
         .map(member ->
             Action.DeletePod.of(

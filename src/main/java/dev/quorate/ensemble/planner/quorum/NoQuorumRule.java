@@ -7,6 +7,7 @@ import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.planner.membership.BrokenPods;
 import dev.quorate.ensemble.planner.membership.UnsyncedMembers;
 import dev.quorate.ensemble.planner.volume.UrgentExpansion;
+import dev.quorate.ensemble.state.health.EphemeralData;
 import dev.quorate.ensemble.state.health.LeaderAbsence;
 import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.Reason;
@@ -52,8 +53,22 @@ public final class NoQuorumRule implements PlanningRule {
         absence.describe()
             + quorumDetail
             + keptPods
+            + describeMissingConfirmations(input)
             + "; "
             + UnsyncedMembers.describe(input)
             + remedy);
+  }
+
+  private static String describeMissingConfirmations(PlanInput input) {
+    var pods =
+        input.state().members().values().stream()
+            .filter(EphemeralData::isUnconfirmed)
+            .map(member -> input.podName(member.id()))
+            .toList();
+    return input.topology().data().needsEmptyConfirmation() && !pods.isEmpty()
+        ? ("; waiting for %s to confirm that the data volume is empty. A member that does not confirm"
+                + " within two minutes may have data; check it, and delete its pod if you do not need that data")
+            .formatted(String.join(", ", pods))
+        : "";
   }
 }

@@ -4,6 +4,7 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
+import dev.quorate.ensemble.state.health.EphemeralData;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,9 +29,28 @@ public final class PodStartRetry {
    */
   private static final Duration SERVER_START_TIMEOUT = Duration.ofSeconds(12);
 
+  private static final int CONFIRMATION_INTERVAL_SECONDS = 5;
+
   private PodStartRetry() {}
 
   public static Stream<Action> of(PlanInput input) {
+    return input.topology().data().needsEmptyConfirmation()
+        ? promptConfirmations(input)
+        : retryStuckStarts(input);
+  }
+
+  /** The kubelet also updates the mounted membership ConfigMap, which has the question. */
+  private static Stream<Action> promptConfirmations(PlanInput input) {
+    return input.state().members().values().stream()
+        .filter(EphemeralData::isUnconfirmed)
+        .flatMap(member -> member.pod().stream())
+        .flatMap(pod -> {
+          long age = Duration.between(pod.createdAt(), input.state().now()).toSeconds();
+          return syncOnce(pod, (age - age % CONFIRMATION_INTERVAL_SECONDS) + "s").stream();
+        });
+  }
+
+  private static Stream<Action> retryStuckStarts(PlanInput input) {
     return input.state().members().values().stream()
         .filter(member -> member.server().ifKnown().isEmpty())
         .flatMap(member -> member.pod().stream())
@@ -42,8 +62,13 @@ public final class PodStartRetry {
   private static Optional<Action> retry(PodFacts pod, Duration age) {
     return findTimeout(pod)
         .flatMap(timeout -> elapsedRetryStep(timeout, age))
-        .filter(elapsed -> !pod.startDelay().startRetryMark().equals(Optional.of(elapsed)))
-        .map(elapsed -> new Action.RetryStart(pod.name(), pod.uid(), elapsed));
+        .flatMap(elapsed -> syncOnce(pod, elapsed));
+  }
+
+  private static Optional<Action> syncOnce(PodFacts pod, String elapsed) {
+    return pod.startDelay().startRetryMark().equals(Optional.of(elapsed))
+        ? Optional.empty()
+        : Optional.of(new Action.RetryStart(pod.name(), pod.uid(), elapsed));
   }
 
   /** Returns how long the start may take; empty for a pod that waits for something else. */

@@ -5,21 +5,29 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import java.util.List;
 
 /**
- * Determines which members with ephemeral storage still have data. A member counts as empty only if
- * its pod proves that (invariant I2).
+ * Determines which members with ephemeral storage still have data. The state of a pod can suggest
+ * that its member is empty, and the operator then asks the member to confirm that. Only the
+ * confirmation permits a step that cannot be undone (invariant I15).
  */
 public final class EphemeralData {
   private EphemeralData() {}
 
-  /**
-   * Whether no server has data any more, so that the ensemble may form again with an empty
-   * database. That is never the case if the user has set {@code spec.restoreFrom}.
-   */
+  /** Whether no server has data any more, so that the ensemble may form again without data. */
   public static boolean isLost(Ensemble ensemble, ObservedState state) {
+    return seemsLost(ensemble, state)
+        && state.members().values().stream().noneMatch(EphemeralData::mayHaveData);
+  }
+
+  /**
+   * Whether every server seems to be empty. That is never the case if the user has set {@code
+   * spec.restoreFrom}.
+   */
+  public static boolean seemsLost(Ensemble ensemble, ObservedState state) {
     var members = state.members().values();
     var servers =
         state
@@ -30,14 +38,17 @@ public final class EphemeralData {
     return ensemble.hasEphemeralStorage()
         && ensemble.requests().restore().isEmpty()
         && members.stream().anyMatch(DataLossCheck::hasLostData)
-        && members.stream().allMatch(m -> m.pvc().isEmpty() && (m.pod().isEmpty() || isEmpty(m)))
+        && members.stream().allMatch(m -> m.pvc().isEmpty() && (m.pod().isEmpty() || seemsEmpty(m)))
         && !servers.isEmpty()
         && servers.stream().allMatch(ensemble.names()::isManaged)
-        && servers.stream().map(ServerLine::id).map(state::member).allMatch(EphemeralData::isEmpty);
+        && servers.stream()
+            .map(ServerLine::id)
+            .map(state::member)
+            .allMatch(EphemeralData::seemsEmpty);
   }
 
-  /** Whether the member has a pod, and has never served in it. */
-  public static boolean isEmpty(ObservedMember member) {
+  /** Whether the member has a pod, and is not known to have served in it. */
+  public static boolean seemsEmpty(ObservedMember member) {
     return member.serving().isEmpty()
         && member
             .pod()
@@ -47,9 +58,54 @@ public final class EphemeralData {
             .isPresent();
   }
 
-  /** Whether the member has a pod that is not known to be empty. */
+  /**
+   * Whether the member has confirmed that it is empty, and has not started since. A pod without a
+   * node has no volume yet.
+   */
+  public static boolean isEmpty(ObservedMember member) {
+    if (!seemsEmpty(member) || member.server().ifKnown().isPresent()) {
+      return false;
+    }
+    var pod = member.pod().orElseThrow();
+    return pod.placement().node().isEmpty()
+        || pod.currentExit().filter(DataLossCheck::confirmsEmptyVolumes).isPresent();
+  }
+
+  /** Whether the member has a pod that is not proven to be empty. */
   public static boolean mayHaveData(ObservedMember member) {
     return member.pod().isPresent() && !isEmpty(member);
+  }
+
+  /** Whether the member seems to be empty, but has not confirmed that. */
+  public static boolean isUnconfirmed(ObservedMember member) {
+    return seemsEmpty(member) && !isEmpty(member);
+  }
+
+  /**
+   * Whether the member's pod seems to be empty, and was started for an ensemble that has since lost
+   * its data. Such a voter may not start with an empty database, and such an observer may have
+   * accepted an epoch that keeps it from following the new leader.
+   */
+  public static boolean waitsForLostEnsemble(ObservedState state, ObservedMember member) {
+    if (!seemsEmpty(member)) {
+      return false;
+    }
+    var pod = member.pod().orElseThrow();
+    if (member.id().role() == Role.OBSERVER) {
+      return state
+          .pods()
+          .anyMatch(voter ->
+              voter.bootstrap().isAwaitingDecision() && voter.createdAt().isAfter(pod.createdAt()));
+    }
+    boolean hasStarted = pod.latestExit().isPresent() || isRunning(pod);
+    return pod.bootstrap()
+        .allowed()
+        .map(isAllowed -> !isAllowed)
+        .orElse(hasStarted && member.reportedVolumeContent().isEmpty());
+  }
+
+  private static boolean isRunning(PodFacts pod) {
+    return pod.container() instanceof PodFacts.ContainerState.Running;
   }
 
   private static boolean isFirstRun(PodFacts pod) {

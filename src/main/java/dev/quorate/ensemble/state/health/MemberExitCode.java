@@ -28,6 +28,7 @@ public enum MemberExitCode {
   WRITE_FAILED(45, "the volume cannot be written"),
   BAD_CONFIGURATION(46, "the configuration or the superuser's digest is missing"),
   DISK_WIPED(47, "the data volume is empty although the ensemble has already formed"),
+  CONFIRMED_EMPTY(48, "the member confirms that it has no data, because the operator has asked"),
   KILLED(137, "killed with SIGKILL, by the kubelet or for lack of memory"),
   TERMINATED(143, "stopped with SIGTERM");
 

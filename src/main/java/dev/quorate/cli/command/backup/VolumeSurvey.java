@@ -1,0 +1,169 @@
+package dev.quorate.cli.command.backup;
+
+import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.cluster.ClusterFacts;
+import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.cluster.PodSummary;
+import dev.quorate.cli.command.backup.RecoverCommand.DataSummary;
+import dev.quorate.cli.text.Cell;
+import dev.quorate.cli.text.Table;
+import dev.quorate.ensemble.state.health.DataLossCheck;
+import dev.quorate.ensemble.validation.rule.RecoveryRules;
+import dev.quorate.model.ResourceNames;
+import dev.quorate.model.Role;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The databases on the voters' volumes, from which a recovery can start. */
+final class VolumeSurvey {
+  private final SortedMap<MemberDatabase, Finding> findings =
+      new TreeMap<>(Comparator.comparing(MemberDatabase::toString));
+
+  /**
+   * A summary of one database, or the reason why there is none.
+   *
+   * @param wasInspected false if the command could not look at the volume, which may have data
+   */
+  private record Finding(Optional<DataSummary> data, boolean wasInspected, String error) {
+    static Finding none(String why) {
+      return new Finding(Optional.empty(), true, why);
+    }
+
+    static Finding unknown(String why) {
+      return new Finding(Optional.empty(), false, why);
+    }
+  }
+
+  private VolumeSurvey() {}
+
+  /** Reads the data of every voter. The operator recovers only from a voter. */
+  static VolumeSurvey of(ApiConnection apiConnection, ClusterFacts facts) {
+    var survey = new VolumeSurvey();
+    var names = new ResourceNames(facts.namespace(), facts.name(), "");
+    facts.requirePods().stream()
+        .filter(pod -> RecoveryRules.parseVoter(pod.name(), names).isPresent())
+        .forEach(pod -> survey.inspect(apiConnection, pod));
+    // An earlier recovery from the wrong member has removed the other pods, but not their volumes.
+    if (!survey.isEmpty() && !facts.hasEphemeralStorage()) {
+      int voters = Objects.requireNonNullElse(facts.resource().getSpec().replicas(), 3);
+      for (var id : names.serverIdMapping().idsOfOrdinalRange(Role.VOTER, 0, voters)) {
+        survey.findings.putIfAbsent(
+            MemberDatabase.current(names.pod(id)), Finding.unknown("it has no pod"));
+      }
+    }
+    return survey;
+  }
+
+  private void inspect(ApiConnection apiConnection, PodSummary pod) {
+    var current = MemberDatabase.current(pod.name());
+    if (pod.exit().filter(DataLossCheck::confirmsEmptyVolumes).isPresent()) {
+      findings.put(current, Finding.none("its volume is empty"));
+      return;
+    }
+    if (!pod.isRunning()) {
+      var unknown = Finding.unknown("its container is not running: " + pod.state());
+      findings.put(current, unknown);
+      MemberDatabase.listNamedAtExit(pod).forEach(database -> findings.put(database, unknown));
+      return;
+    }
+    try {
+      findings.put(current, Finding.none("no snapshot found in the data directory"));
+      for (var database : MemberDatabase.list(apiConnection, pod.name())) {
+        findings.put(database, read(apiConnection, database));
+      }
+    } catch (CommandException e) {
+      findings.put(current, Finding.unknown(e.getMessage()));
+    } catch (KubernetesClientException e) {
+      findings.put(current, Finding.unknown(apiConnection.explain(e)));
+    }
+  }
+
+  private static Finding read(ApiConnection apiConnection, MemberDatabase database) {
+    try {
+      var data = database.download(apiConnection);
+      var summary = new DataSummary(data.epoch(), data.zxid(), data.znodeCount());
+      return new Finding(Optional.of(summary), true, "");
+    } catch (IOException e) {
+      return Finding.none(e.getMessage());
+    } catch (CommandException e) {
+      return Finding.unknown(e.getMessage());
+    } catch (KubernetesClientException e) {
+      return Finding.unknown(apiConnection.explain(e));
+    }
+  }
+
+  boolean isEmpty() {
+    return findings.isEmpty();
+  }
+
+  int size() {
+    return findings.size();
+  }
+
+  List<MemberDatabase> readable() {
+    return where(finding -> finding.data().isPresent());
+  }
+
+  /** Returns the databases that could not be inspected, and may be intact. */
+  List<MemberDatabase> unknown() {
+    return where(finding -> !finding.wasInspected());
+  }
+
+  /** Returns the set-aside databases that may be usable. */
+  List<MemberDatabase> setAside() {
+    return where(finding -> finding.data().isPresent() || !finding.wasInspected()).stream()
+        .filter(MemberDatabase::isSetAside)
+        .toList();
+  }
+
+  private List<MemberDatabase> where(Predicate<Finding> condition) {
+    return findings.keySet().stream()
+        .filter(database -> condition.test(findings.get(database)))
+        .toList();
+  }
+
+  /**
+   * Set-aside data may belong to a history that was abandoned on purpose, so it is never the
+   * default.
+   */
+  Optional<MemberDatabase> findNewestCurrent() {
+    return readable().stream()
+        .filter(database -> !database.isSetAside())
+        .max(Comparator.comparing(database -> findings.get(database).data().orElseThrow()));
+  }
+
+  String describeUnknown() {
+    return unknown().stream()
+        .map(database -> "%s (%s)".formatted(database, findings.get(database).error()))
+        .collect(Collectors.joining(", "));
+  }
+
+  Table toTable() {
+    var table = new Table("MEMBER", "EPOCH", "LAST ZXID", "ZNODES");
+    findings.forEach((database, finding) ->
+        table.addRow(
+            finding
+                .data()
+                .map(data ->
+                    List.of(
+                        Cell.of(database.toString()),
+                        Cell.of(Long.toString(data.epoch())),
+                        Cell.of("0x" + Long.toHexString(data.zxid())),
+                        Cell.of(Integer.toString(data.znodeCount()))))
+                .orElseGet(() ->
+                    List.of(
+                        Cell.of(database.toString()),
+                        Cell.of(finding.wasInspected() ? "none" : "unknown"),
+                        Cell.of(finding.error()),
+                        Cell.of("")))));
+    return table;
+  }
+}

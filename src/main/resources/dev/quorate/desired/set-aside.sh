@@ -1,0 +1,185 @@
+# shellcheck shell=bash disable=SC2154 # start.sh sets the variables
+# Sourced by start.sh. Sets old data aside instead of deleting it, puts it back for a recovery, and deletes it when it is no
+# longer needed. `kubectl zk` also sources this file, to call find_log_folder.
+
+# ---- setting data aside ----------------------------------------------------------------------------------------------
+
+# Creates a folder that no earlier start has used, so that nothing is ever overwritten.
+set_aside_folder() {
+  local base number=1 folder
+  base=$1/set-aside-$set_aside_time
+  folder=$base
+  while [[ -e $folder ]]; do
+    number=$((number + 1))
+    folder=$base-$number
+  done
+  mkdir -m 700 "$folder"
+  printf '%s' "$folder"
+}
+
+set_aside() {
+  local volume item folder moved
+  rm -f "$conf/zoo.cfg" "$conf/zoo.cfg.tmp" # generated at each start, and contains a secret
+  for volume in "${volumes[@]}"; do
+    moved=()
+    for item in version-2 conf ${foreign:+myid}; do
+      [[ ! -e $volume/$item ]] || moved+=("$volume/$item")
+    done
+    if ((${#moved[@]} > 0)); then
+      folder=$(set_aside_folder "$volume")
+      mv "${moved[@]}" "$folder/"
+      say "set aside the old data of $volume in $folder; you can delete that directory when you do not need the data"
+    fi
+  done
+}
+
+# The chosen member of a recovery may be unable to start, and the next recovery then needs the data of this member. A
+# membership list with further members proves that the operator has seen the new history serve.
+wait_until_replacement_serves() {
+  local server history
+  is_of_another_history && has_transactions || return 0
+  server=$(<"$membership")
+  history=$(desired_history)
+  [[ $server != *$'\n'* ]] || return 0
+  say "server.$id keeps its data until ${server%%=*} serves the restored or recovered data"
+  write_atomically "$QUORATE_RUN_DIR/quorate-awaited-history" <<<"$history" # `kubectl zk recover` reads this
+  until serves "$server"; do
+    sleep 0.5
+    [[ $(<"$membership") == "$server" && $(desired_history) == "$history" ]] || exec "$BASH" "$0"
+  done
+}
+
+# Succeeds if the only voter, whose server line is $1, serves. Bash cannot query a server without a plaintext port, but only a
+# leader that has loaded its data listens on the quorum port.
+serves() {
+  local name=${1#*=} host
+  read -r host _ <<<"$(resolve_addresses "${name%%:*}")"
+  [[ -n $host ]] || return 1
+  if [[ $1 == *';' ]]; then
+    timeout 5 "$BASH" -c ": <>/dev/tcp/$host/2888" 2>/dev/null
+  else
+    POD_IP=$host QUORATE_RUN_DIR='' timeout 5 "$BASH" "$QUORATE_CONFIG_DIR/probe.sh" ready >/dev/null
+  fi
+}
+
+# ---- recovering from set-aside data ----------------------------------------------------------------------------------
+
+has_snapshot() {
+  local snapshots=("$1"/version-2/snapshot.*)
+  ((${#snapshots[@]} > 0))
+}
+
+# Prints the names of the folders that contain a database, on one line.
+list_set_aside_databases() {
+  local folder
+  for folder in "$data"/set-aside-*; do
+    ! has_snapshot "$folder" || printf '%s\n' "${folder##*/}"
+  done | paste -sd' '
+}
+
+# Prints the folder with the transaction logs that belong to the snapshots in the folder named $1, or nothing. On a log volume,
+# earlier releases may have named it a few seconds later.
+find_log_folder() {
+  local names=("$1") name seconds delay
+  if [[ $log != "$data" && $1 =~ ^set-aside-([0-9]{8})T(..)(..)(..)Z ]]; then
+    seconds=$(date -u -d "${BASH_REMATCH[1]} ${BASH_REMATCH[2]}:${BASH_REMATCH[3]}:${BASH_REMATCH[4]}" +%s)
+    for delay in 0 1 2 3; do
+      names+=("set-aside-$(date -u -d "@$((seconds + delay))" +%Y%m%dT%H%M%SZ)")
+    done
+  fi
+  for name in "${names[@]}"; do
+    if [[ -d $log/$name/version-2 ]]; then
+      printf '%s' "$log/$name"
+      return
+    fi
+  done
+}
+
+# Makes the database in the folder named $1 the current one. The file used-by lets an interrupted attempt continue.
+use_set_aside_database() {
+  local folder=$data/$1 log_folder
+  log_folder=$(find_log_folder "$1")
+  if [[ $(first_line "$folder/used-by") != "$(desired_history)" ]]; then
+    if [[ $1 == */* || -z $log_folder ]] || ! has_snapshot "$folder"; then
+      refuse "$NOBODY_TO_JOIN" "the recovery names $folder, which has no snapshot or no transaction log folder. Nothing was changed." \
+        "$(recovery_advice)"
+    fi
+    write_durably "$folder/used-by" <<<"$(desired_history)"
+  fi
+  set_aside_time=$(date -u -r "$folder/used-by" +%Y%m%dT%H%M%SZ)
+  [[ -z $log_folder ]] || swap_database "$log_folder"
+  swap_database "$folder"
+  say "server.$id uses the data from $folder"
+}
+
+swap_database() {
+  local volume=${1%/*}
+  [[ -d $1/version-2 ]] || return 0
+  set_aside_database "$volume"
+  mv "$1/version-2" "$volume/"
+}
+
+set_aside_database() {
+  local folder
+  [[ -e $1/version-2 ]] || return 0
+  folder=$(set_aside_folder "$1")
+  mv "$1/version-2" "$folder/"
+}
+
+# `kubectl zk recover` finds the folder names in the termination message, because it cannot enter a container that has exited.
+recovery_advice() {
+  local names
+  names=$(list_set_aside_databases)
+  printf '%s' "${names:+The volume has set-aside data: $names. }To see which members have data, run kubectl zk recover."
+}
+
+# ---- deleting set-aside data -----------------------------------------------------------------------------------------
+
+# Until the member has served with its new data, the set-aside data may be the last usable copy. The readiness probe removes
+# this file.
+mark_as_not_served() {
+  mkdir -p "$conf"
+  write_durably "$conf/not-served-yet" </dev/null
+}
+
+has_served() {
+  has_database && [[ ! -e $conf/not-served-yet ]]
+}
+
+free_percent() {
+  local used
+  used=$(df --output=pcent "$1" | tail -n 1 | tr -dc 0-9)
+  printf '%s' $((100 - ${used:-0}))
+}
+
+prune_set_aside_folders() {
+  local volume folder now
+  has_served || return 0
+  printf -v now '%(%s)T' -1
+  for volume in "${volumes[@]}"; do
+    for folder in "$volume"/set-aside-*; do # sorted by name, so the oldest comes first
+      [[ -w $folder ]] || continue
+      if ((now - $(stat -c %Y "$folder") > KEPT_DAYS * 86400)); then
+        say "$folder is older than $KEPT_DAYS days; deleting it"
+      elif (($(free_percent "$volume") < MIN_FREE_PERCENT)); then
+        say "deleting $folder, because less than $MIN_FREE_PERCENT% of $volume is free"
+      else
+        continue
+      fi
+      rm -rf "$folder"
+    done
+  done
+}
+
+# A member sets its own data aside before it copies the data of another history. If the volume has no space for a second copy,
+# the folders that were set aside earlier are deleted first. That is safe because the current data is complete.
+make_room_for_history() {
+  local folder needed
+  is_of_another_history && [[ $(recorded_state) == member ]] && has_served || return 0
+  needed=$(du -sk "$data/version-2" | tr -dc '0-9\t' | cut -f 1)
+  for folder in "$data"/set-aside-*; do # sorted by name, so the oldest comes first
+    (($(df -k --output=avail "$data" | tail -n 1 | tr -dc 0-9) < needed)) || return 0
+    say "deleting $folder to free disk space for the restored or recovered data"
+    rm -rf "$folder"
+  done
+}
