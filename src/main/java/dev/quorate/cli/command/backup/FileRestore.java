@@ -99,7 +99,7 @@ record FileRestore(
     return !origin.isEmpty()
         && origin.startsWith(fingerprint(OfflineDatabase.loadFromBackup(file).summary()) + " ")
         && origin.endsWith(
-            " " + digest(BackupCommand.downloadDatabase(apiConnection, member).summary()));
+            " " + digest(MemberDatabase.current(member).download(apiConnection).summary()));
   }
 
   private static String fingerprint(DataSummary summary) {

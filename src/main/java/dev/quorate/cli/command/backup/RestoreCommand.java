@@ -365,7 +365,7 @@ public final class RestoreCommand implements Callable<Integer> {
     } catch (CommandException | KubernetesClientException _) {
       // The member is not serving, or the user may not read the certificate that a session needs.
     }
-    return BackupCommand.downloadDatabase(apiConnection, member).hasApplicationData();
+    return MemberDatabase.current(member).download(apiConnection).hasApplicationData();
   }
 
   /**
