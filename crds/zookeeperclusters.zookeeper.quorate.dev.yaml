@@ -1164,7 +1164,7 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                     type: object
                   securityContext:
-                    description: "Security context of the pods. On OpenShift, the default omits user and group, so that OpenShift assigns them. Default: user, group and fsGroup 1000, runAsNonRoot, seccomp profile RuntimeDefault. Changing this field causes a rolling restart."
+                    description: "Security context of the pods. A value replaces the whole default. On OpenShift, the default omits user and group, so that OpenShift assigns them. Default: user, group and fsGroup 1000, runAsNonRoot, seccomp profile RuntimeDefault. Changing this field causes a rolling restart."
                     properties:
                       appArmorProfile:
                         properties:

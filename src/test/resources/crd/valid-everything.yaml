@@ -52,7 +52,7 @@ spec:
     priorityClassName: high
     serviceAccountName: zookeeper
     imagePullSecrets: [{name: registry}]
-    securityContext: {runAsUser: 1000, fsGroup: 1000, runAsNonRoot: true}
+    securityContext: {runAsUser: 1000, fsGroup: 1000, runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
     terminationGracePeriodSeconds: 120
     labels: {app.kubernetes.io/part-of: kafka, team: storage}
     annotations: {sidecar.istio.io/inject: "false"}

@@ -84,7 +84,7 @@ public record PodSettingsSpec(
         @Change(Cost.ROLLING_RESTART)
         List<LocalObjectReference> imagePullSecrets,
     @JsonPropertyDescription(
-            "Security context of the pods. On OpenShift, the default omits user and group, so"
+            "Security context of the pods. A value replaces the whole default. On OpenShift, the default omits user and group, so"
                 + " that OpenShift assigns them. Default: user, group and fsGroup 1000, runAsNonRoot,"
                 + " seccomp profile RuntimeDefault.")
         @Change(Cost.ROLLING_RESTART)

@@ -84,6 +84,12 @@ public final class Labels {
   public static final String FORCE_SASL_CHANGE = GROUP + "/force-sasl-change";
 
   /**
+   * Annotation on the cluster resource: {@code "true"} replaces pods without a dry run of the new
+   * pod.
+   */
+  public static final String SKIP_ADMISSION_CHECK = GROUP + "/skip-admission-check";
+
+  /**
    * PVC annotation: the version (hex) of the dynamic configuration in which this PVC's member is a
    * current member.
    */

@@ -23,7 +23,7 @@ class OperatorRbacApiServerIT {
 
   /**
    * Permissions that are needed only by an admission plugin, after a concurrent change of a {@code
-   * ZookeeperZnode}, or when a scheduled backup is due.
+   * ZookeeperZnode}, for a restart with a full quota, or when a scheduled backup is due.
    */
   private static final Set<String> RARELY_USED =
       Set.of(
@@ -33,6 +33,7 @@ class OperatorRbacApiServerIT {
           "update zookeeper.quorate.dev/zookeeperbackups/finalizers",
           "update zookeeper.quorate.dev/zookeeperbackupschedules/finalizers",
           "update zookeeper.quorate.dev/zookeeperrestores/finalizers",
+          "list /resourcequotas",
           "create zookeeper.quorate.dev/zookeeperbackups",
           "delete zookeeper.quorate.dev/zookeeperbackups",
           "patch zookeeper.quorate.dev/zookeeperbackupschedules/status",

@@ -3,6 +3,7 @@ package dev.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
+import dev.quorate.model.Labels;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -118,6 +119,37 @@ class RollE2E extends NodeTestBase {
     zk.patchSpec("{\"image\":null}");
     zk.awaitReady();
     assertThat(zk.uids()).filteredOn(before::contains).as("never touched").hasSize(2);
+  }
+
+  @Test
+  @Order(4)
+  void podThatPodSecurityRejectsCostsNoMember() {
+    var before = zk.podFingerprints();
+    zk.patchSpec("{\"pod\":{\"securityContext\":{\"runAsUser\":1000,\"fsGroup\":1000}}}");
+    zk.awaitCondition("Stalled", "True PodRefused");
+    zk.awaitMessage("Stalled", "violates PodSecurity");
+    zk.awaitMessage("SpecWarnings", "spec.pod.securityContext");
+    assertThat(zk.podFingerprints()).isEqualTo(before);
+
+    zk.patchSpec("{\"pod\":{\"securityContext\":null}}");
+    zk.awaitReady();
+    assertThat(zk.podFingerprints()).isEqualTo(before);
+  }
+
+  @Test
+  @Order(4)
+  void restartWaitsForOverdrawnQuotaAndContinuesWhenItIsExactlyFull() {
+    var before = zk.uids();
+    kubectl("create", "quota", "few", "--hard=pods=2");
+    await(() -> assertThat(kubectl("get", "quota/few")).contains("pods: 3/2"));
+    kubectl("annotate", "pod", zk.followers().getFirst(), Labels.RESTART + "=true");
+    zk.awaitMessage("Stalled", "exceeded quota: few");
+    assertThat(zk.uids()).isEqualTo(before);
+
+    kubectl("patch", "quota/few", "-p", "{\"spec\":{\"hard\":{\"pods\":3}}}");
+    await("a new pod", () -> zk.uids().size() == 3 && !zk.uids().equals(before));
+    zk.awaitReady();
+    kubectl("delete", "quota/few");
   }
 
   /**

@@ -59,7 +59,7 @@ class BlockedRollingRestartIT extends EnsembleTestBase {
 
   @Test
   @Order(2)
-  void quotaThatRejectsPodStopsRollingRestartAndIsReported() {
+  void quotaThatWouldRejectPodKeepsMemberRunningUnlessItIsOnlyFull() {
     var first = liveMembers.followers().getFirst();
     long epoch = liveMembers.epoch();
     var start = Instant.now();
@@ -72,14 +72,16 @@ class BlockedRollingRestartIT extends EnsembleTestBase {
       assertThat(user.message(ZK, "Stalled")).contains(first, "exceeded quota: few");
       assertThat(user.status(ZK).orElseThrow().members())
           .filteredOn(m -> m.name().equals(first))
-          .extracting(MemberStatus::state)
-          .containsExactly("Refused");
+          .extracting(MemberStatus::ready)
+          .containsExactly(true);
     });
-    assertThat(cluster.operatorRequests().evictedSince(start)).containsExactly(first);
+    assertThat(cluster.operatorRequests().evictedSince(start)).isEmpty();
     assertThat(liveMembers.epoch()).isEqualTo(epoch);
 
+    var before = liveMembers.uids();
+    quota("pods", 3).update();
+    awaitThreeNewPods(before);
     quota.delete();
-    user.awaitReady(ZK);
     user.awaitCondition(ZK, "Stalled", "False AsExpected");
   }
 

@@ -229,6 +229,12 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - "resourcequotas"
+  verbs:
+  - "list"
+- apiGroups:
+  - ""
+  resources:
   - "persistentvolumeclaims"
   verbs:
   - "list"

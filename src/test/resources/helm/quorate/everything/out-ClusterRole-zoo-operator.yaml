@@ -224,6 +224,12 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - "resourcequotas"
+  verbs:
+  - "list"
+- apiGroups:
+  - ""
+  resources:
   - "persistentvolumeclaims"
   verbs:
   - "list"

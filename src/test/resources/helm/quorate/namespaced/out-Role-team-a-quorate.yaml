@@ -230,6 +230,12 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - "resourcequotas"
+  verbs:
+  - "list"
+- apiGroups:
+  - ""
+  resources:
   - "persistentvolumeclaims"
   verbs:
   - "list"

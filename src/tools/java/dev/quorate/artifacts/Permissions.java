@@ -121,7 +121,7 @@ public final class Permissions {
               CORE,
               "pods",
               "list watch create patch delete",
-              "Create backup pods. Patch member pods to tell a new member whether it may start with an"
+              "Create backup pods, and check with a dry run that a member's new pod would be admitted. Patch member pods to tell a new member whether it may start with an"
                   + " empty database, to mark a pod as outdated, and to make the kubelet retry a pod that is stuck starting. Delete pods that"
                   + " have failed or stay stuck."),
           Permission.of(
@@ -137,6 +137,12 @@ public final class Permissions {
               "pods/eviction",
               "create",
               "Restart members one at a time, within the limits of the PDB."),
+          Permission.of(
+              CORE,
+              "resourcequotas",
+              "list",
+              "Check that a member's new pod fits every ResourceQuota once the old pod is gone. Without"
+                  + " this permission, the operator checks only the quota that the API server names."),
           Permission.of(
               CORE,
               "persistentvolumeclaims",

@@ -16,16 +16,33 @@ import java.util.Optional;
  * @param lastElection the time of the last leader election that the operator did not cause
  * @param dataComparison the results of comparing the members' data
  * @param firstReady when each member was first ready at its current IP address
+ * @param podRejection why the API server would not admit the pod that the next step asks for
  */
 public record RecentObservations(
     Map<String, Long> fillingPvcs,
     Optional<Instant> lastElection,
     DataComparisonResult dataComparison,
-    Map<MemberId, Instant> firstReady) {
+    Map<MemberId, Instant> firstReady,
+    Optional<Blocker> podRejection) {
   public static final RecentObservations NONE = new RecentObservations(Map.of(), Optional.empty());
 
   /** Creates observations that concern no single member. */
   public RecentObservations(Map<String, Long> fillingPvcs, Optional<Instant> lastElection) {
     this(fillingPvcs, lastElection, DataComparisonResult.NONE, Map.of());
+  }
+
+  /** Creates observations without the result of a dry run. */
+  public RecentObservations(
+      Map<String, Long> fillingPvcs,
+      Optional<Instant> lastElection,
+      DataComparisonResult dataComparison,
+      Map<MemberId, Instant> firstReady) {
+    this(fillingPvcs, lastElection, dataComparison, firstReady, Optional.empty());
+  }
+
+  /** Returns a copy that holds back a {@link PodReplacement}. */
+  public RecentObservations withPodRejection(Blocker rejection) {
+    return new RecentObservations(
+        fillingPvcs, lastElection, dataComparison, firstReady, Optional.of(rejection));
   }
 }

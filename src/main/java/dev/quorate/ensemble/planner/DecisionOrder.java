@@ -137,7 +137,9 @@ final class DecisionOrder {
   /** Evaluates the same rules on a projected state, to list the steps that lie ahead. */
   static final PlanPreview PREVIEW = new PlanPreview(RULES);
 
-  /** Step 4: credentials, timeouts, approval, maintenance window, concurrency limit. */
+  /**
+   * Step 4: credentials, timeouts, approval, maintenance window, pod admission, concurrency limit.
+   */
   static final DisruptionPolicy DISRUPTION_POLICY =
       new DisruptionPolicy(
           List.of(
@@ -146,6 +148,7 @@ final class DecisionOrder {
               TimeoutGate::findBlocker,
               new ApprovalGate(PREVIEW)::findBlocker,
               MaintenanceWindowGate::findBlocker,
+              PodAdmissionGate::findBlocker,
               ChangeSlotGate::findBlocker));
 
   private DecisionOrder() {}

@@ -34,11 +34,11 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
             .findBlocker(input, disruption)
             .map(policyHold ->
                 evaluateWhileHeld(input, policyHold, rules.subList(heldIndex, rules.size())))
-            .map(held -> isHeldForTimeout(held) ? withUrgentExpansion(input, held) : held)
+            .map(held -> allowsExpansion(held) ? withUrgentExpansion(input, held) : held)
             .orElse(disruption);
       }
       if (!(result instanceof RuleResult.NotApplicable)) {
-        return withUrgentExpansion(input, result);
+        return withUrgentExpansion(input, PodAdmissionGate.holdIfRejected(input, result));
       }
     }
     return RuleResult.notApplicable();
@@ -68,10 +68,10 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
             .isPresent();
   }
 
-  /** Unlike the other holds, this one does not apply to a volume expansion. */
-  private static boolean isHeldForTimeout(RuleResult result) {
+  /** Unlike the other holds, these do not apply to a volume expansion. */
+  private static boolean allowsExpansion(RuleResult result) {
     return result instanceof RuleResult.Held held
-        && held.stage().reason() == Reason.TIMEOUT_TOO_SHORT;
+        && Set.of(Reason.TIMEOUT_TOO_SHORT, Reason.POD_REFUSED).contains(held.stage().reason());
   }
 
   /** A volume that is about to fill up is expanded even while a rule waits for something else. */

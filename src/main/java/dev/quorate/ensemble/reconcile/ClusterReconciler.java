@@ -58,6 +58,7 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
   private final PerClusterState memory = new PerClusterState();
   private final SteadyStateCache idleClusters = new SteadyStateCache(memory);
   private final VolumeExpansionCheck expansionCheck = new VolumeExpansionCheck(memory);
+  private final PodAdmissionCheck admissionCheck = new PodAdmissionCheck(memory, System::nanoTime);
   private final FirstReadyTimes firstReadyTimes = new FirstReadyTimes(memory);
   private final RequeueDelay requeueDelay;
   private final ChangeSlots slots;
@@ -164,11 +165,12 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
           case ValidationResult.Valid valid -> {
             // 3. Plan the next actions.
             var plan =
-                plan(
+                planWithAdmission(
                     cluster,
                     valid.ensemble(),
-                    observation.state(),
-                    recentObservations(cluster, previousStatus, diagnosis, observation.state()));
+                    observation,
+                    recentObservations(cluster, previousStatus, diagnosis, observation.state()),
+                    context);
             var allowed =
                 requests
                     .recordPlan(plan)
@@ -225,6 +227,22 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
         LeaderHistory.lastUnplannedElection(previousStatus),
         components.sampler().comparisonResult(id),
         firstReadyTimes.update(id, state));
+  }
+
+  /** Plans again if the plan replaces a working pod with one that the API server would reject. */
+  private Plan planWithAdmission(
+      ZookeeperCluster cluster,
+      Ensemble ensemble,
+      Observation observation,
+      RecentObservations recent,
+      Context<ZookeeperCluster> context) {
+    var state = observation.state();
+    var plan = plan(cluster, ensemble, state, recent);
+    return admissionCheck
+        .findBlocker(
+            cluster, ensemble.names(), plan, state, observation.objects()::get, context.getClient())
+        .map(rejection -> plan(cluster, ensemble, state, recent.withPodRejection(rejection)))
+        .orElse(plan);
   }
 
   /**

@@ -35,6 +35,7 @@ final class BlockerEvents {
           Reason.FOREIGN_MEMBER,
           Reason.MOVE_HELD,
           Reason.JOINING_TAKES_LONG,
+          Reason.POD_REFUSED,
           Reason.RECONFIG_REFUSED,
           Reason.REPAIR_FAILED,
           Reason.RESTORE_REFUSED,
@@ -88,7 +89,16 @@ final class BlockerEvents {
     var member =
         Optional.ofNullable(current.member()).flatMap(after::member).map(MemberStatus::name);
     return findReportedReason(current.reason())
+        .filter(reason -> reason != Reason.POD_REFUSED || isRunning(after, current))
         .map(reason -> new ClusterEvent(reason, member, current.message()));
+  }
+
+  /** {@link MemberEvents} reports a member whose pod is missing because it was rejected. */
+  private static boolean isRunning(StatusView after, BlockedStatus current) {
+    return Optional.ofNullable(current.member())
+        .flatMap(after::member)
+        .filter(member -> !MemberState.REFUSED.text().equals(member.state()))
+        .isPresent();
   }
 
   private static Optional<Reason> findReportedReason(String text) {

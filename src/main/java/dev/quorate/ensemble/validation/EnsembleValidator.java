@@ -139,6 +139,7 @@ public final class EnsembleValidator {
           PodRules::checkListSizes,
           PodRules::checkObjectNames,
           PodRules::checkNodeSelector,
+          PodRules::checkSecurityContext,
           PodRules::checkTemplateOverlay,
           PlacementRules::checkSelectorsMatchMembers,
           OfficialImageRules::checkConfigFileMounts,

@@ -147,6 +147,7 @@ class ReferencePageTest {
                     Labels.REPLACE,
                     Labels.REFUSE_PLAINTEXT,
                     Labels.FORCE_SASL_CHANGE,
+                    Labels.SKIP_ADMISSION_CHECK,
                     Labels.RENEW_CAS,
                     Labels.ROTATE_AT,
                     Labels.RESTORE,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.model.PodSettings;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +39,33 @@ class PodSecurityDefaultsTest {
     assertThat(pod.annotations()).containsEntry(REQUIRED_SCC, "restricted-v2");
     assertThat(onOpenShift("annotations: {%s: mine}".formatted(REQUIRED_SCC)).annotations())
         .containsEntry(REQUIRED_SCC, "mine");
+  }
+
+  private static List<String> warnings(String spec) {
+    return ValidationFixture.warnings(spec + ValidationFixture.STORAGE).stream()
+        .filter(warning -> warning.contains("securityContext"))
+        .toList();
+  }
+
+  @Test
+  void partialSecurityContextGetsAWarningThatNamesWhatIsMissing() {
+    assertThat(warnings("pod: {securityContext: {runAsUser: 1000, fsGroup: 1000}}"))
+        .singleElement()
+        .asString()
+        .contains("spec.pod.securityContext", "runAsNonRoot: true and seccompProfile");
+    assertThat(warnings("observers: {replicas: 1, pod: {securityContext: {runAsNonRoot: true}}}"))
+        .singleElement()
+        .asString()
+        .contains("spec.observers.pod.securityContext", "add seccompProfile");
+  }
+
+  @Test
+  void restrictedOrRootSecurityContextGetsNoWarning() {
+    assertThat(warnings("pod: {securityContext: {runAsUser: 0}}")).isEmpty();
+    assertThat(
+            warnings(
+                "pod: {securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}}"))
+        .isEmpty();
   }
 
   @Test

@@ -100,9 +100,6 @@ public final class ResourceWriter {
       throw StatusException.notFound(requestTarget.type(), requestTarget.name());
     }
     NamespaceLifecycleAdmission.requireActive(resourceStore, requestTarget);
-    if (resourceStore.find(requestTarget.id()).isPresent()) {
-      throw StatusException.alreadyExists(requestTarget.type(), requestTarget.name());
-    }
     ObjectNode object = writeContext.object();
     SystemMetadata.onCreate(requestTarget, object);
     StatusSubresource.onCreate(requestTarget, object);
@@ -111,8 +108,12 @@ public final class ResourceWriter {
       FieldManagement.trackUpdate(writeContext);
     }
     ResourceStrategies.allocate(writeContext);
-    ResourceQuotaAdmission.admit(resourceStore, writeContext);
     ResourceStrategies.validate(writeContext);
+    ResourceQuotaAdmission.admit(resourceStore, writeContext);
+    // Only the storage notices a name that is in use, after validation and admission.
+    if (resourceStore.find(requestTarget.id()).isPresent()) {
+      throw StatusException.alreadyExists(requestTarget.type(), requestTarget.name());
+    }
     ObjectNode stored =
         writeContext.options().dryRun() ? object : resourceStore.save(requestTarget.id(), object);
     return new WriteResponse(stored, true, writeContext.warnings());

@@ -4,6 +4,8 @@ import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
+import java.util.ArrayList;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -56,6 +58,34 @@ public final class PodRules {
     input.forEachPod((field, pod) ->
         MetadataRules.checkNodeSelector(
             field + ".nodeSelector", SpecValues.sortedMapOrEmpty(pod.nodeSelector()), report));
+  }
+
+  /**
+   * Warns about a partial security context. Merging it with the default would restart existing
+   * ensembles. A context that asks for root has left the restricted standard on purpose.
+   */
+  public static void checkSecurityContext(ValidationInput input, ValidationReport report) {
+    input.forEachPod((field, pod) -> {
+      var context = pod.securityContext();
+      if (context == null
+          || Objects.equals(context.getRunAsUser(), 0L)
+          || Objects.equals(context.getRunAsNonRoot(), false)) {
+        return;
+      }
+      var missing = new ArrayList<String>();
+      if (context.getRunAsNonRoot() == null) {
+        missing.add("runAsNonRoot: true");
+      }
+      if (context.getSeccompProfile() == null) {
+        missing.add("seccompProfile: {type: RuntimeDefault}");
+      }
+      if (!missing.isEmpty()) {
+        report.warn(
+            field + ".securityContext",
+            "replaces the whole default, so a namespace with the restricted Pod Security Standard rejects the pods; add "
+                + String.join(" and ", missing));
+      }
+    });
   }
 
   public static void checkTemplateOverlay(ValidationInput input, ValidationReport report) {
