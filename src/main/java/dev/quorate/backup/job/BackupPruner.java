@@ -4,6 +4,7 @@ import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.StoredBackup;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -35,8 +36,8 @@ record BackupPruner(BackupRepository backupRepository, BackupRetention retention
   }
 
   /**
-   * Prunes before the next backup is stored, because the storage is full. The latest stored backup
-   * is always kept.
+   * Prunes before the next backup is stored, because the storage is full. The latest intact backup
+   * of the schedule is always kept.
    *
    * @param next the backup that is about to be stored
    */
@@ -47,13 +48,7 @@ record BackupPruner(BackupRepository backupRepository, BackupRetention retention
   private Result prune(StoredBackup newest, Optional<StoredBackup> pending) {
     var removed = new ArrayList<String>();
     try {
-      var all = new ArrayList<>(backupRepository.list());
-      var latestStored =
-          pending.flatMap(next ->
-              all.stream()
-                  .filter(
-                      backup -> backup.backupManifest().uid().equals(next.backupManifest().uid()))
-                  .max(Comparator.comparing(StoredBackup::takenAt)));
+      var all = listWithoutActiveNamesakes(newest);
       pending.ifPresent(all::add);
       var candidates =
           all.stream().filter(backup -> retention.appliesTo(all, backup, newest)).toList();
@@ -61,7 +56,9 @@ record BackupPruner(BackupRepository backupRepository, BackupRetention retention
       candidates.stream()
           .filter(backup -> !retention.isNeeded(backup, newest))
           .forEach(expired::add);
-      latestStored.ifPresent(expired::remove);
+      if (pending.isPresent()) {
+        expired.retainAll(olderThanLatestIntact(candidates, newest));
+      }
       for (var backup : expired) {
         backupRepository.delete(backup);
         all.remove(backup);
@@ -82,6 +79,56 @@ record BackupPruner(BackupRepository backupRepository, BackupRetention retention
   }
 
   /**
+   * Leaves out the backups of other ensembles that still archive their log. They may have the same
+   * names, and rarely take a backup.
+   */
+  private List<StoredBackup> listWithoutActiveNamesakes(StoredBackup newest) throws IOException {
+    var all = new ArrayList<>(backupRepository.list());
+    var predecessors =
+        all.stream()
+            .filter(backup -> retention.appliesTo(all, backup, newest))
+            .map(backup -> backup.backupManifest().uid())
+            .filter(uid -> !uid.equals(newest.backupManifest().uid()))
+            .collect(Collectors.toSet());
+    for (var uid : predecessors) {
+      if (hasArchivedSince(uid, retention.inactiveSince(newest))) {
+        all.removeIf(backup -> uid.equals(backup.backupManifest().uid()));
+      }
+    }
+    return all;
+  }
+
+  private boolean hasArchivedSince(String uid, Instant time) throws IOException {
+    for (var name : TransactionLogArchive.listArchiveNames(backupRepository.storage(), uid)) {
+      if (archive(name).listSegments().stream()
+          .anyMatch(segment ->
+              segment.completeUntil() != null && segment.completeUntil().isAfter(time))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** A manifest does not prove that the data file is still there, so this reads the file. */
+  private List<StoredBackup> olderThanLatestIntact(
+      List<StoredBackup> candidates, StoredBackup pending) throws IOException {
+    var older = new ArrayList<>(candidates);
+    older.remove(pending);
+    older.sort(Comparator.comparing(StoredBackup::takenAt));
+    while (!older.isEmpty()) {
+      if (backupRepository.isIntact(older.removeLast())) {
+        break;
+      }
+    }
+    return older;
+  }
+
+  private TransactionLogArchive archive(String name) {
+    return new TransactionLogArchive(
+        backupRepository.storage(), name, Optional.empty(), backupRepository.work());
+  }
+
+  /**
    * Keeps the log archive from the oldest retained scheduled backup on. Manual backups may stay for
    * years, so they do not retain log segments.
    */
@@ -98,9 +145,7 @@ record BackupPruner(BackupRepository backupRepository, BackupRetention retention
             .orElse(TransactionLogArchive.MAX_ZXID);
     var logs = scheduled.stream().map(StoredBackup::logArchiveName).collect(Collectors.toSet());
     for (var name : TransactionLogArchive.listArchiveNames(backupRepository.storage(), uid)) {
-      new TransactionLogArchive(
-              backupRepository.storage(), name, Optional.empty(), backupRepository.work())
-          .deleteBefore(logs.contains(name) ? oldest : TransactionLogArchive.MAX_ZXID);
+      archive(name).deleteBefore(logs.contains(name) ? oldest : TransactionLogArchive.MAX_ZXID);
     }
   }
 }

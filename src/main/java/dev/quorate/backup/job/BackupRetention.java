@@ -105,10 +105,14 @@ public record BackupRetention(int keepLast, int keepDays, Instant requestedAt) {
    */
   private boolean isFromInactiveEnsemble(
       List<StoredBackup> all, StoredBackup candidate, StoredBackup newest) {
-    Instant inactiveSince =
-        referenceTime(newest).minus(Duration.ofDays(Math.max(keepDays, INACTIVE_DAYS)));
+    Instant inactiveSince = inactiveSince(newest);
     return all.stream()
         .filter(backup -> isSameEnsemble(backup, candidate))
         .allMatch(backup -> backup.takenAt().isBefore(inactiveSince));
+  }
+
+  /** Returns the time after which a deleted predecessor has stored nothing. */
+  Instant inactiveSince(StoredBackup newest) {
+    return referenceTime(newest).minus(Duration.ofDays(Math.max(keepDays, INACTIVE_DAYS)));
   }
 }

@@ -53,10 +53,12 @@ public record RestoreJob(
   public Optional<String> run() throws IOException {
     var data = Path.of(task.data());
     var work = data.resolve("restoring");
-    if (Files.exists(work) && !Files.exists(data.resolve(CONF_DIR))) {
+    if (wasInterruptedBeforeLastMove(work, data)) {
       LOG.info("an earlier restore attempt was interrupted; deleting its incomplete data");
       Directories.deleteRecursively(data.resolve(DATABASE_DIR));
     }
+    // First, so that an interrupted cleanup does not look like an interrupted move.
+    Directories.deleteRecursively(work.resolve(CONF_DIR));
     Directories.deleteRecursively(work);
     var skipReason = findSkipReason(data);
     if (skipReason.isPresent()) {
@@ -82,6 +84,15 @@ public record RestoreJob(
     Directories.deleteRecursively(scratch);
     Directories.deleteRecursively(work);
     return readResult(data);
+  }
+
+  /**
+   * Only then is the database on the volume the restored one, and not the member's previous data.
+   */
+  private static boolean wasInterruptedBeforeLastMove(Path work, Path data) {
+    return Files.exists(work.resolve(CONF_DIR))
+        && Files.notExists(work.resolve(DATABASE_DIR))
+        && Files.notExists(data.resolve(CONF_DIR));
   }
 
   /** The volume may also have the result of an earlier restore, which this pod must not report. */

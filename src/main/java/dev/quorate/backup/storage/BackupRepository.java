@@ -211,6 +211,17 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
     }
   }
 
+  /** Whether the data file exists and has the checksum of the manifest. */
+  public boolean isIntact(StoredBackup backup) throws IOException {
+    var scratch = work.resolve("verified");
+    try {
+      var stored = storage.locate(dataName(backup), scratch);
+      return stored.isPresent() && matchesManifest(backup, stored.get());
+    } finally {
+      Files.deleteIfExists(scratch);
+    }
+  }
+
   private static boolean matchesManifest(StoredBackup backup, Path stored) throws IOException {
     var manifest = backup.backupManifest();
     return Files.size(stored) == manifest.size() && sha256(stored).equals(manifest.sha256());

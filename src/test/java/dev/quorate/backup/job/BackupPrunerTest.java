@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that pruning keeps exactly the backups and log segments that a restore may need. */
 @RequiresPosix
@@ -94,7 +96,12 @@ class BackupPrunerTest {
   void backupsAndLogsOfADeletedPredecessorExpire() throws IOException {
     saveBackup("log", 41, 10, "nightly", true);
     saveBackup("before", 40, 20, "nightly", null);
-    log().upload(10, 30, NOW, Files.createDirectory(folder.resolve("nothing")));
+    log()
+        .upload(
+            10,
+            30,
+            NOW.minus(Duration.ofDays(40)),
+            Files.createDirectory(folder.resolve("nothing")));
     uid = "next";
 
     new BackupPruner(repository(), new BackupRetention(1, 30, NOW))
@@ -184,5 +191,62 @@ class BackupPrunerTest {
             })
         .isInstanceOf(StorageFullException.class);
     assertThat(repository().list()).extracting(StoredBackup::name).contains("wednesday");
+  }
+
+  private List<String> pruneBeforeUpload() throws IOException {
+    var next = new StoredBackup("today", manifest("today", 0, -1, "nightly", null));
+    return new BackupPruner(repository(), new BackupRetention(1, 0, NOW))
+        .pruneBeforeUpload(next)
+        .removed();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void fullStorageKeepsTheLatestBackupThatIsIntact(boolean isMissing) throws IOException {
+    saveBackup("sunday", 3, 5, "nightly", null);
+    saveBackup("monday", 2, 10, "nightly", null);
+    saveBackup("tuesday", 1, 20, "nightly", null);
+    var damaged = Files.writeString(folder.resolve("store/tuesday.uid.snapshot.gz"), "TUESDAY");
+    if (isMissing) {
+      Files.delete(damaged);
+    }
+
+    assertThat(pruneBeforeUpload()).contains("sunday").doesNotContain("monday");
+  }
+
+  @Test
+  void fullStorageKeepsABackupOfThePredecessorUntilTheFirstNewOneIsStored() throws IOException {
+    saveBackup("older", 41, 10, "nightly", null);
+    saveBackup("last", 40, 20, "nightly", null);
+    uid = "next";
+
+    assertThat(pruneBeforeUpload()).containsExactly("older");
+  }
+
+  @Test
+  void backupThatIsNotStoredYetDoesNotReplaceTheLogArchive() throws IOException {
+    saveBackup("monday", 2, 10, "nightly", null);
+    saveBackup("by-hand", 1, 20, null, null);
+    log().upload(10, 30, NOW, Files.createDirectory(folder.resolve("nothing")));
+
+    pruneBeforeUpload();
+
+    assertThat(log().listSegments()).hasSize(1);
+  }
+
+  /** An ensemble with the same names in a different Kubernetes cluster takes backups rarely. */
+  @Test
+  void ensembleThatStillArchivesItsLogIsNoDeletedPredecessor() throws IOException {
+    saveBackup("monthly", 20, 10, "nightly", null);
+    var archive = log();
+    archive.upload(10, 30, NOW, Files.createDirectory(folder.resolve("nothing")));
+    uid = "next";
+
+    var result =
+        new BackupPruner(repository(), new BackupRetention(1, 0, NOW))
+            .prune(saveBackup("today", 0, 5, "nightly", null));
+
+    assertThat(result.removed()).isEmpty();
+    assertThat(archive.listSegments()).hasSize(1);
   }
 }

@@ -196,4 +196,35 @@ class RestoreJobTest {
         .isThrownBy(() -> read("nightly", null))
         .withMessageContaining("a different ensemble's backup into a new ZookeeperCluster");
   }
+
+  @Test
+  void interruptedRestoreDoesNotMistakeThePreviousDataForItsOwn() throws IOException {
+    server.backUp(backupRepository, "nightly", "team/zk", NIGHT);
+    var member = new RestoreJobFixture(folder, storageLocation());
+    Files.createDirectories(member.volume().resolve("restoring/version-2"));
+    Files.writeString(
+        Files.createDirectory(member.volume().resolve("version-2")).resolve("snapshot.1"),
+        "previous");
+    member.publishHistory("restore nightly");
+
+    member.restoreInPlace("restore nightly");
+
+    assertThat(member.listSetAside())
+        .singleElement()
+        .satisfies(
+            aside -> assertThat(aside.resolve("version-2/snapshot.1")).hasContent("previous"));
+  }
+
+  @Test
+  void restoreThatWasInterruptedBeforeItsLastMoveIsRepeated() throws IOException {
+    server.backUp(backupRepository, "nightly", "team/zk", NIGHT);
+    var member = new RestoreJobFixture(folder, storageLocation());
+    Files.createDirectories(member.volume().resolve("restoring/conf"));
+    Files.createDirectory(member.volume().resolve("version-2"));
+
+    member.restore(Optional.empty());
+
+    assertThat(member.volume().resolve("conf/restored")).exists();
+    assertThat(member.listSetAside()).isEmpty();
+  }
 }
