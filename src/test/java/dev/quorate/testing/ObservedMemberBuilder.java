@@ -58,7 +58,7 @@ public final class ObservedMemberBuilder {
   long epoch;
   boolean hasPod;
   private Phase phase = Phase.RUNNING;
-  private ContainerState container = new ContainerState.Running(true);
+  public ContainerState container = new ContainerState.Running(true);
   private boolean terminating;
   boolean forceReady;
   boolean forceNotReady;

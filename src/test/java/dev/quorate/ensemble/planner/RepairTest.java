@@ -105,6 +105,35 @@ class RepairTest {
   }
 
   @Test
+  void earlierCrashesAreNoEvidenceAgainstARunningServer() {
+    var loading =
+        corrupt().change(3, m -> m.container = new PodFacts.ContainerState.Running(false));
+    assertThat(pvcAnnotations(loading)).doesNotContainKey(Labels.REPAIR);
+  }
+
+  @Test
+  void onlyTheLatestExitIsEvidenceOfDamage() {
+    assertThat(pvcAnnotations(exited(corrupt(), new PodFacts.Exit(137, "OOMKilled", ""))))
+        .doesNotContainKey(Labels.REPAIR);
+    assertThat(pvcAnnotations(exited(corrupt(), new PodFacts.Exit(1, "Error", CORRUPT))))
+        .containsKey(Labels.REPAIR);
+  }
+
+  private static ObservedStates exited(ObservedStates states, PodFacts.Exit exit) {
+    return states.change(3, m -> m.container = new PodFacts.ContainerState.Terminated(exit));
+  }
+
+  @Test
+  void unknownRevisionsDoNotProveThatTheSettingsWork() {
+    var states = unready(ObservedStates.healthy(3).electing(3), Duration.ofHours(1));
+    for (int id = 1; id <= 3; id++) {
+      states = states.change(id, m -> m.revision = Optional.empty());
+    }
+    assertThat(steps.planWithActualRevisions(Ensembles.three(), states).stage().reason())
+        .isEqualTo(Reason.MEMBERS_NOT_READY);
+  }
+
+  @Test
   void markedMemberIsRemovedFromTheConfiguration() {
     assertThat(next(marked(corrupt(), POD, NOW))).containsExactly("leave [3]" + OTHERS);
   }
@@ -158,7 +187,7 @@ class RepairTest {
   void suggestedReplaceCommandIncludesTheNamespace() {
     var again = marked(corrupt(), "uid-of-an-earlier-pod", NOW.minus(Duration.ofMinutes(59)));
     assertThat(steps.plan(Ensembles.three(), again).blockers().getFirst().message())
-        .endsWith("kubectl annotate pod zk-2 -n ns zookeeper.quorate.dev/replace=true");
+        .endsWith("kubectl annotate pod zk-2 -n ns --overwrite zookeeper.quorate.dev/replace=true");
   }
 
   @Test

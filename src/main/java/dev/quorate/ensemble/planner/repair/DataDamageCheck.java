@@ -3,7 +3,6 @@ package dev.quorate.ensemble.planner.repair;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
-import dev.quorate.ensemble.state.PodFacts.ContainerState.Terminated;
 import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
@@ -14,7 +13,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Detects that a member will never sync again with its current data. Only failures that the data
@@ -42,28 +40,13 @@ public final class DataDamageCheck {
                 .or(() -> findSyncFailure(member, pod, leaderSince, now, timeout)));
   }
 
+  /** Only the latest run is evidence: a container that runs again may be loading intact data. */
   private static Optional<String> findCrashLoopDamage(PodFacts pod) {
     return pod.process().restarts() < MIN_CRASHES
             || pod.process().wasReadySinceStart()
-            || mayHaveServed(pod)
+            || pod.container() instanceof ContainerState.Running
         ? Optional.empty()
-        : exits(pod).flatMap(exit -> describeDamage(exit).stream()).findFirst();
-  }
-
-  /**
-   * While another container keeps the pod unready, it is unknown whether the server has been ready.
-   */
-  private static boolean mayHaveServed(PodFacts pod) {
-    return pod.container() instanceof ContainerState.Running
-        && pod.readiness().readinessIssue().isPresent();
-  }
-
-  private static Stream<Exit> exits(PodFacts pod) {
-    var current =
-        pod.container() instanceof Terminated(Exit exit)
-            ? Optional.of(exit)
-            : Optional.<Exit>empty();
-    return Stream.concat(current.stream(), pod.process().lastExit().stream());
+        : pod.latestExit().flatMap(DataDamageCheck::describeDamage);
   }
 
   private static Optional<String> describeDamage(Exit exit) {

@@ -81,7 +81,8 @@ public final class DataRepairRule implements PlanningRule {
     return member.id().role() == Role.OBSERVER
         || input.state().quorum().synced().stream()
             .map(input.state()::member)
-            .anyMatch(other -> other.pod().flatMap(PodFacts::revision).equals(revision));
+            .flatMap(other -> other.pod().flatMap(PodFacts::revision).stream())
+            .anyMatch(other -> revision.equals(Optional.of(other)));
   }
 
   private static RuleResult repair(
@@ -100,7 +101,7 @@ public final class DataRepairRule implements PlanningRule {
     String name = input.podName(member.id());
     String message =
         ("%s: %s, although the member was repaired at %s; check its disk, or"
-                + " replace its volumes: kubectl annotate pod %s -n %s %s=true")
+                + " replace its volumes: kubectl annotate pod %s -n %s --overwrite %s=true")
             .formatted(
                 name,
                 damage,
