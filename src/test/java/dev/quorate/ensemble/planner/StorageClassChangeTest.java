@@ -150,13 +150,13 @@ class StorageClassChangeTest {
             "spec.storage.data.storageClassName is fast, but zk-0, zk-1, zk-2 have PVCs with"
                 + " StorageClass standard; the StorageClass of a PVC cannot be changed, so replace these"
                 + " members one at a time, the leader last; next: kubectl annotate pod zk-0 -n ns"
-                + " zookeeper.quorate.dev/replace=true");
+                + " --overwrite zookeeper.quorate.dev/replace=true");
     assertThat(message(FAST, replaced("data-zk-0").build()))
         .contains("zk-1, zk-2 have PVCs")
-        .endsWith("kubectl annotate pod zk-2 -n ns zookeeper.quorate.dev/replace=true");
+        .endsWith("kubectl annotate pod zk-2 -n ns --overwrite zookeeper.quorate.dev/replace=true");
     assertThat(message(FAST, replaced("data-zk-0", "data-zk-2").build()))
         .contains("fast, but zk-1 has a PVC with StorageClass standard")
-        .endsWith("kubectl annotate pod zk-1 -n ns zookeeper.quorate.dev/replace=true");
+        .endsWith("kubectl annotate pod zk-1 -n ns --overwrite zookeeper.quorate.dev/replace=true");
   }
 
   @Test

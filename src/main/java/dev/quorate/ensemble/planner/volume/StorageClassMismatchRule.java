@@ -86,7 +86,7 @@ public final class StorageClassMismatchRule implements PlanningRule {
                 + " set spec.replicas to 3 first, then replace that member")
             .formatted(input.podName(next))
         : ("the StorageClass of a PVC cannot be changed, so replace these members one at a"
-                + " time, the leader last; next: kubectl annotate pod %s -n %s %s=true")
+                + " time, the leader last; next: kubectl annotate pod %s -n %s --overwrite %s=true")
             .formatted(input.podName(next), input.ensemble().names().namespace(), Labels.REPLACE);
   }
 }
