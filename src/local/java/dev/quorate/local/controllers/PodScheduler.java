@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 /**
  * The scheduler of the local cluster. It binds a pod to a node that matches its {@code
  * nodeSelector} when the pod's PVCs are bound, and spreads the pods of one owner across the nodes.
- * A pod that fits no node stays Pending with PodScheduled=False. Resources, affinity and taints are
- * ignored.
+ * It skips cordoned and unreachable nodes. A pod that fits no node stays Pending with
+ * PodScheduled=False. Resources, affinity and taints are ignored.
  */
 public final class PodScheduler implements AutoCloseable {
   private final KubernetesClient client;
@@ -99,10 +99,16 @@ public final class PodScheduler implements AutoCloseable {
       return Optional.empty();
     }
     long cordoned = informers.list(Node.class).filter(PodScheduler::isCordoned).count();
-    long others = nodeCount() - cordoned;
+    long unreachable =
+        informers
+            .list(Node.class)
+            .filter(node -> !isCordoned(node) && NodeLifecycleController.isUnreachable(node))
+            .count();
+    long others = nodeCount() - cordoned - unreachable;
     var reasons =
         Stream.of(
                 cordoned == 0 ? "" : cordoned + " node(s) were unschedulable",
+                unreachable == 0 ? "" : unreachable + " node(s) had untolerated taint(s)",
                 others == 0 ? "" : others + " node(s) didn't match Pod's node affinity/selector")
             .filter(reason -> !reason.isEmpty())
             .toList();
@@ -143,6 +149,7 @@ public final class PodScheduler implements AutoCloseable {
     var selector = pod.getSpec().getNodeSelector();
     return informers
         .list(Node.class)
+        .filter(node -> !NodeLifecycleController.isUnreachable(node))
         .filter(node -> !isCordoned(node) && LabelMatcher.matches(selector, node));
   }
 

@@ -4,6 +4,7 @@ import dev.quorate.local.api.subresource.PodRuntime;
 import dev.quorate.local.controllers.ClusterInformers;
 import dev.quorate.local.controllers.LocalEventRecorder;
 import dev.quorate.local.controllers.NamespacedName;
+import dev.quorate.local.controllers.NodeLifecycleController;
 import dev.quorate.local.controllers.VolumeDirectories;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -16,17 +17,20 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * The kubelet of the local cluster. It runs every pod that is bound to its nodes as local
  * processes, with one {@link PodWorker} per pod. Tests also use it to inject faults, such as
- * signals and empty disks.
+ * signals, empty disks and power losses.
  */
 public final class Kubelet implements PodRuntime, AutoCloseable {
   private final KubeletContext services;
@@ -35,6 +39,8 @@ public final class Kubelet implements PodRuntime, AutoCloseable {
   private final LocalNodes node;
   private final HostsFile hosts;
   private final Map<String, PodWorker> workers = new ConcurrentHashMap<>();
+  private final NodeLifecycleController nodeLifecycle;
+  private final Set<String> poweredOffNodes = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
   /** The collaborators of the kubelet. */
@@ -65,6 +71,7 @@ public final class Kubelet implements PodRuntime, AutoCloseable {
     this.podIpAllocator = new PodIpAllocator(client.getMasterUrl().getPort());
     this.hosts = new HostsFile(files.hostsFile(), informers);
     this.node = new LocalNodes(client, settings.nodeCount());
+    this.nodeLifecycle = new NodeLifecycleController(client, settings.nodeGracePeriod());
     node.register(services.runtimeServices().clock().instant());
     informers.onChange(Pod.class, this::onPodChanged);
     informers.onChange(ConfigMap.class, this::onConfigChanged);
@@ -97,9 +104,13 @@ public final class Kubelet implements PodRuntime, AutoCloseable {
     boolean exists = current != null && current.getMetadata().getUid().equals(uid);
     if (!exists) {
       onPodRemoved(uid);
-    } else if (node.contains(current.getSpec().getNodeName()) && !closed) {
+    } else if (isRunning(current.getSpec().getNodeName())) {
       workers.computeIfAbsent(uid, u -> createWorker(current)).onPodUpdated(current);
     }
+  }
+
+  private boolean isRunning(String nodeName) {
+    return node.contains(nodeName) && !poweredOffNodes.contains(nodeName) && !closed;
   }
 
   private void onPodRemoved(String uid) {
@@ -180,7 +191,7 @@ public final class Kubelet implements PodRuntime, AutoCloseable {
         .filter(w -> w.pod().getMetadata().getNamespace().equals(namespace))
         .filter(w -> w.pod().getMetadata().getName().equals(pod))
         .filter(w -> !w.isTerminated())
-        .findFirst();
+        .min(Comparator.comparing(PodWorker::isRemovedFromApi));
   }
 
   private PodWorker requireWorker(String namespace, String pod) {
@@ -193,6 +204,43 @@ public final class Kubelet implements PodRuntime, AutoCloseable {
    */
   public void signal(String namespace, String pod, String signal) {
     requireWorker(namespace, pod).containers().forEach(c -> c.signal(signal));
+  }
+
+  /** Kills a pod's containers, and reports that they have exceeded their memory limit. */
+  public void killForMemory(String namespace, String pod) {
+    requireWorker(namespace, pod).containers().forEach(PodContainer::killForMemory);
+  }
+
+  /** Evicts a pod as if an emptyDir had exceeded its size limit. */
+  public void evictForStorage(String namespace, String pod) {
+    requireWorker(namespace, pod).evict("Usage of EmptyDir volume exceeds the limit. ");
+  }
+
+  /** Kills all containers of a node, which then starts no pod and reports no status. */
+  public void powerOff(String nodeName) {
+    if (!node.contains(nodeName)) {
+      throw new NoSuchElementException("no node " + nodeName);
+    }
+    poweredOffNodes.add(nodeName);
+    workersOn(nodeName).forEach(PodWorker::powerOff);
+    nodeLifecycle.onHeartbeatsStopped(nodeName);
+  }
+
+  /** Boots a node if it is powered off. Its pods start again, and keep their emptyDir volumes. */
+  public void powerOn(String nodeName) {
+    if (!poweredOffNodes.contains(nodeName)) {
+      return;
+    }
+    nodeLifecycle.onHeartbeatsResumed(nodeName);
+    node.reportReady(nodeName, services.runtimeServices().clock().instant());
+    var rebooted = workersOn(nodeName).toList();
+    poweredOffNodes.remove(nodeName);
+    services.informers().list(Pod.class).forEach(this::onPodChanged);
+    rebooted.forEach(PodWorker::reboot);
+  }
+
+  private Stream<PodWorker> workersOn(String nodeName) {
+    return workers.values().stream().filter(w -> nodeName.equals(w.pod().getSpec().getNodeName()));
   }
 
   /** Returns the process ID of the pod's first running container. */
@@ -262,6 +310,7 @@ public final class Kubelet implements PodRuntime, AutoCloseable {
   public void close() {
     closed = true;
     workers.values().forEach(PodWorker::shutDown);
+    nodeLifecycle.close();
     hosts.close();
     eventRecorder.close();
   }

@@ -13,7 +13,7 @@ import java.time.Duration;
  * @param volumeUpdateDelay the time from a change of a ConfigMap or Secret until running pods see
  *     the new files
  * @param initialBackOff the delay before the second restart of a container; it doubles with each
- *     further restart
+ *     further restart. During a backoff, the container is reported as terminated for this long
  * @param backOffCap the maximum delay between restarts
  * @param backOffReset a container that ran at least this long is restarted immediately, and its
  *     backoff is reset
@@ -42,6 +42,14 @@ public record KubeletSettings(
         Duration.ofSeconds(1),
         PodDelays.NONE,
         1);
+  }
+
+  /**
+   * Returns how long a dead node still counts as ready. As in Kubernetes, this is five times the
+   * initial backoff.
+   */
+  Duration nodeGracePeriod() {
+    return initialBackOff.multipliedBy(5);
   }
 
   /** Returns a copy with a different restart backoff. */

@@ -1,6 +1,7 @@
 package dev.quorate.local.kubelet;
 
 import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
@@ -30,7 +31,16 @@ sealed interface LocalContainerState {
    *
    * @param message the termination message, or null if there is none
    */
-  record Terminated(int exitCode, Instant startedAt, Instant finishedAt, String message)
+  record Terminated(
+      int exitCode, String reason, Instant startedAt, Instant finishedAt, String message)
+      implements LocalContainerState {}
+
+  /**
+   * The process has exited and will be restarted. The kubelet reports the exit as the current state
+   * until its next sync of the pod, and only then reports the backoff. A real kubelet needs between
+   * one and 15 seconds for that.
+   */
+  record Exited(Terminated exit, Instant nextSync, Duration backOff)
       implements LocalContainerState {}
 
   /** Converts the state to its Kubernetes API form. */
@@ -46,11 +56,12 @@ sealed interface LocalContainerState {
               .build();
       case Running r ->
           builder.withNewRunning().withStartedAt(formatTime(r.startedAt())).endRunning().build();
+      case Exited e -> e.exit().toApi();
       case Terminated t ->
           builder
               .withNewTerminated()
               .withExitCode(t.exitCode())
-              .withReason(t.exitCode() == 0 ? "Completed" : "Error")
+              .withReason(t.reason())
               .withMessage(t.message())
               .withStartedAt(formatTime(t.startedAt()))
               .withFinishedAt(formatTime(t.finishedAt()))
@@ -59,8 +70,8 @@ sealed interface LocalContainerState {
     };
   }
 
-  /** Formats a time as a Kubernetes timestamp, in whole seconds. */
+  /** Formats a time as a Kubernetes timestamp, in whole seconds. Null stays null. */
   static String formatTime(Instant instant) {
-    return instant.truncatedTo(ChronoUnit.SECONDS).toString();
+    return instant == null ? null : instant.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 }

@@ -62,6 +62,11 @@ final class LocalNodes {
     reportReady(node, now);
   }
 
+  /** Reports that a node is ready again. */
+  void reportReady(String name, Instant now) {
+    reportReady(client.nodes().withName(name).get(), now);
+  }
+
   private void reportReady(Node node, Instant now) {
     var time = LocalContainerState.formatTime(now);
     var condition =

@@ -1,5 +1,6 @@
 package dev.quorate.local.kubelet;
 
+import dev.quorate.local.kubelet.LocalContainerState.Exited;
 import dev.quorate.local.kubelet.LocalContainerState.Running;
 import dev.quorate.local.kubelet.LocalContainerState.Terminated;
 import dev.quorate.local.kubelet.LocalContainerState.Waiting;
@@ -31,8 +32,10 @@ final class PodContainer {
   private final Container container;
   private final IntPredicate shouldRestart;
   private final Runnable wakeUp;
-  private final RestartBackoff restartBackoff;
-  private volatile LocalContainerState state = new Waiting("ContainerCreating", null, Instant.MIN);
+  private RestartBackoff restartBackoff;
+  private boolean lostInReboot;
+  private volatile LocalContainerState state;
+  private volatile boolean killedForMemory;
   private Terminated lastTermination;
   private final AtomicInteger runCount = new AtomicInteger();
   private String containerId;
@@ -50,22 +53,30 @@ final class PodContainer {
     this.shouldRestart = shouldRestart;
     this.wakeUp = wakeUp;
     this.restartBackoff = new RestartBackoff(sandbox.services().settings());
+    this.state = notCreated();
+  }
+
+  private Waiting notCreated() {
+    boolean hasInit = !sandbox.pod().getSpec().getInitContainers().isEmpty();
+    return new Waiting(hasInit ? "PodInitializing" : "ContainerCreating", null, Instant.MIN);
   }
 
   /**
-   * Starts, restarts or kills the process, or records its exit. Returns the latest time for the
-   * next tick.
+   * Starts, restarts or kills the process, or records its exit. It takes at most one step, so that
+   * the caller can report each state. Returns the latest time for the next tick.
    */
   Instant tick(Instant now) {
     if (state instanceof Running running) {
       superviseProcess(running, now);
-    }
-    if (state instanceof Waiting waiting && !waiting.retryAt().isAfter(now)) {
+    } else if (state instanceof Exited exited && !exited.nextSync().isAfter(now)) {
+      restartOrBackOff(exited, now);
+    } else if (state instanceof Waiting waiting && !waiting.retryAt().isAfter(now)) {
       start(now);
     }
     return switch (state) {
       case Waiting w -> w.retryAt();
       case Running r -> r.isStopping() && r.killAt().isAfter(now) ? r.killAt() : NEVER;
+      case Exited e -> e.nextSync();
       case Terminated t -> NEVER;
     };
   }
@@ -90,14 +101,20 @@ final class PodContainer {
     running.probes().close();
     int exitCode = running.process().exitValue();
     var terminated =
-        new Terminated(exitCode, running.startedAt(), now, readTerminationMessage(exitCode));
+        new Terminated(
+            exitCode,
+            exitReason(exitCode),
+            running.startedAt(),
+            now,
+            readTerminationMessage(exitCode));
+    killedForMemory = false;
     state = terminated;
     if (!shouldRestart.test(terminated.exitCode())) {
       return;
     }
-    lastTermination = terminated;
     var delay = restartBackoff.nextDelay(Duration.between(terminated.startedAt(), now));
-    state = new Waiting("CrashLoopBackOff", backOffMessage(delay), now.plus(delay));
+    var untilSync = delay.isZero() ? delay : sandbox.services().settings().initialBackOff();
+    state = new Exited(terminated, now.plus(untilSync), delay);
     if (!delay.isZero()) {
       sandbox
           .services()
@@ -108,6 +125,26 @@ final class PodContainer {
               "BackOff",
               "Back-off restarting failed container %s in pod %s"
                   .formatted(container.getName(), sandbox.pod().getMetadata().getName()));
+    }
+  }
+
+  private String exitReason(int exitCode) {
+    if (killedForMemory) {
+      return "OOMKilled";
+    }
+    return exitCode == 0 ? "Completed" : "Error";
+  }
+
+  private void restartOrBackOff(Exited exited, Instant now) {
+    lastTermination = exited.exit();
+    var delay = exited.backOff();
+    if (delay.isZero()) {
+      start(now);
+    } else {
+      // The real kubelet also restarts the container only in a sync, and therefore late.
+      var lateness = sandbox.services().settings().initialBackOff().dividedBy(2);
+      var retryAt = exited.exit().finishedAt().plus(delay).plus(lateness);
+      state = new Waiting("CrashLoopBackOff", backOffMessage(delay), retryAt);
     }
   }
 
@@ -138,6 +175,10 @@ final class PodContainer {
       var logs = Files.createDirectories(sandbox.logDirectory(container));
       var process = context.launcher().startWithLog(logs.resolve(runCount.get() + ".log").toFile());
       runCount.incrementAndGet();
+      if (lostInReboot) {
+        lastTermination = null;
+        lostInReboot = false;
+      }
       containerId = "process://" + process.pid();
       Thread.startVirtualThread(() -> {
         ProcessWaiter.awaitExit(process);
@@ -211,6 +252,12 @@ final class PodContainer {
     }
   }
 
+  /** Kills the container as the kernel does when it exceeds its memory limit. */
+  void killForMemory() {
+    killedForMemory = isRunning();
+    signal("KILL");
+  }
+
   /** Starts an additional command in the container, if it is running. */
   Optional<Process> exec(List<String> command) throws IOException {
     return state instanceof Running running
@@ -232,6 +279,40 @@ final class PodContainer {
       signal("KILL");
       ProcessWaiter.awaitExit(running.process());
     }
+  }
+
+  /**
+   * Forgets the container, as the runtime does in a reboot. The kubelet does not learn how the last
+   * run ended, so it keeps reporting the earlier exit until the container starts again.
+   */
+  void loseInReboot() {
+    if (state instanceof Running) {
+      state = notCreated();
+      if (lastTermination == null) {
+        lastTermination = notLocated("deleted.  The container used to be Running");
+      }
+    }
+    lostInReboot = true;
+    restartBackoff = new RestartBackoff(sandbox.services().settings());
+  }
+
+  /** Reports a container that does not exist as terminated, because its pod has terminated. */
+  void terminateIfLost() {
+    if (lostInReboot && state instanceof Waiting) {
+      state = notLocated("terminated");
+    }
+  }
+
+  /** The kubelet removes the earlier run of a deleted pod's container when the last run ends. */
+  void forgetEarlierRun() {
+    if (state instanceof Terminated && !lostInReboot) {
+      lastTermination = null;
+    }
+  }
+
+  private static Terminated notLocated(String podEvent) {
+    var message = "The container could not be located when the pod was " + podEvent;
+    return new Terminated(137, "ContainerStatusUnknown", null, null, message);
   }
 
   /** Records an event that the container is about to be stopped because its pod terminates. */
@@ -269,8 +350,11 @@ final class PodContainer {
     return state instanceof Running;
   }
 
-  boolean isTerminated() {
-    return state instanceof Terminated;
+  /** Runs an init container again if a reboot has removed its completed run. */
+  void repeatIfLost(Instant now) {
+    if (lostInReboot && hasSucceeded()) {
+      start(now);
+    }
   }
 
   boolean hasSucceeded() {
@@ -280,6 +364,10 @@ final class PodContainer {
   /** Returns the process ID, or empty if the container is not running. */
   OptionalLong pid() {
     return state instanceof Running r ? OptionalLong.of(r.process().pid()) : OptionalLong.empty();
+  }
+
+  private boolean isInit() {
+    return sandbox.pod().getSpec().getInitContainers().contains(container);
   }
 
   /** Returns the container's status in its Kubernetes API form. */
@@ -292,7 +380,7 @@ final class PodContainer {
         .withContainerID(containerId)
         .withRestartCount(Math.max(0, runCount.get() - 1))
         .withStarted(running != null && running.probes().isStarted())
-        .withReady(running != null && running.probes().isReady())
+        .withReady(isInit() ? hasSucceeded() : running != null && running.probes().isReady())
         .withState(state.toApi())
         .withLastState(lastTermination == null ? null : lastTermination.toApi())
         .build();

@@ -16,12 +16,14 @@ import java.util.Set;
  * @param restartPolicy Always, OnFailure or Never
  * @param terminating whether the pod is being deleted, in which case terminated containers are not
  *     restarted
+ * @param evictionMessage why the kubelet has evicted the pod, or null if it has not
  */
 record PodStatusGenerator(
     List<ContainerStatus> initContainers,
     List<ContainerStatus> containers,
     String restartPolicy,
     boolean terminating,
+    String evictionMessage,
     String podIp,
     Instant startedAt) {
   private static final Set<String> KUBELET_CONDITIONS =
@@ -35,6 +37,8 @@ record PodStatusGenerator(
   PodStatus generate(List<PodCondition> before, Instant now) {
     return new PodStatusBuilder()
         .withPhase(computePhase())
+        .withReason(isEvicted() ? "Evicted" : null)
+        .withMessage(isEvicted() ? evictionMessage : null)
         .withConditions(computeConditions(before, now))
         .withHostIP("127.0.0.1")
         .withPodIP(podIp)
@@ -45,13 +49,22 @@ record PodStatusGenerator(
         .build();
   }
 
+  private boolean isEvicted() {
+    return evictionMessage != null
+        && containers.stream().allMatch(c -> c.getState().getRunning() == null);
+  }
+
   private String computePhase() {
+    return isEvicted() ? "Failed" : phaseOfContainers();
+  }
+
+  private String phaseOfContainers() {
     if (!isInitialized()) {
       return initContainers.stream().anyMatch(PodStatusGenerator::hasFailed) && !mayRestart(true)
           ? "Failed"
           : "Pending";
     }
-    boolean failed = containers.stream().anyMatch(PodStatusGenerator::hasFailed);
+    boolean failed = !containers.stream().allMatch(PodStatusGenerator::hasSucceeded);
     var finalPhase = failed ? "Failed" : "Succeeded";
     if (terminating) {
       return containers.stream().anyMatch(c -> c.getState().getRunning() != null)
@@ -80,11 +93,12 @@ record PodStatusGenerator(
     return terminated != null && terminated.getExitCode() != 0;
   }
 
+  private static boolean hasSucceeded(ContainerStatus container) {
+    return container.getState().getTerminated() != null && !hasFailed(container);
+  }
+
   private boolean isInitialized() {
-    return initContainers.stream()
-        .allMatch(c ->
-            c.getState().getTerminated() != null
-                && c.getState().getTerminated().getExitCode() == 0);
+    return initContainers.stream().allMatch(PodStatusGenerator::hasSucceeded);
   }
 
   private List<PodCondition> computeConditions(List<PodCondition> before, Instant now) {

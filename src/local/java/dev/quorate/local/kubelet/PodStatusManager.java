@@ -32,6 +32,11 @@ final class PodStatusManager {
     }
   }
 
+  /** Makes the next status overwrite whatever other components have written in the meantime. */
+  void forgetPublished() {
+    published = null;
+  }
+
   /**
    * Uses the kubelet's own conditions as last published, because the API's copy may lag. All other
    * conditions come from the pod.

@@ -40,7 +40,9 @@ final class PodWorker {
   private volatile boolean removedFromApi;
   private volatile Instant nextVolumeSync = Instant.MIN;
   private volatile boolean terminated;
+  private volatile String evictionMessage;
   private boolean poweredOff;
+  private boolean hasReportedSinceBoot;
   private boolean volumesPrepared;
   private boolean terminating;
   private Instant removalTime = PodContainer.NEVER;
@@ -118,10 +120,7 @@ final class PodWorker {
     return Stream.concat(initContainers.stream(), mainContainers.stream());
   }
 
-  /**
-   * Simulates a power loss of the node: all processes are killed immediately, and no status is
-   * reported.
-   */
+  /** Simulates a power loss: all processes are killed immediately, and no status is reported. */
   void powerOff() {
     synchronized (this) {
       poweredOff = true;
@@ -129,7 +128,21 @@ final class PodWorker {
     containers().forEach(PodContainer::killAndWait);
   }
 
-  /** Simulates the return of the node: the killed containers are restarted. */
+  /** Simulates the return of the node after a reboot: the init containers run again. */
+  synchronized void reboot() {
+    containers().forEach(PodContainer::loseInReboot);
+    statusManager.forgetPublished();
+    hasReportedSinceBoot = false;
+    powerOn();
+  }
+
+  /** Evicts the pod as the kubelet does: its containers stop, and it stays in the API as Failed. */
+  void evict(String message) {
+    evictionMessage = message;
+    wakeupSignal.wake();
+  }
+
+  /** Resumes after {@link #powerOff}, and treats the killed containers as crashed. */
   void powerOn() {
     synchronized (this) {
       poweredOff = false;
@@ -170,17 +183,29 @@ final class PodWorker {
   }
 
   private Instant sync(Instant now) throws IOException {
-    if (removedFromApi || PodStatuses.isTerminating(pod)) {
+    if (!hasReportedSinceBoot) {
+      publishStatus(now);
+      hasReportedSinceBoot = true;
+    }
+    if (isDeleted() || evictionMessage != null) {
       return terminate(now);
     }
     if (startTime.isAfter(now)) {
-      publishStatus(now);
       return startTime;
     }
     var volumesDeadline = prepareVolumes(now);
     var containersDeadline = volumesPrepared ? tickContainers(now) : PodContainer.NEVER;
     publishStatus(now);
     return volumesDeadline.isBefore(containersDeadline) ? volumesDeadline : containersDeadline;
+  }
+
+  private boolean isDeleted() {
+    return removedFromApi || PodStatuses.isTerminating(pod);
+  }
+
+  /** Returns whether the pod no longer exists in the API, although it may still run. */
+  boolean isRemovedFromApi() {
+    return removedFromApi;
   }
 
   private Instant prepareVolumes(Instant now) {
@@ -203,9 +228,11 @@ final class PodWorker {
   /** Runs the init containers one after the other, and then all other containers. */
   private Instant tickContainers(Instant now) {
     for (var container : initContainers) {
-      var due = container.hasSucceeded() ? PodContainer.NEVER : container.tick(now);
+      container.repeatIfLost(now);
       if (!container.hasSucceeded()) {
-        return due;
+        var due = container.tick(now);
+        // The kubelet reports that an init container has completed before it starts the next one.
+        return container.hasSucceeded() ? now : due;
       }
     }
     return mainContainers.stream()
@@ -222,6 +249,7 @@ final class PodWorker {
               mainContainers.stream().map(PodContainer::toStatus).toList(),
               restartPolicy(),
               terminating,
+              evictionMessage,
               sandbox.ip(),
               startedAt);
       statusManager.publish(pod, generator, now);
@@ -233,14 +261,23 @@ final class PodWorker {
       terminating = true;
       containers().forEach(PodContainer::recordKillingEvent);
     }
-    var grace = removedFromApi ? FORCED_GRACE : Duration.ofSeconds(graceSeconds());
+    var grace = gracePeriod();
     containers().forEach(c -> c.stop(now, grace));
     var due =
         containers().filter(PodContainer::isRunning).map(c -> c.tick(now)).min(Instant::compareTo);
+    if (isDeleted() && evictionMessage == null) {
+      containers().forEach(PodContainer::forgetEarlierRun);
+    }
     publishStatus(now);
     if (containers().anyMatch(PodContainer::isRunning)) {
       return due.orElse(PodContainer.NEVER);
     }
+    containers().forEach(PodContainer::terminateIfLost);
+    publishStatus(now);
+    return isDeleted() ? remove(now) : PodContainer.NEVER;
+  }
+
+  private Instant remove(Instant now) throws IOException {
     if (removalTime.equals(PodContainer.NEVER)) {
       removalTime = now.plus(services.settings().delays().nextDelay());
     }
@@ -256,8 +293,11 @@ final class PodWorker {
     return PodContainer.NEVER;
   }
 
-  private long graceSeconds() {
-    return Objects.requireNonNullElse(
-        pod.getMetadata().getDeletionGracePeriodSeconds(), DEFAULT_GRACE_SECONDS);
+  private Duration gracePeriod() {
+    return removedFromApi || evictionMessage != null
+        ? FORCED_GRACE
+        : Duration.ofSeconds(
+            Objects.requireNonNullElse(
+                pod.getMetadata().getDeletionGracePeriodSeconds(), DEFAULT_GRACE_SECONDS));
   }
 }

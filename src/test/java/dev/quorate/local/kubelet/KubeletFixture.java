@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
  */
 final class KubeletFixture implements AutoCloseable {
   static final String NAMESPACE = "default";
+  static final Duration INITIAL_BACK_OFF = Duration.ofMillis(300);
 
   final LocalCluster cluster;
   final KubernetesClient client;
@@ -35,7 +36,7 @@ final class KubeletFixture implements AutoCloseable {
     var kubelet =
         options
             .kubelet()
-            .withBackOff(Duration.ofMillis(300), Duration.ofSeconds(1), Duration.ofMinutes(1))
+            .withBackOff(INITIAL_BACK_OFF, Duration.ofSeconds(1), Duration.ofMinutes(1))
             .withVolumeUpdateDelay(Duration.ofMillis(50));
     cluster = LocalCluster.start(options.withKubelet(kubelet));
     client = cluster.client();

@@ -72,6 +72,9 @@ public final class ResourceDeleter {
               && grace == 0
               && !isNonEmptyNamespace(requestTarget);
       if (removed) {
+        if (isPod(requestTarget)) {
+          markTerminating(requestTarget, object, 0);
+        }
         return new Outcome(
             options.dryRun() ? object : resourceStore.remove(requestTarget.id(), object), true);
       }
@@ -123,7 +126,7 @@ public final class ResourceDeleter {
    */
   private static long gracePeriodSeconds(
       RequestTarget requestTarget, ObjectNode object, DeleteRequestOptions options) {
-    if (!requestTarget.type().id().qualifiedName().equals("pods")) {
+    if (!isPod(requestTarget)) {
       return 0;
     }
     String phase = object.at("/status/phase").asText();
@@ -134,6 +137,10 @@ public final class ResourceDeleter {
     return options
         .gracePeriodSeconds()
         .orElse(object.at("/spec/terminationGracePeriodSeconds").asLong(DEFAULT_POD_GRACE_SECONDS));
+  }
+
+  private static boolean isPod(RequestTarget requestTarget) {
+    return requestTarget.type().id().qualifiedName().equals("pods");
   }
 
   private static List<String> finalizersFor(
