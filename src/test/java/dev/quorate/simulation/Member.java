@@ -48,7 +48,8 @@ record Member(int uid, Optional<Pvc> pvc, Disk disk, Optional<Pod> pod) {
       int template,
       int password,
       BootstrapState bootstrap,
-      Set<Mark> marks) {
+      Set<Mark> marks,
+      SimPodStatus status) {
     /**
      * Creates a pod.
      *
@@ -56,35 +57,67 @@ record Member(int uid, Optional<Pvc> pvc, Disk disk, Optional<Pod> pod) {
      */
     static Pod of(int uid, int template, boolean forBootstrap) {
       var start = new BootstrapState(forBootstrap, false, Optional.empty(), Optional.empty());
-      return new Pod(uid, Termination.NONE, Mode.DOWN, template, 0, start, Set.of());
+      return new Pod(
+          uid, Termination.NONE, Mode.DOWN, template, 0, start, Set.of(), SimPodStatus.UNTRACKED);
     }
 
     Pod withMode(Mode newMode) {
       var kept = new HashSet<>(marks);
       kept.remove(Mark.CONFIRMED_EMPTY);
-      return new Pod(uid, termination, newMode, template, password, bootstrap, Set.copyOf(kept));
+      return new Pod(
+          uid,
+          termination,
+          newMode,
+          template,
+          password,
+          bootstrap,
+          Set.copyOf(kept),
+          status.follow(mode, newMode));
+    }
+
+    Pod with(SimPodStatus newStatus) {
+      return new Pod(uid, termination, mode, template, password, bootstrap, marks, newStatus);
+    }
+
+    Pod exited(PodFacts.Exit exit) {
+      return with(status.exited(exit)).withMode(Mode.DOWN);
+    }
+
+    /** Whether its init container has yet to report the volumes. */
+    boolean isInitializing() {
+      return bootstrap.enabled() && bootstrap.reported().isEmpty();
+    }
+
+    /** Whether its Ready condition is true. */
+    boolean isReportedReady() {
+      return status.isTracked()
+          ? status.ready() && status.stage() != SimPodStatus.Stage.NODE_UNREACHABLE
+          : mode.serves();
     }
 
     Pod confirmingEmpty() {
+      if (status.isTracked()) {
+        return exited(PodLifecycle.CONFIRMED_EMPTY);
+      }
       var all = new HashSet<>(marks);
       all.add(Mark.CONFIRMED_EMPTY);
       return withMode(Mode.DOWN).withMarks(Set.copyOf(all));
     }
 
     Pod withPassword(int newPassword) {
-      return new Pod(uid, termination, mode, template, newPassword, bootstrap, marks);
+      return new Pod(uid, termination, mode, template, newPassword, bootstrap, marks, status);
     }
 
     Pod withTermination(Termination reason) {
-      return new Pod(uid, reason, mode, template, password, bootstrap, marks);
+      return new Pod(uid, reason, mode, template, password, bootstrap, marks, status);
     }
 
     Pod with(BootstrapState newBootstrap) {
-      return new Pod(uid, termination, mode, template, password, newBootstrap, marks);
+      return new Pod(uid, termination, mode, template, password, newBootstrap, marks, status);
     }
 
     Pod withMarks(Set<Mark> newMarks) {
-      return new Pod(uid, termination, mode, template, password, bootstrap, newMarks);
+      return new Pod(uid, termination, mode, template, password, bootstrap, newMarks, status);
     }
 
     boolean terminating() {
@@ -109,6 +142,10 @@ record Member(int uid, Optional<Pvc> pvc, Disk disk, Optional<Pod> pod) {
       return new BootstrapState(enabled, createdDatabase, Optional.of(found), allowed);
     }
 
+    BootstrapState withoutReport() {
+      return new BootstrapState(enabled, createdDatabase, Optional.empty(), allowed);
+    }
+
     BootstrapState withAnswer(boolean isAllowed) {
       return new BootstrapState(enabled, createdDatabase, reported, Optional.of(isAllowed));
     }
@@ -124,7 +161,7 @@ record Member(int uid, Optional<Pvc> pvc, Disk disk, Optional<Pod> pod) {
     RESTORES,
     /** The user has requested that the member is replaced. */
     TO_REPLACE,
-    /** Its container has exited to confirm that it has no data, and has not started since. */
+    /** Its status is untracked, and its container has exited to confirm that it has no data. */
     CONFIRMED_EMPTY
   }
 
@@ -188,13 +225,14 @@ record Member(int uid, Optional<Pvc> pvc, Disk disk, Optional<Pod> pod) {
   }
 
   /** Creates a new pod, and a new volume if there is none. */
-  Member withNewPod(SimState.SimStatefulSet set, boolean isEphemeral) {
+  Member withNewPod(SimState.SimStatefulSet set, boolean isEphemeral, SimPodStatus status) {
     return new Member(
         (uid + 1) % UIDS,
         Optional.of(pvc.orElse(Pvc.of(uid))).filter(_ -> !isEphemeral),
         pvc.isPresent() ? disk : Disk.EMPTY,
         Optional.of(
             Pod.of(uid, set.template(), set.bootstrap())
+                .with(status)
                 .withMarks(set.restores() ? Set.of(Mark.RESTORES) : Set.of())));
   }
 

@@ -1,6 +1,7 @@
 package dev.quorate.simulation;
 
 import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.ensemble.state.health.MemberExitCode;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.simulation.Member.Mode;
 import dev.quorate.simulation.SimState.MembershipRecord;
@@ -11,7 +12,14 @@ import java.util.Set;
 
 /** Simulates what Kubernetes and the start script do with pods and volumes. */
 final class PodLifecycle {
+  static final PodFacts.Exit CONFIRMED_EMPTY = exit(MemberExitCode.CONFIRMED_EMPTY, "");
+  private static final PodFacts.Exit DISK_WIPED = exit(MemberExitCode.DISK_WIPED, "");
+
   private PodLifecycle() {}
+
+  private static PodFacts.Exit exit(MemberExitCode code, String message) {
+    return new PodFacts.Exit(code.code(), "Error", message);
+  }
 
   /**
    * Simulates the StatefulSet controller, which removes surplus pods and creates missing ones. A
@@ -36,6 +44,7 @@ final class PodLifecycle {
             .filter(_ -> set.replicas() == 0)
             .map(MembershipRecord::all)
             .orElse(MemberBitSet.NONE);
+    var status = simState.clock().isRunning() ? SimPodStatus.NEW : SimPodStatus.UNTRACKED;
     return simState
         .change(present.and(stopped).minus(terminating(simState)), Member::evicted)
         .change(
@@ -43,7 +52,7 @@ final class PodLifecycle {
             m -> m.scaledDown(deletePvcs && !simState.lineage().isOutageWanted()))
         .change(
             desired.minus(present).minus(terminatingPvcs),
-            m -> m.withNewPod(set, simState.has(Option.EPHEMERAL)));
+            m -> m.withNewPod(set, simState.has(Option.EPHEMERAL), status));
   }
 
   static MemberBitSet terminating(SimState simState) {
@@ -194,13 +203,31 @@ final class PodLifecycle {
   }
 
   private static SimState startAsJoiner(SimState simState, int ordinal, MembershipRecord mounted) {
-    if (mounted.voters().without(ordinal).isEmpty()) {
-      return simState; // refuses to start: there is no member to sync from
-    }
     Disk disk = simState.member(ordinal).disk();
+    if (mounted.voters().without(ordinal).isEmpty()) {
+      var problem = disk.hasDatabase() ? "" : "the volume is empty";
+      return SimKubelet.exit(simState, ordinal, exit(MemberExitCode.NOBODY_TO_JOIN, problem));
+    }
     if (mounted.asksIfEmpty() && !disk.hasDatabase()) {
       return confirmEmpty(simState, ordinal);
     }
+    return reportsWipe(simState.member(ordinal), ordinal, mounted)
+        ? SimKubelet.exit(simState, ordinal, DISK_WIPED)
+        : join(simState, ordinal, mounted);
+  }
+
+  /** A voter without a database exits once before it joins. */
+  private static boolean reportsWipe(Member member, int ordinal, MembershipRecord mounted) {
+    var pod = member.pod().orElseThrow();
+    return pod.status().isTracked()
+        && !pod.status().hasJustExited(DISK_WIPED)
+        && !member.disk().hasDatabase()
+        && mounted.voters().contains(ordinal)
+        && (mounted.formed() || pod.bootstrap().createdDatabase());
+  }
+
+  private static SimState join(SimState simState, int ordinal, MembershipRecord mounted) {
+    Disk disk = simState.member(ordinal).disk();
     if (disk.hasDatabase()
         && isOfAnotherHistory(disk, mounted)
         && mounted.all().count() == 1

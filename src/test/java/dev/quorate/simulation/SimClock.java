@@ -43,7 +43,7 @@ record SimClock(boolean isRunning, int now, int skew, Map<Integer, PodTimes> pod
 
   private PodTimes update(int ordinal, Member.Pod pod) {
     var known = pods.get(ordinal);
-    boolean isReady = pod.mode().serves();
+    boolean isReady = pod.isReportedReady();
     if (known == null || known.uid() != pod.uid()) {
       return new PodTimes(pod.uid(), now, isReady, now);
     }

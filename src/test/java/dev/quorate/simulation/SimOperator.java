@@ -10,6 +10,7 @@ import dev.quorate.ensemble.planner.RuleCounter;
 import dev.quorate.ensemble.request.Request;
 import dev.quorate.ensemble.request.RequestHistory;
 import dev.quorate.ensemble.state.ObservedMember;
+import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
@@ -277,6 +278,12 @@ final class SimOperator {
     }
     recentPlans.addFirst(computePlan(seen, probed, silent));
     return recentPlans.getFirst();
+  }
+
+  /** Returns what the operator observes if its caches are current and all members respond. */
+  ObservedState observe(SimState state) {
+    return new SimStateCollector(state, state, MemberBitSet.NONE, this::quorumView)
+        .collect(specFacts(state.spec(), state.spec().request()), revisions(state));
   }
 
   private CachedPlan computePlan(SimState seen, SimState probed, MemberBitSet silent) {

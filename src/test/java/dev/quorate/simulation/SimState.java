@@ -190,7 +190,13 @@ record SimState(
   }
 
   static SimState servingWithClock(int voters, int maxMembers, boolean isEphemeral, int skew) {
-    var serving = serving(voters, maxMembers).withClock(SimClock.running(skew)).afterTransition();
+    var serving =
+        serving(voters, maxMembers)
+            .change(
+                MemberBitSet.first(voters),
+                m -> m.withPod(m.pod().map(p -> p.with(SimPodStatus.NEW).withMode(p.mode()))))
+            .withClock(SimClock.running(skew))
+            .afterTransition();
     return serving
         .with(Option.EPHEMERAL, isEphemeral)
         .change(

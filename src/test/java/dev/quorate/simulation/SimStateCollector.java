@@ -9,6 +9,7 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.PodFacts.Phase;
 import dev.quorate.ensemble.state.PodFacts.Placement;
+import dev.quorate.ensemble.state.PodReadinessIssue;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.ensemble.state.RecordedMembership;
@@ -16,7 +17,6 @@ import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.SuperuserFacts;
 import dev.quorate.ensemble.state.TlsFacts;
-import dev.quorate.ensemble.state.health.MemberExitCode;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceKeys;
@@ -61,6 +61,15 @@ record SimStateCollector(
   private static final StatefulSetFacts.ObjectVersion SET =
       new StatefulSetFacts.ObjectVersion("set", "1", false);
   private static final int EPOCH_BITS = 32;
+  private static final PodReadinessIssue RUNNING_VOLUME_CHECK =
+      new PodReadinessIssue.OtherContainer(
+          ResourceKeys.VOLUMES_CONTAINER,
+          true,
+          false,
+          new ContainerState.Running(true),
+          Optional.empty(),
+          0,
+          Optional.empty());
 
   /** Each pod template, reduced to what the planner reads. */
   private static final List<ObservedPodTemplate> TEMPLATES =
@@ -283,26 +292,24 @@ record SimStateCollector(
       ResourceNames resourceNames, IntFunction<Revisions> revisions, MemberId id, Member.Pod pod) {
     int ordinal = MemberBitSet.bitOf(id);
     boolean isVoter = id.role() == Role.VOTER;
-    boolean runs = pod.mode() != Mode.DOWN;
     String revision = revisions.apply(pod.template()).forMember(id).orElseThrow();
     var clock = objects.clock();
-    var lastExit =
-        isVoter && clock.isRunning() ? lastExit(ordinal) : Optional.<PodFacts.Exit>empty();
-    if (pod.marks().contains(Member.Mark.CONFIRMED_EMPTY)) {
-      lastExit = Optional.of(new PodFacts.Exit(MemberExitCode.CONFIRMED_EMPTY.code(), "Error", ""));
-    }
+    var status = pod.status();
     return new PodFacts(
         resourceNames.pod(id),
         Integer.toString(pod.uid()),
         "1",
         isVoter ? clock.createdAt(ordinal) : clock.instant(),
-        PodFacts.StartDelay.NONE,
-        runs ? Phase.RUNNING : pod.terminating() ? Phase.SUCCEEDED : Phase.PENDING,
+        new PodFacts.StartDelay(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("Evicted: ").filter(_ -> status.stage() == SimPodStatus.Stage.EVICTED)),
+        phase(pod),
         new PodFacts.Readiness(
-            pod.mode().serves(),
+            status.isTracked() ? status.ready() : pod.mode().serves(),
             Optional.of(clock.instant().minusSeconds(600)).filter(_ -> isElectingTooLong(ordinal)),
             clock.readySince(ordinal),
-            Optional.empty()),
+            readinessIssue(pod)),
         pod.terminating(),
         new PodFacts.Settings(
             Optional.of(revision),
@@ -312,46 +319,51 @@ record SimStateCollector(
         Optional.of(address(id)),
         new Placement(Optional.of("node"), Optional.empty()),
         PodFacts.Limits.NONE,
-        new PodFacts.ServerProcess(
-            runs
-                ? new ContainerState.Running(true)
-                : new ContainerState.Waiting(
-                    lastExit.isPresent() ? "CrashLoopBackOff" : "ContainerCreating", ""),
-            Optional.empty(),
-            lastExit.isPresent() ? 1 : 0,
-            lastExit,
-            runs && hasServed(id)),
+        process(id, pod),
         new PodFacts.Bootstrap(pod.bootstrap().reported(), pod.bootstrap().allowed()),
         new PodFacts.UserRequests(pod.marks().contains(Member.Mark.TO_REPLACE), false),
         Set.of(PodFacts.Flag.ADMIN_ON_LOOPBACK));
   }
 
-  private boolean hasServed(MemberId id) {
-    return id.role() == Role.VOTER
-        ? !objects.clock().isRunning() || objects.member(id.ordinal()).disk().hasServed()
-        : objects.observer().hasData();
+  private static Phase phase(Member.Pod pod) {
+    if (pod.status().isTracked()) {
+      return pod.status().phase(pod.isInitializing());
+    }
+    return pod.mode() != Mode.DOWN
+        ? Phase.RUNNING
+        : pod.terminating() ? Phase.FAILED : Phase.PENDING;
   }
 
-  /** The start script exits once to report a lost volume, and always if there is nobody to join. */
-  private Optional<PodFacts.Exit> lastExit(int ordinal) {
-    var member = objects.member(ordinal);
-    var listed = objects.membership().map(MembershipRecord::voters).orElse(MemberBitSet.NONE);
-    boolean hasBootstrapped = member.pod().orElseThrow().bootstrap().allowed().orElse(false);
-    if (member.disk().hasDatabase()) {
-      return Optional.of(new PodFacts.Exit(137, "Error", ""))
-          .filter(_ -> member.mode() == Mode.DOWN && objects.has(SimState.Option.EPHEMERAL));
+  private static Optional<PodReadinessIssue> readinessIssue(Member.Pod pod) {
+    if (pod.status().ready() && !pod.isReportedReady()) {
+      return Optional.of(new PodReadinessIssue.NotReadyCondition("", ""));
     }
-    if (member.mode() == Mode.DOWN) {
-      boolean waitsForAnswer =
-          member.pod().orElseThrow().bootstrap().enabled()
-              && (hasBootstrapped || member.pod().orElseThrow().bootstrap().allowed().isEmpty());
-      return Optional.of(
-              new PodFacts.Exit(
-                  MemberExitCode.NOBODY_TO_JOIN.code(), "Error", "the volume is empty"))
-          .filter(_ -> listed.equals(MemberBitSet.only(ordinal)) && !waitsForAnswer);
+    return pod.isInitializing() && pod.status().awaitsCreation()
+        ? Optional.of(RUNNING_VOLUME_CHECK)
+        : Optional.empty();
+  }
+
+  private PodFacts.ServerProcess process(MemberId id, Member.Pod pod) {
+    var status = pod.status();
+    if (status.isTracked()) {
+      return new PodFacts.ServerProcess(
+          status.server(),
+          Optional.empty(),
+          status.restarts(),
+          status.lastExit(),
+          status.wasReady());
     }
-    return Optional.of(new PodFacts.Exit(MemberExitCode.DISK_WIPED.code(), "Error", ""))
-        .filter(_ -> listed.contains(ordinal) && !hasBootstrapped);
+    boolean runs = pod.mode() != Mode.DOWN;
+    var lastExit =
+        Optional.of(PodLifecycle.CONFIRMED_EMPTY)
+            .filter(_ -> pod.marks().contains(Member.Mark.CONFIRMED_EMPTY));
+    var reason = lastExit.isPresent() ? "CrashLoopBackOff" : "ContainerCreating";
+    return new PodFacts.ServerProcess(
+        runs ? new ContainerState.Running(true) : new ContainerState.Waiting(reason, ""),
+        Optional.empty(),
+        lastExit.isPresent() ? 1 : 0,
+        lastExit,
+        runs && (id.role() == Role.VOTER || objects.observer().hasData()));
   }
 
   static String address(MemberId id) {

@@ -57,6 +57,7 @@ final class Transitions {
             Actor.PLATFORM,
             () -> PodLifecycle.syncStatefulSet(simState, deletePvcs)));
     PodLifecycle.terminating(simState)
+        .where(i -> !simState.member(i).pod().orElseThrow().status().isNodeOff())
         .ordinals()
         .forEach(i ->
             transitions.add(
@@ -80,6 +81,7 @@ final class Transitions {
                     "confirms empty " + i,
                     Actor.PLATFORM,
                     () -> PodLifecycle.confirmEmpty(simState, i))));
+    transitions.addAll(SimKubelet.spontaneous(simState));
     addElections(simState, transitions);
     transitions.addAll(SimObserver.spontaneous(simState));
     addTrial(simState, transitions);
@@ -123,8 +125,10 @@ final class Transitions {
   }
 
   static MemberBitSet startable(SimState simState) {
-    return simState.membersWhere(
-        m -> m.pod().filter(p -> p.mode() == Mode.DOWN && !p.terminating()).isPresent());
+    return simState.membersWhere(m ->
+        m.pod()
+            .filter(p -> p.mode() == Mode.DOWN && !p.terminating() && p.status().mayStart())
+            .isPresent());
   }
 
   private static void addElections(SimState simState, List<Transition> transitions) {
@@ -302,6 +306,7 @@ final class Transitions {
         .membersWhere(m -> m.mode() != Mode.DOWN)
         .ordinals()
         .forEach(i -> faults.add(new Fault("kill " + i, w -> killed(w, i))));
+    faults.addAll(SimKubelet.faults(simState));
     simState
         .membersWhere(m -> m.pod().isPresent())
         .ordinals()
