@@ -26,6 +26,9 @@ import java.util.TreeMap;
  * members.
  */
 final class EnsembleOnCluster {
+  private static final String DAMAGE_FILES =
+      "for f in /data/version-2/snapshot.* /data/version-2/log.*; do echo corrupt >\"$f\"; done";
+
   private final RealCluster cluster;
   private final String namespace;
   private final String name;
@@ -206,10 +209,12 @@ final class EnsembleOnCluster {
 
   /** Makes the member's data unreadable and restarts its container. */
   void corruptDataOf(String member) {
-    exec(
-        member,
-        "for f in /data/version-2/snapshot.* /data/version-2/log.*; do echo corrupt >\"$f\"; done;"
-            + " kill -TERM 1");
+    exec(member, DAMAGE_FILES + "; kill -TERM 1");
+  }
+
+  /** Makes the member's data unreadable for its next start. */
+  void damageFilesOf(String member) {
+    exec(member, DAMAGE_FILES);
   }
 
   void deletePod(String member) {

@@ -12,18 +12,17 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
-/**
- * The operator in its namespace {@value #NAMESPACE} on a real cluster, regardless of how it was
- * installed.
- */
+/** The operator on a real cluster, regardless of how it was installed. */
 final class InstalledOperator {
   static final String NAMESPACE = "quorate-system";
   private static final String DEPLOYMENT = "deployment/quorate";
 
   private final RealCluster cluster;
+  private final String namespace;
 
   private InstalledOperator(RealCluster cluster) {
     this.cluster = cluster;
+    this.namespace = cluster.operatorNamespace();
   }
 
   /**
@@ -65,35 +64,35 @@ final class InstalledOperator {
 
   /** Objects that are applied to a terminating namespace would be deleted with it. */
   static void awaitEndOfUninstallation(RealCluster cluster) {
-    var namespace = cluster.client().namespaces().withName(NAMESPACE);
+    var earlier = cluster.client().namespaces().withName(NAMESPACE);
     cluster.await(
         "an earlier operator is gone",
         NAMESPACE,
         () ->
-            Optional.ofNullable(namespace.get())
+            Optional.ofNullable(earlier.get())
                 .map(n -> n.getMetadata().getDeletionTimestamp())
                 .isEmpty());
   }
 
   void awaitRolledOut() {
     cluster.await(
-        NAMESPACE,
+        namespace,
         () ->
             assertThat(
                     cluster.kubectl(
-                        "-n", NAMESPACE, "rollout", "status", DEPLOYMENT, "--watch=false"))
+                        "-n", namespace, "rollout", "status", DEPLOYMENT, "--watch=false"))
                 .contains("successfully rolled out"));
   }
 
   /** Sets an environment variable, which replaces every replica. */
   void setEnv(String variable, String value) {
-    cluster.kubectl("-n", NAMESPACE, "set", "env", DEPLOYMENT, variable + "=" + value);
+    cluster.kubectl("-n", namespace, "set", "env", DEPLOYMENT, variable + "=" + value);
     awaitRolledOut();
   }
 
   /** Restarts every replica. */
   void restart() {
-    cluster.kubectl("-n", NAMESPACE, "rollout", "restart", DEPLOYMENT);
+    cluster.kubectl("-n", namespace, "rollout", "restart", DEPLOYMENT);
     awaitRolledOut();
   }
 
@@ -103,7 +102,7 @@ final class InstalledOperator {
   }
 
   private Lease lease() {
-    return cluster.client().leases().inNamespace(NAMESPACE).withName("quorate").get();
+    return cluster.client().leases().inNamespace(namespace).withName("quorate").get();
   }
 
   /** Deletes the active replica gracefully and waits until another one takes over. */
@@ -119,10 +118,10 @@ final class InstalledOperator {
   private Duration deleteActiveAndAwaitTakeover(String... deleteOptions) {
     var before = awaitStableLeaseHolder();
     var start = Instant.now();
-    List<String> command = new ArrayList<>(List.of("-n", NAMESPACE, "delete", "pod", before));
+    List<String> command = new ArrayList<>(List.of("-n", namespace, "delete", "pod", before));
     command.addAll(List.of(deleteOptions));
     cluster.kubectl(command.toArray(String[]::new));
-    cluster.await("another replica acts", NAMESPACE, () -> !isHeldByOrReleased(before));
+    cluster.await("another replica acts", namespace, () -> !isHeldByOrReleased(before));
     var elapsed = Duration.between(start, Instant.now());
     awaitRolledOut();
     return elapsed;
@@ -136,7 +135,7 @@ final class InstalledOperator {
     var holder = new AtomicReference<String>();
     cluster.await(
         "a replica acts that is not ending",
-        NAMESPACE,
+        namespace,
         () -> {
           holder.set(activeReplica());
           return existsAndIsNotTerminating(holder.get());
@@ -148,7 +147,7 @@ final class InstalledOperator {
     if (replica == null || replica.isEmpty()) {
       return false;
     }
-    var pod = cluster.client().pods().inNamespace(NAMESPACE).withName(replica).get();
+    var pod = cluster.client().pods().inNamespace(namespace).withName(replica).get();
     return pod != null && pod.getMetadata().getDeletionTimestamp() == null;
   }
 
@@ -160,14 +159,14 @@ final class InstalledOperator {
 
   List<String> log() {
     return cluster
-        .kubectl("-n", NAMESPACE, "logs", "-l", "app.kubernetes.io/name=quorate", "--tail=-1")
+        .kubectl("-n", namespace, "logs", "-l", "app.kubernetes.io/name=quorate", "--tail=-1")
         .lines()
         .toList();
   }
 
   /** Removes the operator and its permissions. CRDs, custom resources and ensembles remain. */
   void uninstall() {
-    cluster.kubectl("delete", "namespace", NAMESPACE, "--wait");
+    cluster.kubectl("delete", "namespace", namespace, "--wait");
     // Helm refuses to install the chart while cluster-scoped objects of these names exist.
     cluster.kubectl(
         "delete",

@@ -2,6 +2,8 @@ package dev.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.local.controllers.Directories;
 import dev.quorate.model.Labels;
 import dev.quorate.scenario.CampaignPlatform;
 import dev.quorate.scenario.CampaignStep;
@@ -13,6 +15,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,27 +26,57 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Runs a campaign on the test node, with the operator in its Deployment. */
+/**
+ * Runs a campaign on the test node, with the operator in its Deployment. If the cluster has worker
+ * nodes, only the platform that may fail them uses them, and the others use the control plane node.
+ */
 final class NodeCampaignPlatform implements CampaignPlatform {
   /** These steps need control of the API server, or of a volume between two pods. */
   static final Set<CampaignStep> UNSUPPORTED =
       Set.of(CampaignStep.STALE_CACHE, CampaignStep.TRUNCATE_LOG, CampaignStep.FLIP_BIT);
 
-  private static final String NAMESPACE = "default";
+  private static final Logger LOG = LoggerFactory.getLogger(NodeCampaignPlatform.class);
   private static final int METRICS_PORT = 8080;
+  private static final String FINALIZER = "test.quorate.dev/campaign";
 
-  private final RealCluster cluster = RealCluster.connect();
-  private final InstalledOperator operator = InstalledOperator.installCurrent(cluster);
-  private final EnsembleOnCluster zk = new EnsembleOnCluster(cluster, NAMESPACE, "zk");
-  private final Map<String, Instant> evictionsByUid = new ConcurrentHashMap<>();
-  private final Watch evictionWatch = zk.watchPods(new EvictionWatcher());
+  private final RealCluster cluster;
+  private final CampaignNamespace namespace;
+  private final InstalledOperator operator;
+  private final EnsembleOnCluster zk;
+  private final boolean mayFailNodes;
   private final Path folder;
+  private final Map<String, Instant> evictionsByUid = new ConcurrentHashMap<>();
+  private final Watch evictionWatch;
 
-  NodeCampaignPlatform(String name) {
-    OPERATOR_SETTINGS.forEach(operator::setEnv);
+  private NodeCampaignPlatform(
+      RealCluster cluster, boolean mayFailNodes, Path folder, Map<String, String> settings)
+      throws IOException {
+    this.cluster = cluster;
+    this.mayFailNodes = mayFailNodes;
+    this.folder = folder;
+    namespace = new CampaignNamespace(cluster);
+    operator = namespace.create(settings);
+    zk = new EnsembleOnCluster(cluster, cluster.client().getNamespace(), "zk");
+    evictionWatch = zk.watchPods(new EvictionWatcher());
+  }
+
+  /**
+   * Installs an operator for the namespace of the campaign's worker.
+   *
+   * @param settings the environment variables of the operator
+   */
+  static NodeCampaignPlatform start(
+      RealCluster cluster, int worker, String name, Map<String, String> settings) {
     try {
-      folder = Files.createDirectories(Path.of("target", "scenarios", name));
+      var folder = Path.of("target", "scenarios", name);
+      Directories.delete(folder);
+      var kubeconfig = Files.createDirectories(folder).resolve("kubeconfig");
+      return new NodeCampaignPlatform(
+          cluster.forNamespace("campaign-" + worker, kubeconfig), worker == 0, folder, settings);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -73,6 +107,25 @@ final class NodeCampaignPlatform implements CampaignPlatform {
     return cluster.kubeconfig();
   }
 
+  /** Less JIT compilation saves CPU time on a small machine. */
+  @Override
+  public String adapt(String manifest) {
+    var object = client().getKubernetesSerialization().unmarshal(manifest, ObjectNode.class);
+    object.withObject("/metadata").put("namespace", client().getNamespace());
+    if (object.path("kind").asText().equals("ZookeeperCluster")) {
+      object.withArray("/spec/jvm/options").add("-XX:TieredStopAtLevel=1");
+      if (!mayFailNodes) {
+        CampaignNamespace.placeOnControlPlane(object.withObject("/spec/pod"));
+      }
+    }
+    return object.toString();
+  }
+
+  @Override
+  public void saveEvidence() throws IOException {
+    namespace.saveEvidence(folder);
+  }
+
   @Override
   public Path folder() {
     return folder;
@@ -80,7 +133,7 @@ final class NodeCampaignPlatform implements CampaignPlatform {
 
   @Override
   public String diagnostics() {
-    return cluster.diagnostics(NAMESPACE);
+    return cluster.diagnostics(client().getNamespace());
   }
 
   @Override
@@ -94,7 +147,7 @@ final class NodeCampaignPlatform implements CampaignPlatform {
     var pod =
         client()
             .pods()
-            .inNamespace(InstalledOperator.NAMESPACE)
+            .inNamespace(cluster.operatorNamespace())
             .withName(operator.activeReplica())
             .get();
     return new OperatorMetrics(pod.getStatus().getPodIP(), METRICS_PORT);
@@ -110,8 +163,7 @@ final class NodeCampaignPlatform implements CampaignPlatform {
   }
 
   private String resourceVersions() {
-    return cluster.kubectlIn(
-        NAMESPACE,
+    return cluster.kubectl(
         "get",
         "zkc,sts,pods,pvc,pdb,services,configmaps,secrets",
         "-o=jsonpath={.items[*].metadata.resourceVersion}");
@@ -135,7 +187,8 @@ final class NodeCampaignPlatform implements CampaignPlatform {
   @Override
   public void kill(List<String> pods) {
     var addresses = zk.addresses();
-    pods.forEach(pod -> GrayFault.findServerProcess(addresses.get(pod)).destroyForcibly());
+    var servers = pods.stream().map(addresses::get).map(GrayFault::findServerProcess).toList();
+    servers.forEach(ProcessHandle::destroyForcibly);
   }
 
   @Override
@@ -143,21 +196,55 @@ final class NodeCampaignPlatform implements CampaignPlatform {
     return GrayFault.FROZEN_PROCESS.inject(zk.addresses().get(pod), "");
   }
 
-  /** The cordon keeps a replacement from copying the data of a pod that is about to go. */
+  /** The finalizer keeps a replacement from copying the data of a pod that is about to go. */
   @Override
   public void loseData(List<String> pods, boolean isPersistent) {
-    var nodes = zk.nodes();
-    cluster.cordon(nodes);
-    try {
-      for (var pod : pods) {
-        if (isPersistent) {
-          cluster.kubectlIn(NAMESPACE, "delete", "pvc", "data-" + pod, "--wait=false");
-        }
-        zk.deletePod(pod);
-      }
-    } finally {
-      cluster.uncordon(nodes);
+    var resources = pods.stream().map(client().pods()::withName).toList();
+    var merge = PatchContext.of(PatchType.JSON_MERGE);
+    resources.forEach(
+        pod -> pod.patch(merge, "{\"metadata\":{\"finalizers\":[\"%s\"]}}".formatted(FINALIZER)));
+    if (isPersistent) {
+      pods.forEach(pod -> client().persistentVolumeClaims().withName("data-" + pod).delete());
     }
+    resources.forEach(pod -> pod.delete());
+    // The kubelet sets the grace period to 0 when the containers have stopped.
+    await(() ->
+        assertThat(resources)
+            .allMatch(pod -> pod.get().getMetadata().getDeletionGracePeriodSeconds() == 0));
+    resources.forEach(pod -> pod.patch(merge, "{\"metadata\":{\"finalizers\":null}}"));
+  }
+
+  @Override
+  public void damageFiles(String pod) {
+    zk.damageFilesOf(pod);
+  }
+
+  @Override
+  public AutoCloseable failNode(CampaignStep fault, String node) {
+    try {
+      switch (fault) {
+        case REBOOT_NODE, POWER_OFF_NODE -> WorkersTestBase.worker("power-off", node);
+        case DISCONNECT_NODE -> WorkersTestBase.worker("disconnect", node);
+        // After an election, the PDB blocks evictions for three minutes.
+        case DRAIN_NODE ->
+            cluster.kubectl("drain", node, "--delete-emptydir-data", "--timeout=10m");
+        default -> throw new IllegalArgumentException(fault + " is not a node fault");
+      }
+      return () -> repairNode(node);
+    } catch (AssertionError e) {
+      repairNode(node);
+      throw e;
+    }
+  }
+
+  private void repairNode(String node) {
+    WorkersTestBase.worker("power-on", node);
+    cluster.uncordon(List.of(node));
+    var resource = client().nodes().withName(node);
+    await(() -> {
+      assertThat(resource.isReady()).as("%s is ready", node).isTrue();
+      assertThat(resource.get().getSpec().getTaints()).isEmpty();
+    });
   }
 
   @Override
@@ -182,24 +269,39 @@ final class NodeCampaignPlatform implements CampaignPlatform {
     var addresses = zk.addresses();
     var crashing = zk.followers().getFirst();
     var other = zk.followers().getLast();
-    try (var _ = GrayFault.PARTITION.inject(addresses.get(crashing), addresses.get(other))) {
+    try (var _ = isolate(addresses.get(other), addresses.get(crashing))) {
       kill(List.of(crashing));
       zk.awaitMessage("Ready", crashing);
       var pods = zk.uids();
-      cluster.kubectlIn(NAMESPACE, "annotate", "pod", other, Labels.RESTART + "=true");
+      cluster.kubectl("annotate", "pod", other, Labels.RESTART + "=true");
       awaitReconciles(5);
       assertThat(zk.uids()).as("pods during the partition").isEqualTo(pods);
       assertThat(zk.modes()).contains("leader", "follower");
     }
   }
 
+  /** The rules are in the pod's own network, because the traffic may not pass this node. */
+  private static GrayFault.Repair isolate(String address, String peer) {
+    var network = "--net=/proc/%d/ns/net".formatted(GrayFault.findServerProcess(address).pid());
+    Consumer<String> iptables =
+        operation -> {
+          Command.run(
+              "nsenter", network, "iptables", "-w", operation, "INPUT", "-s", peer, "-j", "DROP");
+          Command.run(
+              "nsenter", network, "iptables", "-w", operation, "OUTPUT", "-d", peer, "-j", "DROP");
+        };
+    iptables.accept("-I");
+    return () -> iptables.accept("-D");
+  }
+
+  /** The next platform of this worker deletes the namespaces again if that fails here. */
   @Override
   public void close() {
-    evictionWatch.close();
-    zk.delete();
-    cluster.kubectlIn(NAMESPACE, "delete", "zookeeperbackups,pvc", "--all");
-    operator.uninstall();
-    cluster.deleteCrds();
-    cluster.close();
+    try (cluster;
+        namespace) {
+      evictionWatch.close();
+    } catch (RuntimeException | AssertionError e) {
+      LOG.warn("the namespaces of the campaign were not deleted", e);
+    }
   }
 }

@@ -2,8 +2,11 @@ package dev.quorate.e2e;
 
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Kubectl;
+import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +23,14 @@ final class RealCluster implements AutoCloseable {
 
   private final Path kubeconfig;
 
-  private RealCluster(Path kubeconfig) {
-    this.client = new KubernetesClientBuilder().build();
+  private final String operatorNamespace;
+
+  private RealCluster(Path kubeconfig, String operatorNamespace) {
+    this.client =
+        new KubernetesClientBuilder()
+            .withConfig(Config.fromKubeconfig(kubeconfig.toFile()))
+            .build();
+    this.operatorNamespace = operatorNamespace;
     // Tests install CRDs with different versions, so they must not share kubectl's discovery cache.
     var cache = Path.of("target", "kubectl-cache", UUID.randomUUID().toString()).toAbsolutePath();
     this.kubectl = new Kubectl(kubeconfig, Map.of("KUBECACHEDIR", cache.toString()));
@@ -34,7 +43,22 @@ final class RealCluster implements AutoCloseable {
             .orElseThrow(() ->
                 new IllegalStateException(
                     "KUBECONFIG is not set: name the cluster that the operator may be installed in"));
-    return new RealCluster(Path.of(kubeconfig));
+    return new RealCluster(Path.of(kubeconfig), InstalledOperator.NAMESPACE);
+  }
+
+  /**
+   * Returns another connection, whose default namespace has an operator of its own.
+   *
+   * @param file where to write the kubeconfig of that connection
+   */
+  RealCluster forNamespace(String namespace, Path file) throws IOException {
+    Files.writeString(file, kubectl("config", "view", "--flatten", "--minify"));
+    new Kubectl(file).runOrFail("", "config", "set-context", "--current", "--namespace", namespace);
+    return new RealCluster(file, namespace + "-operator");
+  }
+
+  String operatorNamespace() {
+    return operatorNamespace;
   }
 
   Path kubeconfig() {
@@ -143,7 +167,7 @@ final class RealCluster implements AutoCloseable {
         tryKubectl(
                 "",
                 "-n",
-                "quorate-system",
+                operatorNamespace,
                 "logs",
                 "-l",
                 "app.kubernetes.io/name=quorate",

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** Uses the CLI during a campaign. In an outage, it runs the commands that the product prints. */
 final class CampaignAdministrator {
   private static final Pattern RECOVER_COMMAND =
-      Pattern.compile("kubectl zk (recover \\w+(?: -n \\w+)?(?: --from \\S+)?(?: --yes)?)");
+      Pattern.compile("kubectl zk (recover \\w+(?: -n [\\w-]+)?(?: --from \\S+)?(?: --yes)?)");
 
   private final CampaignPlatform cluster;
   private final ClusterUser user;
@@ -27,7 +27,7 @@ final class CampaignAdministrator {
   CampaignAdministrator(CampaignPlatform cluster, CampaignRunbooks runbooks) {
     this.runbooks = runbooks;
     this.cluster = cluster;
-    this.user = new ClusterUser(cluster.client(), cluster::diagnostics);
+    this.user = new ClusterUser(cluster);
     this.cli = CliRunner.using(cluster.kubeconfig());
   }
 
@@ -53,7 +53,7 @@ final class CampaignAdministrator {
     return user.status(ZK).map(ZookeeperClusterStatus::problems).orElse(List.of());
   }
 
-  private Output succeed(String... command) {
+  Output succeed(String... command) {
     var output = cli.run(command);
     assertThat(output.exitCode())
         .as("%s: %s%s", String.join(" ", command), output.out(), output.err())
@@ -121,7 +121,9 @@ final class CampaignAdministrator {
     cluster.await(() -> assertThat(cli.run("doctor", ZK).out()).contains("CorruptData"));
     investigateProblems();
     var runbook = succeed("explain", "CorruptData").out().replaceAll("\\s+", " ");
-    var command = findCommand(runbook.replace("<name>", ZK).replace("<namespace>", "default"));
+    var command =
+        findCommand(
+            runbook.replace("<name>", ZK).replace("<namespace>", cluster.client().getNamespace()));
     var corruptPods = members.uids();
     var output = cli.run(command.orElseThrow());
     if (output.exitCode() == 0) {
@@ -151,7 +153,8 @@ final class CampaignAdministrator {
     assertThat(output.exitCode()).as(output.out()).isNotZero();
   }
 
-  private String[] awaitRecoveryAdvice() {
+  /** Waits until the Ready message recommends a recovery, and returns its command. */
+  String[] awaitRecoveryAdvice() {
     cluster.await(() -> assertThat(user.message(ZK, "Ready")).containsPattern(RECOVER_COMMAND));
     return findCommand(user.message(ZK, "Ready")).orElseThrow();
   }

@@ -35,10 +35,16 @@ final class CampaignClients implements AutoCloseable {
   /** Faults may end sessions, but must break no other guarantee. */
   void stop() throws Exception {
     try (var load = loads.getLast()) {
-      int before = load.acknowledged();
-      cluster.await("another write", () -> load.acknowledged() > before);
+      awaitWrite();
       load.stopAndVerify().assertDataGuaranteesKept();
     }
+  }
+
+  /** Waits until the running clients have made another write. */
+  void awaitWrite() {
+    var load = loads.getLast();
+    int before = load.acknowledged();
+    cluster.await("another write", () -> load.acknowledged() > before);
   }
 
   void assertNoWriteIsLost() {

@@ -9,25 +9,30 @@ import dev.quorate.testing.Manifests;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A cluster that runs one sequence after another, and compares each result with a fresh ensemble of
  * the same spec. After a failure it keeps its files, and continues with a new cluster.
  */
 final class CampaignCluster implements AutoCloseable {
-  private static final Map<CampaignSpec, SortedMap<String, Object>> FRESH_STATES =
+  private static final Logger LOG = LoggerFactory.getLogger(CampaignCluster.class);
+
+  /** The key is the manifest, because the platforms of a campaign may adapt it differently. */
+  private static final Map<String, SortedMap<String, Object>> FRESH_STATES =
       new ConcurrentHashMap<>();
 
   private final String name;
   private final Function<String, CampaignPlatform> platforms;
   private int failures;
+  private boolean hasFailed;
   private CampaignPlatform cluster;
 
   CampaignCluster(String name, Function<String, CampaignPlatform> platforms) {
@@ -37,25 +42,33 @@ final class CampaignCluster implements AutoCloseable {
 
   /** Returns what went wrong; empty if the sequence has passed. */
   Optional<String> run(CampaignSequence sequence) {
-    if (cluster == null) {
-      cluster = platforms.apply("campaign-%s-%d".formatted(name, failures));
-      user().apply(Manifests.BACKUP_PVC);
+    if (hasFailed) {
+      close();
+      hasFailed = false;
     }
     try {
+      if (cluster == null) {
+        LOG.info("starting the operator");
+        cluster = platforms.apply("campaign-%s-%d".formatted(name, failures));
+        user().apply(Manifests.BACKUP_PVC);
+      }
       runAndCompare(sequence);
       return Optional.empty();
     } catch (Exception | AssertionError e) {
+      if (cluster == null) {
+        return Optional.of("the cluster did not start: " + e);
+      }
       var failure =
           "%s%nThe logs, volumes and client histories are in %s".formatted(e, cluster.folder());
       saveEvidence(sequence, e);
       failures++;
-      close();
+      hasFailed = true;
       return Optional.of(failure);
     }
   }
 
   private ClusterUser user() {
-    return new ClusterUser(cluster.client(), cluster::diagnostics);
+    return new ClusterUser(cluster);
   }
 
   private void runAndCompare(CampaignSequence sequence) throws Exception {
@@ -66,21 +79,26 @@ final class CampaignCluster implements AutoCloseable {
     }
     var state = describe();
     delete();
-    if (!FRESH_STATES.containsKey(last)) {
+    if (!FRESH_STATES.containsKey(manifest(last))) {
       create(last);
       delete();
     }
-    assertThat(EndState.differences(FRESH_STATES.get(last), state))
+    assertThat(EndState.differences(FRESH_STATES.get(manifest(last)), state))
         .as("differences from a fresh ensemble")
         .isEmpty();
   }
 
+  private String manifest(CampaignSpec spec) {
+    return cluster.adapt(spec.manifest());
+  }
+
   private void create(CampaignSpec spec) {
+    LOG.info("creating the ensemble {}", spec);
     user().apply(spec.manifest());
     user().awaitReady(ZK);
-    if (!FRESH_STATES.containsKey(spec)) {
+    if (!FRESH_STATES.containsKey(manifest(spec))) {
       cluster.awaitReconcilesWithoutWrites(2);
-      FRESH_STATES.put(spec, describe());
+      FRESH_STATES.put(manifest(spec), describe());
     }
   }
 
@@ -95,10 +113,11 @@ final class CampaignCluster implements AutoCloseable {
   }
 
   private void delete() {
+    LOG.info("deleting the ensemble");
     var client = cluster.client();
-    client.resources(ZookeeperBackup.class).inNamespace("default").delete();
+    client.resources(ZookeeperBackup.class).delete();
     user().delete(ZK);
-    var pvcs = client.persistentVolumeClaims().inNamespace("default").withLabel(Labels.CLUSTER, ZK);
+    var pvcs = client.persistentVolumeClaims().withLabel(Labels.CLUSTER, ZK);
     pvcs.delete();
     cluster.await("no PVC is left", () -> pvcs.list().getItems().isEmpty());
   }
@@ -108,8 +127,9 @@ final class CampaignCluster implements AutoCloseable {
     failure.printStackTrace(new PrintWriter(stackTrace));
     try {
       Files.writeString(cluster.folder().resolve("failure.txt"), sequence + "\n" + stackTrace);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      cluster.saveEvidence();
+    } catch (IOException | RuntimeException | AssertionError e) {
+      LOG.warn("the evidence is incomplete", e);
     }
   }
 

@@ -13,7 +13,9 @@ class CampaignIT {
   private static final Path REGRESSIONS = Path.of("src/test/resources/campaign/regressions.txt");
 
   private final Campaign campaign =
-      new Campaign(LocalCampaignPlatform::new, Integer.getInteger("quorate.campaign.workers", 2));
+      new Campaign(
+          (_, name) -> new LocalCampaignPlatform(name),
+          Integer.getInteger("quorate.campaign.workers", 2));
 
   @Test
   void shortFixedRun() {

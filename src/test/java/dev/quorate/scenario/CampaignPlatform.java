@@ -2,6 +2,7 @@ package dev.quorate.scenario;
 
 import dev.quorate.testing.Eventually;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -10,8 +11,8 @@ import java.util.concurrent.Callable;
 import org.awaitility.core.ThrowingRunnable;
 
 /**
- * A Kubernetes cluster with an operator, in which a {@link Campaign} runs the ensemble {@code
- * default/zk}.
+ * A Kubernetes cluster with an operator, in which a {@link Campaign} runs the ensemble {@code zk}.
+ * The client and the kubeconfig select its namespace.
  */
 public interface CampaignPlatform extends AutoCloseable {
   /** Short intervals, because the campaign waits for reconciliations. */
@@ -21,6 +22,14 @@ public interface CampaignPlatform extends AutoCloseable {
   KubernetesClient client();
 
   Path kubeconfig();
+
+  /** Adapts a manifest for the namespace {@code default} to this platform. */
+  default String adapt(String manifest) {
+    return manifest;
+  }
+
+  /** Copies the logs and objects into the {@link #folder}, unless they are there already. */
+  default void saveEvidence() throws IOException {}
 
   /** Returns the folder for the evidence of a failure. */
   Path folder();
@@ -47,6 +56,12 @@ public interface CampaignPlatform extends AutoCloseable {
 
   /** Replaces the pods. All replacements find empty volumes. */
   void loseData(List<String> pods, boolean isPersistent);
+
+  /** Makes the member's snapshots and logs unreadable. Its server keeps running. */
+  void damageFiles(String pod) throws IOException;
+
+  /** Starts a node fault. Closing the result puts the node back into service. */
+  AutoCloseable failNode(CampaignStep fault, String node);
 
   /** Whether {@code kubectl zk recover} can restart containers. If not, the campaign does that. */
   boolean canKillFromInsidePod();

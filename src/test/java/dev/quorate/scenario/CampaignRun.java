@@ -10,17 +10,22 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Performs the steps of one sequence under client load, and checks what must hold for any sequence.
  */
 final class CampaignRun implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(CampaignRun.class);
+
   private final CampaignPlatform cluster;
   private final ClusterUser user;
   private final MemberQueries members;
   private final CampaignClients clients;
   private final CampaignRunbooks runbooks;
   private final CampaignAdministrator administrator;
+  private final CampaignDisasters disasters;
   private final StatusHistory statuses;
   private CampaignSpec spec;
   private Instant settledAt = Instant.now();
@@ -31,11 +36,12 @@ final class CampaignRun implements AutoCloseable {
   CampaignRun(CampaignPlatform cluster, CampaignSpec spec) {
     this.cluster = cluster;
     this.spec = spec;
-    user = new ClusterUser(cluster.client(), cluster::diagnostics);
+    user = new ClusterUser(cluster);
     members = new MemberQueries(cluster.client(), ZK);
     clients = new CampaignClients(cluster);
-    runbooks = new CampaignRunbooks(cluster.kubeconfig());
+    runbooks = new CampaignRunbooks(cluster);
     administrator = new CampaignAdministrator(cluster, runbooks);
+    disasters = new CampaignDisasters(cluster, administrator);
     statuses = new StatusHistory(user.resource(ZK));
     maxMembers = spec.members();
   }
@@ -54,10 +60,12 @@ final class CampaignRun implements AutoCloseable {
       spec = step.applyTo(spec);
       maxMembers = Math.max(maxMembers, spec.members());
       allowedEvictions += step.restartsPerMember();
+      LOG.info("performing {}", step);
       perform(step);
       cluster.awaitReconciles(2);
     }
     settle();
+    LOG.info("checking the writes");
     clients.stop();
     clients.assertNoWriteIsLost();
     runbooks.assertAllCommandsWorked();
@@ -118,6 +126,10 @@ final class CampaignRun implements AutoCloseable {
       case LOSE_MAJORITY -> duringOutage(this::loseMajority);
       case LOSE_ALL_DATA -> duringOutage(this::loseAllData);
       case CORRUPT_DATA -> corruptLeader();
+      case CRASH_LAST_COPY -> duringOutage(() -> disasters.crashLastCopy(spec));
+      case CRASH_ALL -> duringOutage(() -> disasters.crashAll(spec));
+      case RECOVER_FROM_DAMAGED -> duringOutage(() -> disasters.recoverFromDamagedMember(spec));
+      case REBOOT_NODE, POWER_OFF_NODE, DISCONNECT_NODE, DRAIN_NODE -> failNode(step);
       case STALE_CACHE, TRUNCATE_LOG, FLIP_BIT, PARTITION_FOLLOWERS -> cluster.inject(step);
     }
   }
@@ -212,19 +224,35 @@ final class CampaignRun implements AutoCloseable {
     administrator.followRecoveryAdvice(spec);
   }
 
-  private void loseAllData() {
+  private void loseAllData() throws Exception {
     if (spec.isPersistent()) {
       var backup = administrator.backUp();
       loseData(members.pods());
       administrator.assertRecoveryIsRefused();
       administrator.restore(spec, backup);
     } else {
-      var before = user.status(ZK).orElseThrow().formed();
-      loseData(members.pods());
-      cluster.await(() ->
-          assertThat(user.status(ZK).orElseThrow().formed()).isNotNull().isNotEqualTo(before));
-      user.awaitEvents(ZK, "EphemeralDataLost");
-      clients.forgetWrites();
+      formAgainAfter(() -> loseData(members.pods()));
+    }
+  }
+
+  /** Expects that the operator reports the loss of all ephemeral data, and starts without it. */
+  private void formAgainAfter(Outage loss) throws Exception {
+    var before = user.status(ZK).orElseThrow().formed();
+    loss.run();
+    cluster.await(
+        () -> assertThat(user.status(ZK).orElseThrow().formed()).isNotNull().isNotEqualTo(before));
+    user.awaitEvents(ZK, "EphemeralDataLost");
+    clients.forgetWrites();
+  }
+
+  private void failNode(CampaignStep step) throws Exception {
+    var fault = new CampaignNodeFault(cluster, administrator, step, spec);
+    if (fault.losesAllData()) {
+      duringOutage(() -> formAgainAfter(() -> fault.run(() -> {})));
+    } else if (fault.causesOutage()) {
+      duringOutage(() -> fault.run(() -> {}));
+    } else {
+      fault.run(clients::awaitWrite);
     }
   }
 

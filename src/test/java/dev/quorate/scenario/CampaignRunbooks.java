@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.api.ProblemStatus;
 import dev.quorate.cli.CliRunner;
 import dev.quorate.testing.Kubectl;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -31,14 +30,19 @@ final class CampaignRunbooks {
   private static final Pattern POD_IS_NEW =
       Pattern.compile("pods? \\S+ not found|previous terminated container|is waiting to start");
 
+  /** The API server cannot reach the kubelet of a node that has failed. */
+  private static final Pattern NODE_IS_DOWN = Pattern.compile("dial tcp \\S+:10250");
+
+  private final String namespace;
   private final CliRunner cli;
   private final Kubectl kubectl;
   private final Set<String> followed = new HashSet<>();
   private final List<String> failures = new ArrayList<>();
 
-  CampaignRunbooks(Path kubeconfig) {
-    cli = CliRunner.using(kubeconfig);
-    kubectl = new Kubectl(kubeconfig);
+  CampaignRunbooks(CampaignPlatform cluster) {
+    namespace = cluster.client().getNamespace();
+    cli = CliRunner.using(cluster.kubeconfig());
+    kubectl = new Kubectl(cluster.kubeconfig());
   }
 
   /** Returns the commands in the runbook of a rule, with their placeholders filled in. */
@@ -49,7 +53,7 @@ final class CampaignRunbooks {
         .map(String::strip)
         .filter(line -> line.startsWith("kubectl ") && line.contains("<namespace>"))
         .map(line ->
-            line.replace("<name>", ZK).replace("<namespace>", "default").replace("<pod>", pod))
+            line.replace("<name>", ZK).replace("<namespace>", namespace).replace("<pod>", pod))
         .toList();
   }
 
@@ -62,7 +66,8 @@ final class CampaignRunbooks {
         failures.add("the runbook %s has no command".formatted(problem.rule()));
       }
       LOG.info("following the runbook {}", problem.rule());
-      readOnly.forEach(command -> run(command, POD_IS_NEW.asPredicate()));
+      readOnly.forEach(
+          command -> run(command, POD_IS_NEW.asPredicate().or(NODE_IS_DOWN.asPredicate())));
     }
   }
 

@@ -23,9 +23,29 @@ record CampaignSequence(CampaignSpec spec, List<CampaignStep> steps) {
     steps = List.copyOf(steps);
   }
 
+  /** Returns a sequence without a node fault. */
   static CampaignSequence generate(long seed, Set<CampaignStep> unsupported) {
-    // Consecutive seeds of Random begin with nearly the same number.
-    var random = new Random(new Random(seed).nextLong());
+    return generate(randomOf(seed), unsupported);
+  }
+
+  /** Returns a sequence with one node fault. Consecutive seeds have the node faults in turn. */
+  static CampaignSequence generateWithNodeFault(long seed, Set<CampaignStep> unsupported) {
+    var random = randomOf(seed);
+    var faults = CampaignStep.nodeFaults();
+    var fault = faults.get(Math.floorMod(seed, faults.size()));
+    return Stream.generate(
+            () -> generate(random, unsupported).withStep(random.nextInt(STEPS), fault))
+        .filter(CampaignSequence::isPossible)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Consecutive seeds of Random begin with nearly the same number. */
+  private static Random randomOf(long seed) {
+    return new Random(new Random(seed).nextLong());
+  }
+
+  private static CampaignSequence generate(RandomGenerator random, Set<CampaignStep> unsupported) {
     var first =
         new CampaignSpec(
             pick(SIZES, random),
@@ -36,7 +56,7 @@ record CampaignSequence(CampaignSpec spec, List<CampaignStep> steps) {
     var spec = first;
     while (steps.size() < STEPS) {
       var step = pick(List.of(CampaignStep.values()), random);
-      if (step.isPossible(spec) && !unsupported.contains(step)) {
+      if (step.isPossible(spec) && !step.isNodeFault() && !unsupported.contains(step)) {
         steps.add(step);
         spec = step.applyTo(spec);
       }
@@ -66,6 +86,10 @@ record CampaignSequence(CampaignSpec spec, List<CampaignStep> steps) {
     return true;
   }
 
+  boolean hasNodeFault() {
+    return steps.stream().anyMatch(CampaignStep::isNodeFault);
+  }
+
   /** Removes steps and features for as long as the sequence still fails. */
   CampaignSequence shrink(Predicate<CampaignSequence> fails) {
     return Stream.concat(
@@ -78,6 +102,12 @@ record CampaignSequence(CampaignSpec spec, List<CampaignStep> steps) {
         .findFirst()
         .map(shorter -> shorter.shrink(fails))
         .orElse(this);
+  }
+
+  private CampaignSequence withStep(int index, CampaignStep step) {
+    var changed = new ArrayList<>(steps);
+    changed.set(index, step);
+    return new CampaignSequence(spec, changed);
   }
 
   private CampaignSequence withoutStep(int index) {

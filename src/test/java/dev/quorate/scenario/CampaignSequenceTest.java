@@ -3,6 +3,7 @@ package dev.quorate.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.scenario.CampaignSpec.Feature;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,7 +26,22 @@ class CampaignSequenceTest {
             .anyMatch(all -> all.contains(one) && all.contains(other));
       }
     }
-    assertThat(NIGHTLY).flatMap(CampaignSequence::steps).contains(CampaignStep.values());
+    var steps = EnumSet.complementOf(EnumSet.copyOf(CampaignStep.nodeFaults()));
+    assertThat(NIGHTLY).flatMap(CampaignSequence::steps).hasSameElementsAs(steps);
+  }
+
+  @Test
+  void consecutiveSeedsHaveOneNodeFaultEachInTurn() {
+    var faults = CampaignStep.nodeFaults();
+
+    for (int seed = 0; seed < 200; seed++) {
+      var sequence = CampaignSequence.generateWithNodeFault(seed, Set.of());
+
+      assertThat(sequence.isPossible()).as("%s is possible", sequence).isTrue();
+      assertThat(sequence.steps())
+          .filteredOn(CampaignStep::isNodeFault)
+          .containsExactly(faults.get(seed % faults.size()));
+    }
   }
 
   @Test

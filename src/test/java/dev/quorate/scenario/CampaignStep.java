@@ -1,9 +1,11 @@
 package dev.quorate.scenario;
 
 import dev.quorate.scenario.CampaignSpec.Feature;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Something that users or failures do to an ensemble. {@link CampaignRun} performs it. */
 @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
@@ -37,7 +39,14 @@ public enum CampaignStep {
   FLIP_BIT(Kind.FAULT, CampaignStep::hasSpareVolume, 0),
   PARTITION_FOLLOWERS(Kind.FAULT, spec -> spec.voters() == 3, 1),
   LOSE_MAJORITY(Kind.FAULT, CampaignSpec::isRedundant, 0),
-  LOSE_ALL_DATA(Kind.FAULT, _ -> true, 0);
+  LOSE_ALL_DATA(Kind.FAULT, _ -> true, 0),
+  CRASH_LAST_COPY(Kind.FAULT, spec -> !spec.isPersistent() && spec.isRedundant(), 0),
+  CRASH_ALL(Kind.FAULT, _ -> true, 1),
+  RECOVER_FROM_DAMAGED(Kind.FAULT, CampaignStep::hasSpareVolume, 0),
+  REBOOT_NODE(Kind.NODE_FAULT, _ -> true, 0),
+  POWER_OFF_NODE(Kind.NODE_FAULT, CampaignStep::resumesAfterEviction, 0),
+  DISCONNECT_NODE(Kind.NODE_FAULT, CampaignStep::resumesAfterEviction, 0),
+  DRAIN_NODE(Kind.NODE_FAULT, CampaignStep::resumesAfterEviction, 1);
 
   /** Whether a step may begin while the operator still works on the previous one. */
   private enum Kind {
@@ -46,7 +55,9 @@ public enum CampaignStep {
     /** The step harms a member at any time. */
     OVERLAPPING_FAULT,
     /** The step harms members of a settled ensemble, for example by destroying their data. */
-    FAULT
+    FAULT,
+    /** The step harms a node of a settled ensemble, and needs a cluster with three workers. */
+    NODE_FAULT
   }
 
   private final Kind kind;
@@ -80,6 +91,16 @@ public enum CampaignStep {
     return spec.isPersistent() && spec.isRedundant();
   }
 
+  /** Without its only voter, an ephemeral ensemble forms again unless an observer has data. */
+  private static boolean resumesAfterEviction(CampaignSpec spec) {
+    return spec.canRestart() || !spec.has(Feature.OBSERVER);
+  }
+
+  /** Returns the steps that need a cluster with three workers. */
+  public static List<CampaignStep> nodeFaults() {
+    return Stream.of(values()).filter(CampaignStep::isNodeFault).toList();
+  }
+
   static CampaignStep parse(String text) {
     return valueOf(text.toUpperCase(Locale.ROOT).replace('-', '_'));
   }
@@ -94,7 +115,11 @@ public enum CampaignStep {
 
   /** Whether the step harms a member, so that the operator may report a critical problem. */
   boolean isFault() {
-    return kind == Kind.FAULT || kind == Kind.OVERLAPPING_FAULT;
+    return kind == Kind.FAULT || kind == Kind.OVERLAPPING_FAULT || isNodeFault();
+  }
+
+  boolean isNodeFault() {
+    return kind == Kind.NODE_FAULT;
   }
 
   /** Returns how often the operator may evict each member because of this step. */

@@ -17,26 +17,42 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
- * A user with all permissions in the namespace {@code default}, who writes resources and reads
- * their status.
+ * A user with all permissions in the client's namespace, who writes resources and reads their
+ * status.
  */
 final class ClusterUser {
   private final KubernetesClient client;
   private final Supplier<String> diagnostics;
+  private final UnaryOperator<String> adaptManifest;
 
   /**
    * @param diagnostics the text to add to the failure if a wait times out
    */
   ClusterUser(KubernetesClient client, Supplier<String> diagnostics) {
+    this(client, diagnostics, UnaryOperator.identity());
+  }
+
+  ClusterUser(CampaignPlatform platform) {
+    this(platform.client(), platform::diagnostics, platform::adapt);
+  }
+
+  private ClusterUser(
+      KubernetesClient client, Supplier<String> diagnostics, UnaryOperator<String> adaptManifest) {
     this.client = client;
     this.diagnostics = diagnostics;
+    this.adaptManifest = adaptManifest;
   }
 
   /** Applies a resource as {@code kubectl apply --server-side} does. */
   void apply(String yaml) {
-    client.resource(yaml).fieldManager("user").forceConflicts().serverSideApply();
+    client
+        .resource(adaptManifest.apply(yaml))
+        .fieldManager("user")
+        .forceConflicts()
+        .serverSideApply();
   }
 
   /**
@@ -44,11 +60,11 @@ final class ClusterUser {
    * do.
    */
   void replace(ZookeeperCluster resource) {
-    client.resource(resource).inNamespace("default").update();
+    client.resource(resource).update();
   }
 
   Resource<ZookeeperCluster> resource(String name) {
-    return client.resources(ZookeeperCluster.class).inNamespace("default").withName(name);
+    return client.resources(ZookeeperCluster.class).withName(name);
   }
 
   Optional<ZookeeperClusterStatus> status(String name) {
@@ -82,7 +98,7 @@ final class ClusterUser {
 
   /** Returns the reasons of the events about a cluster. */
   List<String> eventReasons(String name) {
-    return client.events().v1().events().inNamespace("default").list().getItems().stream()
+    return client.events().v1().events().list().getItems().stream()
         .filter(e -> Objects.equals(e.getRegarding().getName(), name))
         .filter(e -> Objects.equals(e.getRegarding().getKind(), "ZookeeperCluster"))
         .map(Event::getReason)

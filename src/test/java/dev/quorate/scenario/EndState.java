@@ -56,7 +56,7 @@ final class EndState {
    * have run, the history of its data, and the PVCs and Services of members that have left.
    */
   static SortedMap<String, Object> ofEnsemble(KubernetesClient client, List<String> pods) {
-    var objects = of(client, "default");
+    var objects = of(client, client.getNamespace());
     objects.remove("ConfigMap/zk-requests");
     objects
         .keySet()

@@ -4,17 +4,22 @@ import static dev.quorate.scenario.EnsembleTestBase.ZK;
 
 import dev.quorate.local.api.rest.FaultInjector.Fault;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs a campaign in the local cluster. */
 final class LocalCampaignPlatform implements CampaignPlatform {
-  /** All members share one loopback interface. */
-  static final Set<CampaignStep> UNSUPPORTED = Set.of(CampaignStep.PARTITION_FOLLOWERS);
+  /** All members share one loopback interface and one node. */
+  static final Set<CampaignStep> UNSUPPORTED =
+      Stream.concat(Stream.of(CampaignStep.PARTITION_FOLLOWERS), CampaignStep.nodeFaults().stream())
+          .collect(Collectors.toUnmodifiableSet());
 
   private final RunningCluster cluster;
   private final MemberFaultInjector faults;
@@ -89,6 +94,16 @@ final class LocalCampaignPlatform implements CampaignPlatform {
     } else {
       faults.replaceTogether(pods);
     }
+  }
+
+  @Override
+  public void damageFiles(String pod) throws IOException {
+    faults.corruptData(pod);
+  }
+
+  @Override
+  public AutoCloseable failNode(CampaignStep fault, String node) {
+    throw new IllegalArgumentException("the local cluster does not support " + fault);
   }
 
   @Override

@@ -171,6 +171,11 @@ final class MemberFaultInjector {
     return link;
   }
 
+  /** Makes the database unreadable for the member's next start. */
+  void corruptData(String pod) throws IOException {
+    corruptDatabase(kubelet.volumeDirectory(NAMESPACE, pvcName(pod)).resolve("version-2"));
+  }
+
   private static void corruptDatabase(Path database) throws IOException {
     try (var files = Files.list(database)) {
       for (var file :

@@ -22,8 +22,8 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 
 /**
- * Queries the real state of the members of one ensemble, independently of the status. It works in
- * any cluster whose pod addresses this machine can reach.
+ * Queries the real state of the members of one ensemble in the client's namespace, independently of
+ * the status. It works in any cluster whose pod addresses this machine can reach.
  */
 class MemberQueries {
   static final String NAMESPACE = "default";
@@ -37,13 +37,8 @@ class MemberQueries {
     this.ensemble = ensemble;
   }
 
-  private List<Pod> listPods() {
-    return client
-        .pods()
-        .inNamespace(NAMESPACE)
-        .withLabel(Labels.CLUSTER, ensemble)
-        .list()
-        .getItems();
+  List<Pod> listPods() {
+    return client.pods().withLabel(Labels.CLUSTER, ensemble).list().getItems();
   }
 
   /** Returns the names of the existing pods. */

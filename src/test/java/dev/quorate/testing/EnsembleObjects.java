@@ -8,7 +8,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Lists all Kubernetes objects that have the label of one {@code ZookeeperCluster}. */
+/**
+ * Lists the objects in the client's namespace that have the label of one {@code ZookeeperCluster}.
+ */
 public final class EnsembleObjects {
   private final KubernetesClient client;
   private final String cluster;
@@ -25,7 +27,6 @@ public final class EnsembleObjects {
   private <T extends HasMetadata> Stream<T> ofType(Class<T> type) {
     return client
         .resources(type)
-        .inNamespace("default")
         .withLabels(Labels.clusterSelector(cluster))
         .list()
         .getItems()
