@@ -14,6 +14,7 @@ spec:
     metadata: {labels: {@LABELS@}}
     spec:
       enableServiceLinks: false
+      securityContext: {fsGroup: 1000}
       containers:
         - name: zookeeper
           image: docker.io/library/zookeeper:@RELEASE@

@@ -159,7 +159,10 @@ class AdoptPrepareCommandTest {
 
     assertManualSteps(prepare());
     servers.reportDynamicConfiguration();
+    servers.answerAs("old-1", "out-of-quorum");
+    assertThat(prepare().err()).contains("It is unknown", "old-1 cannot be read");
 
+    servers.answerAs("old-1", "follower");
     assertThat(prepare().out()).contains("old is prepared");
     assertThat(restarted).isEmpty();
   }

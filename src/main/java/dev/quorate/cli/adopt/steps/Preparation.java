@@ -101,14 +101,8 @@ public record Preparation(Steps steps, Optional<String> image) {
 
   /** Judges the running servers by the same rule as {@code adopt check}. */
   private void reportResult(SourceEnsemble source) {
-    Stream.<Probed<?>>concat(source.members().values().stream(), Stream.of(source.membership()))
-        .forEach(fact -> {
-          if (fact instanceof Probed.Unknown<?>(String reason)) {
-            throw new Steps.Stopped(
-                "It is unknown whether all servers of %s are prepared: %s. Run the same command again when they serve."
-                    .formatted(source.name(), reason));
-          }
-        });
+    source.members().forEach(Preparation::requireKnown);
+    requireKnown("the server list", source.membership());
     if (source.needsPreparation()) {
       throw new Steps.Stopped(
           "The running servers of %s are not prepared, and this command can change nothing more. %s."
@@ -121,6 +115,14 @@ public record Preparation(Steps steps, Optional<String> image) {
     steps.say(
         "%1$s is prepared. Next: kubectl zk adopt check %1$s -n %2$s"
             .formatted(source.name(), source.namespace()));
+  }
+
+  private static void requireKnown(String subject, Probed<?> fact) {
+    if (fact instanceof Probed.Unknown<?>(String reason)) {
+      throw new Steps.Stopped(
+          "It is unknown whether the source is prepared, because %s cannot be read: %s. Run the same command again when all servers serve."
+              .formatted(subject, reason));
+    }
   }
 
   /** Returns the pod template with which the servers can share an ensemble with members. */
