@@ -438,7 +438,7 @@
   annotations:
     runbook_url: DataDivergence.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has data that differs from the majority of the voters"
-    description: "Clients of this member may read data that was never written, or miss data that was written. Save the member's log and any data that only this member has. Then replace the member, which deletes its PVCs: kubectl annotate pod <pod> -n {{ $labels.namespace }} zookeeper.quorate.dev/replace=true. For the evidence and the next command, run kubectl describe zkc."
+    description: "Clients of this member may read data that was never written, or miss data that was written. Save the member's log and any data that only this member has. Then replace the member, which deletes its PVCs: kubectl annotate pod <pod> -n {{ $labels.namespace }} --overwrite zookeeper.quorate.dev/replace=true. For the evidence and the next command, run kubectl describe zkc."
 - alert: ZookeeperCorruptData
   expr: max by (namespace, cluster) (quorate_cluster_problem{rule="CorruptData"}) > 0
   labels:

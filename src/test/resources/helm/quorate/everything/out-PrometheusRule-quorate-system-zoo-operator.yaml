@@ -813,7 +813,7 @@ spec:
         description: "Clients of this member may read data that was never written,\
           \ or miss data that was written. Save the member's log and any data that\
           \ only this member has. Then replace the member, which deletes its PVCs:\
-          \ kubectl annotate pod <pod> -n {{ $labels.namespace }} zookeeper.quorate.dev/replace=true.\
+          \ kubectl annotate pod <pod> -n {{ $labels.namespace }} --overwrite zookeeper.quorate.dev/replace=true.\
           \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "https://git.example.com/quorate/docs/runbooks/DataDivergence.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has data\

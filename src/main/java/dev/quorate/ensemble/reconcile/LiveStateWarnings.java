@@ -7,6 +7,7 @@ import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.SpecWarning;
 import dev.quorate.model.ClientServiceSettings;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.PvcSettings;
 import dev.quorate.model.Reason;
@@ -14,6 +15,7 @@ import dev.quorate.model.Role;
 import dev.quorate.model.StatefulSetEdit;
 import dev.quorate.model.TlsSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
@@ -26,9 +28,10 @@ import java.util.stream.Stream;
 
 /**
  * Computes the spec warnings that depend on the live pods, PVCs and certificate of an ensemble,
- * which validation of the spec alone cannot produce. They cover additions to the StatefulSets, PVCs
- * without their VolumeAttributesClass, local volumes that a node autoscaler could delete, external
- * host names that the certificate lacks, and a missing load balancer readiness gate.
+ * which validation of the spec alone cannot produce. They cover ignored requests on pods, additions
+ * to the StatefulSets, PVCs without their VolumeAttributesClass, local volumes that a node
+ * autoscaler could delete, external host names that the certificate lacks, and a missing load
+ * balancer readiness gate.
  *
  * @param objects looks up a cached object by kind and name
  */
@@ -54,6 +57,9 @@ record LiveStateWarnings(
   List<SpecWarning> all() {
     var volumes = new LocalVolumeWarnings(ensemble, pvcs());
     return Stream.of(
+            ignoredRequest(Labels.RESTART, "true"),
+            ignoredRequest(Labels.REPLACE, "true"),
+            ignoredRequest(Labels.CANARY, Labels.ACCEPTED),
             additionsByControllers(Role.VOTER),
             additionsByControllers(Role.OBSERVER),
             ignoredAttributesClass(),
@@ -64,6 +70,27 @@ record LiveStateWarnings(
             missingReadinessGate())
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /** The value {@code false} cancels a request, so it is no mistake. */
+  private Optional<SpecWarning> ignoredRequest(String annotation, String expected) {
+    String affected =
+        Stream.concat(ensemble.voterIds().stream(), ensemble.observerIds().stream())
+            .flatMap(id -> objects.apply("Pod", ensemble.names().pod(id)).stream())
+            .map(HasMetadata::getMetadata)
+            .filter(pod -> {
+              var value =
+                  SpecValues.sortedMapOrEmpty(pod.getAnnotations())
+                      .getOrDefault(annotation, expected);
+              return !value.equals(expected) && !value.equals("false");
+            })
+            .map(ObjectMeta::getName)
+            .collect(Collectors.joining(", "));
+    return specWarning(
+        affected,
+        "metadata.annotations." + annotation,
+        "the operator ignores this annotation on pod %s, because its value is not \"%s\". Correct or remove it"
+            .formatted(affected, expected));
   }
 
   /** The operator removes a person's additions, but a controller would add them again. */

@@ -149,7 +149,7 @@ final class RequestStep {
   }
 
   private Stream<Request> ignored() {
-    return current().filter(r -> r.state().isVoid() && !RequestHistory.isInEffect(r, state));
+    return current().filter(request -> RequestHistory.isIgnored(request, state));
   }
 
   private void save() {

@@ -30,7 +30,7 @@ record RequestStore(
     ZookeeperCluster cluster,
     ResourceNames names,
     Observation observation) {
-  private static final String KEY = "requests.json";
+  private static final String KEY = RequestHistory.CONFIG_MAP_KEY;
 
   Optional<RequestHistory> readCached() {
     return observation.objects().get("ConfigMap", names.requestsConfigMap()).flatMap(this::parse);

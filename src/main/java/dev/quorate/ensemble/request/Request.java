@@ -42,6 +42,7 @@ public record Request(Kind kind, String value, State state, Instant since) {
     /** The first member serves the chosen data, and the other members copy it. */
     SERVING,
     FINISHED,
+    /** Its annotation was removed, either before it started or after it had finished. */
     CANCELED,
     EXPIRED,
     /** A recovery was requested for an ensemble that had a quorum. */
@@ -54,7 +55,7 @@ public record Request(Kind kind, String value, State state, Instant since) {
       return this == WAITING || this == HELD;
     }
 
-    /** Whether the request has ended without running. */
+    /** Whether the request has ended, and an annotation that makes it is to be reported. */
     public boolean isVoid() {
       return this == CANCELED || this == EXPIRED || this == REFUSED || this == INHERITED;
     }

@@ -26,6 +26,9 @@ import java.util.function.UnaryOperator;
  * @param clusterUid the UID of the ZookeeperCluster that the history was written for
  */
 public record RequestHistory(String clusterUid, List<Request> requests) {
+  /** The key of the history in its ConfigMap. */
+  public static final String CONFIG_MAP_KEY = "requests.json";
+
   private static final int MAX_REQUESTS = 100;
 
   private static final Set<Reason> CONFIGURED_WAITS =
@@ -64,10 +67,16 @@ public record RequestHistory(String clusterUid, List<Request> requests) {
    *     is new
    */
   public RequestHistory update(List<Request> annotated, ObservedState state) {
+    boolean isCleanedUp =
+        state.quorum().isAvailable()
+            && annotated.stream().allMatch(request -> request.kind() == Kind.REPLACEMENT);
     var all = new ArrayList<Request>();
     for (var known : requests) {
       if (annotated.stream().anyMatch(known::isSameAs)) {
         all.add(known);
+      } else if (known.state() == State.FINISHED && isCleanedUp) {
+        // This tells an annotation that returns from one that has stayed.
+        all.add(known.withState(State.CANCELED, state.now()));
       } else if (known.kind() != Kind.REPLACEMENT) {
         all.add(withoutAnnotation(known, state));
       }
@@ -188,6 +197,17 @@ public record RequestHistory(String clusterUid, List<Request> requests) {
    */
   public static boolean isInEffect(Request request, ObservedState state) {
     return isOpen(request) || (request.state() == State.REFUSED && state.quorum().isAvailable());
+  }
+
+  /**
+   * Whether the status reports that the annotation of this request has no effect. That of the
+   * latest finished request may stay, but during an outage the user may have set the same value
+   * again.
+   */
+  public static boolean isIgnored(Request request, ObservedState state) {
+    return request.state() == State.FINISHED
+        ? !state.quorum().isAvailable() || !hasBegunHistory(request, state)
+        : request.state().isVoid() && !isInEffect(request, state);
   }
 
   /**

@@ -34,13 +34,14 @@ public record RequestMessages(ResourceNames names) {
           case EXPIRED -> "it could not start within " + RequestExpiry.TEXT;
           case REFUSED -> "the ensemble had a quorum when it was requested";
           case INHERITED -> "it already existed when this ZookeeperCluster was created";
-          default -> "it was canceled earlier";
+          case FINISHED -> "a request with this value has already run";
+          default -> "a request with this value has already run or was canceled";
         };
     var remedy =
         request.kind() == Kind.REPLACEMENT
             ? "If you still want it, run: kubectl zk replace %s -n %s --member %s"
                 .formatted(names.cluster(), names.namespace(), request.value())
-            : "If you still want it, give the annotation a new value. Otherwise remove it: "
+            : "If you still want it, give the annotation a new value, for example by appending a space and the time. Otherwise remove it: "
                 + cancelCommand(request);
     return notice(
             Reason.REQUEST_EXPIRED,

@@ -165,4 +165,20 @@ class LiveStateWarningsTest {
     addPod("zk-1", "", gate);
     assertThat(warnings(spec)).isEmpty();
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"restart", "replace", "canary"})
+  void podAnnotationWithAnUnknownValueIsReportedAsIgnored(String name) {
+    addPod(
+        "zk-0",
+        "zookeeper.quorate.dev/replace: 'false', zookeeper.quorate.dev/canary: accepted",
+        "");
+    addPod("zk-observer-0", "zookeeper.quorate.dev/%s: 'yes'".formatted(name), "");
+
+    assertThat(warnings("observers: {replicas: 1}"))
+        .singleElement()
+        .asString()
+        .contains("ignores", "zk-observer-0", "zookeeper.quorate.dev/" + name)
+        .doesNotContain("zk-0");
+  }
 }

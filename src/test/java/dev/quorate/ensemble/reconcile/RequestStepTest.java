@@ -12,6 +12,7 @@ import dev.quorate.ensemble.request.RequestHistory;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.model.Labels;
+import dev.quorate.model.Reason;
 import dev.quorate.runtime.write.EventPublisher;
 import dev.quorate.testing.ApiServerTestBase;
 import dev.quorate.testing.Ensembles;
@@ -19,13 +20,12 @@ import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * A restore has begun its history, and its annotation was removed before the next reconciliation.
- */
+/** Follows a restore that has begun its history, and what then happens to its annotation. */
 class RequestStepTest extends ApiServerTestBase {
   private final ZookeeperCluster cluster =
       Yaml.parse(ZookeeperCluster.class, "{metadata: {namespace: default, name: zk, uid: uid}}");
@@ -70,6 +70,51 @@ class RequestStepTest extends ApiServerTestBase {
     assertThat(store(stale).read().orElseThrow().requests())
         .extracting(Request::state)
         .containsExactly(State.HELD);
+  }
+
+  @Test
+  void requestThatHasRunIsReportedWhileThereIsNoQuorum() {
+    finishRestore();
+    cluster.getMetadata().setAnnotations(Map.of(Labels.RESTORE, "nightly"));
+
+    assertThat(notices(ObservedStates.healthy(3))).isEmpty();
+    assertIgnored(notices(ObservedStates.healthy(3).electing()));
+  }
+
+  @Test
+  void requestThatHasRunIsReportedWhenItsAnnotationReturns() {
+    finishRestore();
+    assertThat(notices(ObservedStates.healthy(3))).isEmpty();
+
+    cluster.getMetadata().setAnnotations(Map.of(Labels.RESTORE, "nightly"));
+
+    assertIgnored(notices(ObservedStates.healthy(3)));
+  }
+
+  @Test
+  void requestThatHasRunIsReportedAfterALaterHistoryHasBegun() {
+    var request = new Request(Request.Kind.RECOVERY, "zk-0", State.FINISHED, NOW);
+    store(ObservedStates.healthy(3)).write(new RequestHistory("uid", List.of(request)));
+    cluster.getMetadata().setAnnotations(Map.of(Labels.RECOVER_FROM, "zk-0"));
+
+    assertIgnored(notices(ObservedStates.healthy(3)));
+  }
+
+  private void finishRestore() {
+    var request = new Request(Request.Kind.RESTORE, "nightly", State.FINISHED, NOW);
+    store(ObservedStates.healthy(3)).write(new RequestHistory("uid", List.of(request)));
+  }
+
+  private List<Blocker> notices(ObservedStates states) {
+    var step = step(withHistory(states));
+    assertThat(step.update()).isTrue();
+    assertThat(step.effectiveResource().getMetadata().getAnnotations()).isEmpty();
+    return step.report().notices();
+  }
+
+  private static void assertIgnored(List<Blocker> notices) {
+    assertThat(notices).extracting(Blocker::reason).containsExactly(Reason.REQUEST_EXPIRED);
+    assertThat(notices.getFirst().message()).contains("has already run", "a new value");
   }
 
   private static ObservedStates withHistory(ObservedStates states) {

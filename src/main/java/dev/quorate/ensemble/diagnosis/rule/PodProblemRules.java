@@ -117,7 +117,7 @@ public final class PodProblemRules {
                       + " was written",
                   "Save the member's log and any data that only this member has. Then replace the"
                       + " member, which deletes its PVCs: kubectl annotate pod {pod} -n {namespace}"
-                      + " zookeeper.quorate.dev/replace=true",
+                      + " --overwrite zookeeper.quorate.dev/replace=true",
                   SuggestedCommands.LOG)
               .firesWhen(
                   ConsecutiveSamples.FIRST_SAMPLE,
