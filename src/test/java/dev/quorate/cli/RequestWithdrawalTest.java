@@ -4,24 +4,39 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperRestore;
+import dev.quorate.ensemble.request.Request;
+import dev.quorate.ensemble.request.RequestHistory;
+import dev.quorate.local.api.request.ApiRequest;
+import dev.quorate.local.api.rest.FaultInjector.Fault;
 import dev.quorate.model.Labels;
+import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.job.TaskJson;
 import dev.quorate.testing.Eventually;
+import dev.quorate.testing.Yaml;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.FutureTask;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -185,7 +200,9 @@ class RequestWithdrawalTest {
   @Test
   void repeatedSubtreeRestoreCreatesNoSecondRequest() {
     assertThat(cli.run(Command.SUBTREE.with("--no-wait")).exitCode()).isZero();
-    assertThat(cli.run(Command.SUBTREE.with("--no-wait")).exitCode()).isZero();
+    var repeated = cli.run(Command.SUBTREE.with("--no-wait"));
+    assertThat(repeated.exitCode()).isZero();
+    assertThat(repeated.out()).contains("already exists").doesNotContain("Created");
     var overlapping =
         cli.run("restore", "zk", "--path", "/app/a", "--until", "1m", "--yes", "--no-wait");
 
@@ -223,5 +240,196 @@ class RequestWithdrawalTest {
         .withName("zk")
         .accept(zk -> zk.getMetadata().setAnnotations(request));
     put("ZookeeperCluster", "zk", CLUSTER_SPEC, status("Ready", "False", "Recovering"));
+  }
+
+  private void after(Predicate<ApiRequest> request, Runnable action) {
+    served.server().faultInjector().inject(request, new Fault.ApplyThen(action), 1);
+  }
+
+  private void afterPatchOf(String resource, Runnable action) {
+    after(request -> request.verb().equals("patch") && request.resource().equals(resource), action);
+  }
+
+  private void putConfigMap(String name, String key, String value) {
+    client
+        .resource(
+            new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace("default")
+                .withName(name)
+                .endMetadata()
+                .addToData(key, value)
+                .build())
+        .forceConflicts()
+        .serverSideApply();
+  }
+
+  private void recordRequest(Request.Kind kind, String value, Request.State state) {
+    var request = new Request(kind, value, state, Instant.EPOCH);
+    putConfigMap(
+        "zk-requests",
+        "requests.json",
+        TaskJson.write(new RequestHistory("uid", List.of(request))));
+  }
+
+  private void beginHistory(String request) {
+    putConfigMap("zk-membership", "history", "restore " + request);
+  }
+
+  /**
+   * A ResourceQuota rejects the first pod, so neither a pod nor the Ready reason shows the start.
+   */
+  @Test
+  void restoreThatHasBegunItsHistoryIsNotWithdrawn() {
+    startRecovering(Map.of(Labels.RECOVER_FROM, "zk-0 first"));
+    afterPatchOf("zookeeperclusters", () -> beginHistory(clusterAnnotations().get(Labels.RESTORE)));
+
+    var result = cli.run(Command.RESTORE.with("--timeout", "0s"));
+
+    assertThat(result.err()).isEmpty();
+    assertThat(result.out()).contains("started the restore");
+    assertThat(isRequested()).isTrue();
+  }
+
+  /** The operator has checked the annotation before its removal, and writes after it. */
+  @ParameterizedTest
+  @CsvSource({"true, had already started", "false, will not start later"})
+  void withdrawalWaitsForAnOperatorThatMayBeStartingTheRestore(boolean starts, String outcome) {
+    afterPatchOf(
+        "zookeeperclusters",
+        () -> {
+          var value = clusterAnnotations().get(Labels.RESTORE);
+          recordRequest(Request.Kind.RESTORE, value, Request.State.HELD);
+          afterPatchOf(
+              "zookeeperclusters",
+              () ->
+                  after(
+                      request -> "zk-membership".equals(request.name()),
+                      () -> {
+                        if (starts) {
+                          beginHistory(value);
+                        } else {
+                          recordRequest(Request.Kind.RESTORE, value, Request.State.CANCELED);
+                        }
+                      }));
+        });
+
+    assertThat(cli.run(Command.RESTORE.with("--timeout", "0s")).err()).contains(outcome);
+    assertThat(isRequested()).isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"RESTORE", "REPLACE"})
+  void withdrawalThatCannotBeConfirmedIsNotReportedAsDone(Command command) {
+    served
+        .server()
+        .faultInjector()
+        .inject(
+            request -> request.resource().equals("configmaps"),
+            new Fault.Reject(403, "Forbidden", "no"));
+
+    var result = cli.run(command.with("--timeout", "0s"));
+
+    assertThat(isRequested()).isFalse();
+    assertThat(result.err()).contains("may have started").doesNotContain("withdrawn");
+  }
+
+  @Test
+  void restoreOfStoppedMembersPromisesNoTrial() {
+    client
+        .resource(
+            """
+            apiVersion: apps/v1
+            kind: StatefulSet
+            metadata:
+              name: zk
+              namespace: default
+              labels: {app.kubernetes.io/managed-by: quorate, zookeeper.quorate.dev/cluster: zk}
+            spec:
+              replicas: 0
+              selector: {matchLabels: {app: zk}}
+              template: {metadata: {labels: {app: zk}}, spec: {containers: [{name: zookeeper, image: zookeeper}]}}
+            """)
+        .create();
+
+    var result = cli.run(Command.RESTORE.with("--timeout", "0s"));
+
+    assertThat(result.out() + result.err())
+        .contains("No trial pod")
+        .doesNotContain("A trial pod", "The trial pod");
+  }
+
+  private Resource<HasMetadata> pvc() {
+    return client.resource(
+        """
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: {name: data-zk-0, namespace: default}
+        spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+        """);
+  }
+
+  private void deletePvc() {
+    pvc().patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"finalizers\":null}}");
+    pvc().delete();
+  }
+
+  @Test
+  void replacementThatHasItsNewPvcIsNotReportedAsWithdrawn() {
+    pvc().create();
+    afterPatchOf(
+        "pods",
+        () -> {
+          deletePvc();
+          pvc().create();
+        });
+
+    assertThat(cli.run(Command.REPLACE.with("--timeout", "0s")).err())
+        .contains("already deleted")
+        .doesNotContain("withdrawn");
+  }
+
+  @Test
+  void withdrawalWaitsForAnOperatorThatMayBeDeletingThePvcs() {
+    pvc().create();
+    recordRequest(Request.Kind.REPLACEMENT, "zk-0", Request.State.STARTED);
+    after(
+        request -> "zk-requests".equals(request.name()),
+        () -> {
+          deletePvc();
+          client.configMaps().inNamespace("default").withName("zk-requests").delete();
+        });
+
+    assertThat(cli.run(Command.REPLACE.with("--timeout", "0s")).err())
+        .contains("already deleted")
+        .doesNotContain("withdrawn");
+  }
+
+  @Test
+  void subtreeRestoreWhosePodStartsDuringTheWithdrawalIsReportedAsIncomplete() {
+    var pod =
+        Yaml.parse(
+            Pod.class,
+            "{metadata: {name: subtree, namespace: default, finalizers: [example.com/terminating], labels: {%s: zk}}, spec: {containers: [{name: %s, image: quorate}]}}",
+            Labels.BACKUP_OF,
+            ResourceKeys.BACKUP_CONTAINER);
+    after(
+        request -> request.verb().equals("create"),
+        () -> pod.addOwnerReference(restores().getFirst()));
+    after(
+        request -> request.verb().equals("delete"),
+        () -> {
+          client.resource(pod).create();
+          client
+              .resource(pod)
+              .subresource("status")
+              .patch(
+                  PatchContext.of(PatchType.JSON_MERGE),
+                  "{\"status\":{\"containerStatuses\":[{\"name\":\"%s\",\"state\":{\"running\":{}}}]}}"
+                      .formatted(ResourceKeys.BACKUP_CONTAINER));
+        });
+
+    assertThat(cli.run(Command.SUBTREE.with("--timeout", "0s")).err())
+        .contains("may be incomplete");
   }
 }

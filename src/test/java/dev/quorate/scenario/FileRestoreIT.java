@@ -5,9 +5,12 @@ import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
+import dev.quorate.cli.Main;
+import dev.quorate.local.api.rest.FaultInjector.Fault;
 import dev.quorate.testing.Manifests;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
@@ -43,6 +46,8 @@ class FileRestoreIT {
       assertThat(rejected.err()).contains("zk already contains znodes", "--replace");
       assertThat(rootZnodes(cluster)).contains("before", "after");
 
+      assertSignalLeavesNoUpload(cluster, file, folder.resolve("output"));
+
       // A user who has decrypted and decompressed a stored backup has a file like this.
       var unpacked = folder.resolve("zk.snapshot");
       try (var packed = new GZIPInputStream(Files.newInputStream(Path.of(file)))) {
@@ -72,6 +77,45 @@ class FileRestoreIT {
       user.awaitReady(ZK);
       assertThat(cluster.liveMembers(ZK).pods()).hasSize(3);
       assertThat(rootZnodes(cluster)).contains("before").doesNotContain("after");
+    }
+  }
+
+  /** The member would install an upload that is left behind at its next restart. */
+  private static void assertSignalLeavesNoUpload(RunningCluster cluster, String file, Path output)
+      throws Exception {
+    var upload =
+        cluster.local().kubelet().volumeDirectory("default", "data-zk-0").resolve("to-restore");
+    try (var deletion =
+        cluster
+            .local()
+            .api()
+            .faultInjector()
+            .inject(
+                request -> request.verb().equals("delete") && request.resource().equals("pods"),
+                new Fault.Delay(Duration.ofHours(1)))) {
+      var command =
+          new ProcessBuilder(
+                  ProcessHandle.current().info().command().orElseThrow(),
+                  "-cp",
+                  System.getProperty("java.class.path"),
+                  Main.class.getName(),
+                  "restore",
+                  ZK,
+                  file,
+                  "--replace",
+                  "--kubeconfig=" + cluster.local().kubeconfig())
+              .redirectErrorStream(true)
+              .redirectOutput(output.toFile())
+              .start();
+      try {
+        cluster.await("the attempt to delete the pod", () -> deletion.hits() > 0);
+        assertThat(upload).exists();
+      } finally {
+        command.destroy();
+        command.waitFor();
+      }
+      assertThat(upload).doesNotExist();
+      assertThat(output).content().contains("Nothing was restored");
     }
   }
 

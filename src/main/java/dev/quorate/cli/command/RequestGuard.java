@@ -1,8 +1,14 @@
 package dev.quorate.cli.command;
 
+import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.cluster.Poller;
+import dev.quorate.cli.text.CommandHints;
+import dev.quorate.cli.text.ProgressPrinter;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -10,6 +16,9 @@ import java.util.function.Supplier;
  * or Ctrl-C. Otherwise the request could run after the user has seen it fail (invariant I14).
  */
 public final class RequestGuard implements AutoCloseable {
+  /** The operator acts on an observation for 10 s, and then needs one more reconciliation. */
+  private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(20);
+
   private final CommandContext context;
   private final Supplier<String> withdraw;
   private final String cancelCommand;
@@ -44,6 +53,37 @@ public final class RequestGuard implements AutoCloseable {
   public synchronized int keepIfOk(int exitCode) {
     isArmed &= exitCode != ExitCode.OK;
     return exitCode;
+  }
+
+  /**
+   * Describes what became of a request that was just removed. The operator may have started it at
+   * the same moment.
+   *
+   * @param outcome returns the description; empty while the outcome is open
+   */
+  public static String awaitOutcome(
+      ApiConnection api,
+      CommandContext context,
+      String cluster,
+      Supplier<Optional<String>> outcome) {
+    String cause;
+    try {
+      var result =
+          new Poller(api, new ProgressPrinter(context.err()), CONFIRMATION_TIMEOUT).await(outcome);
+      if (result.isPresent()) {
+        return result.get();
+      }
+      cause = "There was no confirmation within %d s.".formatted(CONFIRMATION_TIMEOUT.toSeconds());
+    } catch (KubernetesClientException e) {
+      cause = api.explain(e);
+    } catch (CommandException e) {
+      cause = e.getMessage();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      cause = "Interrupted.";
+    }
+    return "The request was removed, but the operator may have started it before. %s%nTo find out: %s"
+        .formatted(cause, new CommandHints(api.namespace(), cluster).status());
   }
 
   private synchronized void withdrawOnce() {

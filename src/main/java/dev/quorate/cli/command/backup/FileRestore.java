@@ -12,8 +12,10 @@ import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;
 import dev.quorate.cli.cluster.Poller;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.RequestGuard;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.ProgressPrinter;
+import dev.quorate.model.ResourceKeys;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.PodResource;
@@ -123,8 +125,11 @@ record FileRestore(
     long firstZxid = epoch << Integer.SIZE;
     var restoreId = UUID.randomUUID().toString();
     var previousPod = pod().get();
-    upload(offlineDatabase.startNewHistory(firstZxid), epoch, restoreId, fingerprint);
-    deletePod();
+    try (var guard = new RequestGuard(context, () -> withdraw(restoreId), cancelCommand())) {
+      upload(guard, offlineDatabase.startNewHistory(firstZxid), epoch, restoreId, fingerprint);
+      deletePod();
+      guard.keepIfOk(ExitCode.OK);
+    }
     context.out().printf("Uploaded the backup to %s. The member is restarting.%n", member);
     context.out().flush();
     int exitCode = awaitRestored(previousPod, restoreId, firstZxid);
@@ -159,22 +164,28 @@ record FileRestore(
   }
 
   private void upload(
-      OfflineDatabase offlineDatabase, long epoch, String restoreId, String fingerprint)
+      RequestGuard guard,
+      OfflineDatabase offlineDatabase,
+      long epoch,
+      String restoreId,
+      String fingerprint)
       throws IOException {
     var folder = Files.createTempDirectory("quorate-restore");
     try {
       var file = folder.resolve("snapshot.gz");
       offlineDatabase.writeGzippedMemberSnapshot(file);
+      var size = Long.toString(Files.size(file));
       try (InputStream backup = Files.newInputStream(file)) {
-        UPLOAD_BACKUP.run(
-            scriptTarget(),
-            backup,
-            InputStream::readAllBytes,
-            Long.toString(Files.size(file)),
-            Long.toHexString(offlineDatabase.zxid()),
-            Long.toString(epoch),
-            restoreId,
-            fingerprint + " " + digest(offlineDatabase.summary()));
+        guard.send(() ->
+            UPLOAD_BACKUP.run(
+                scriptTarget(),
+                backup,
+                InputStream::readAllBytes,
+                size,
+                Long.toHexString(offlineDatabase.zxid()),
+                Long.toString(epoch),
+                restoreId,
+                fingerprint + " " + digest(offlineDatabase.summary())));
       }
     } finally {
       Directories.deleteRecursively(folder);
@@ -185,11 +196,22 @@ record FileRestore(
     try {
       pod().delete();
     } catch (KubernetesClientException e) {
-      REMOVE_UPLOAD.run(scriptTarget(), InputStream::readAllBytes);
       throw new CommandException(
-          "Nothing was restored because pod %s cannot be deleted. %s"
-              .formatted(member, apiConnection.explain(e)));
+          "Cannot delete pod %s. %s".formatted(member, apiConnection.explain(e)));
     }
+  }
+
+  /** The member would install an upload that is left behind at its next restart (invariant I14). */
+  private String withdraw(String restoreId) {
+    REMOVE_UPLOAD.run(scriptTarget(), InputStream::readAllBytes);
+    return runScript(READ_RESTORE_ID).equals(restoreId)
+        ? "%s has already restarted with the backup.".formatted(member)
+        : "Nothing was restored, and the upload was removed from %s.".formatted(member);
+  }
+
+  private String cancelCommand() {
+    return "kubectl exec %s -n %s -c %s -- bash -c '%s'"
+        .formatted(member, facts.namespace(), ResourceKeys.SERVER_CONTAINER, REMOVE_UPLOAD.text());
   }
 
   /** Waits until the restarted member serves the backup, and returns the exit code. */

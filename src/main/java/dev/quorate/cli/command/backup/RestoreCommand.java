@@ -172,7 +172,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 .formatted(name));
       }
       // The operator runs the trial only to protect running members.
-      boolean hasTrial = !Boolean.TRUE.equals(facts.resource().getSpec().stopped());
+      boolean hasTrial = !new RestoreTarget(apiConnection, facts.resource()).isStopped();
       Lines.print(
           context.out(),
           formatConsequences(
@@ -206,13 +206,17 @@ public final class RestoreCommand implements Callable<Integer> {
         return expectedRejections.isEmpty() ? ExitCode.OK : ExitCode.PROBLEMS;
       }
       var request = new RestoreRequest(apiConnection, context, facts, backup, limit);
-      return send(apiConnection, request, delayReason.isPresent(), limit);
+      return send(apiConnection, request, delayReason.isPresent(), hasTrial, limit);
     }
   }
 
   /** With {@code --wait}, the timeout covers both the trial and the restore. */
   private int send(
-      ApiConnection apiConnection, RestoreRequest request, boolean isDelayed, Duration limit)
+      ApiConnection apiConnection,
+      RestoreRequest request,
+      boolean isDelayed,
+      boolean hasTrial,
+      Duration limit)
       throws InterruptedException {
     if (wait && isDelayed) {
       throw new CommandException(
@@ -233,7 +237,7 @@ public final class RestoreCommand implements Callable<Integer> {
         context.out().println(request.describePending());
         return guard.keepIfOk(ExitCode.OK);
       }
-      int exitCode = guard.keepIfOk(request.awaitTrial());
+      int exitCode = guard.keepIfOk(request.awaitTrial(hasTrial));
       if (exitCode != ExitCode.OK || waiter.isEmpty()) {
         return exitCode;
       }
@@ -308,7 +312,7 @@ public final class RestoreCommand implements Callable<Integer> {
         "%s will be restored from backup %s, taken at %s:".formatted(name, backup, takenAt),
         hasTrial
             ? "  - A trial pod first checks that the data is complete and that the members can load it."
-            : "  - No trial pod checks the backup, because the ensemble is stopped."
+            : "  - No trial pod checks the backup, because the members are stopped."
                 + " If the backup cannot be loaded, no member starts.",
         isLatest
             ? "  - WARNING: spec.restoreFrom.until is Latest, so every archived write after the backup is"

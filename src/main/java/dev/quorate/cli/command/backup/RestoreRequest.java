@@ -9,16 +9,21 @@ import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.Poller;
+import dev.quorate.cli.cluster.RequestRecords;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.RequestGuard;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.ProgressPrinter;
+import dev.quorate.ensemble.request.Request;
 import dev.quorate.ensemble.validation.rule.RecoveryRules;
 import dev.quorate.model.CancelCommands;
 import dev.quorate.model.Labels;
+import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RequestExpiry;
 import dev.quorate.model.ResourceNames;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -38,6 +43,7 @@ final class RestoreRequest {
   private final CommandHints commandHints;
   private final Duration timeout;
   private final Poller poller;
+  private final RequestRecords records;
 
   /**
    * Prepares the request.
@@ -56,6 +62,7 @@ final class RestoreRequest {
     this.printer = new ProgressPrinter(context.out());
     this.timeout = timeout;
     this.poller = new Poller(apiConnection, printer, timeout);
+    this.records = new RequestRecords(apiConnection, before.name());
     this.before = before;
     this.backup = backup;
     this.annotationValue =
@@ -124,15 +131,21 @@ final class RestoreRequest {
   }
 
   /** Returns the exit code once the trial has passed or failed, or the timeout has expired. */
-  int awaitTrial() {
-    printer.print("Restore requested. A trial pod verifies the backup before any member stops.");
+  int awaitTrial(boolean hasTrial) {
+    printer.print(
+        "Restore requested."
+            + (hasTrial ? " A trial pod verifies the backup before any member stops." : ""));
     try {
       return poller
           .awaitWatching(before.name(), this::checkTrial)
           .orElseGet(() ->
               fail(
-                  "The trial pod has not finished after %d s. To wait longer, use --timeout."
-                      .formatted(timeout.toSeconds())));
+                  "%s after %d s. To wait longer, use --timeout."
+                      .formatted(
+                          hasTrial
+                              ? "The trial pod has not finished"
+                              : "The operator has not started the restore",
+                          timeout.toSeconds())));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return fail("Interrupted.");
@@ -147,8 +160,7 @@ final class RestoreRequest {
     }
     if (hasStarted(current)) {
       printer.print(
-          "The operator accepted the backup and started the restore. To watch the progress: "
-              + commandHints.watch());
+          "The operator started the restore. To watch the progress: " + commandHints.watch());
       return Optional.of(ExitCode.OK);
     }
     var rejection =
@@ -168,8 +180,26 @@ final class RestoreRequest {
   /** While an earlier request is still running, the Ready condition describes that one. */
   private boolean hasStarted(ClusterFacts current) {
     boolean replacesRunningRequest = before.isRecovering() && findRunning(before, backup).isEmpty();
-    return (current.isRecovering() && !replacesRunningRequest)
-        || new RestoreTarget(apiConnection, current.resource()).hasPodFor(annotationValue);
+    boolean isRequested = current.annotation(Labels.RESTORE).equals(Optional.of(annotationValue));
+    return (isRequested && current.isRecovering() && !replacesRunningRequest)
+        || new RestoreTarget(apiConnection, current.resource()).hasPodFor(annotationValue)
+        || isKnownToHaveBegunHistory();
+  }
+
+  /** A user who may not read ConfigMaps can still follow a restore through the status. */
+  private boolean isKnownToHaveBegunHistory() {
+    try {
+      return hasBegunHistory();
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  private boolean hasBegunHistory() {
+    return records.hasBegunHistory(NewHistoryRequest.restoreMarker(annotationValue));
   }
 
   private Optional<String> findExpiry(ClusterFacts current) {
@@ -209,7 +239,22 @@ final class RestoreRequest {
     }
     new AnnotationWriter(apiConnection)
         .removeFromCluster(before.name(), Labels.RESTORE, annotationValue);
-    return "The restore request was withdrawn, and will not start later. To restore, run the command again.";
+    return RequestGuard.awaitOutcome(apiConnection, context, before.name(), this::findOutcome);
+  }
+
+  /** The operator begins a history only for a request that it holds while the members stop. */
+  private Optional<String> findOutcome() {
+    boolean mayBeStarting =
+        records.isInState(Request.Kind.RESTORE, annotationValue, Request.State.HELD);
+    if (hasBegunHistory()) {
+      return Optional.of(
+          "The restore had already started, so the operator completes it. Keep spec.restoreFrom until then. To watch the progress: "
+              + commandHints.watch());
+    }
+    return mayBeStarting
+        ? Optional.empty()
+        : Optional.of(
+            "The restore request was withdrawn, and will not start later. To restore, run the command again.");
   }
 
   private static Optional<String> readyMessage(ClusterFacts facts, Reason reason) {

@@ -7,6 +7,7 @@ import dev.quorate.model.JvmSettings;
 import dev.quorate.model.Labels;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.ResourceNames;
 import dev.quorate.model.job.MemberLimits;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -66,6 +67,32 @@ public record RestoreTarget(ApiConnection apiConnection, ZookeeperCluster cluste
         .map(EnvVar::getValue)
         .anyMatch(
             value -> value != null && value.contains(NewHistoryRequest.restoreMarker(request)));
+  }
+
+  /** Whether the voters are stopped, by the spec or for an earlier restore or recovery. */
+  boolean isStopped() {
+    return Boolean.TRUE.equals(cluster.getSpec().stopped()) || hasNoVoterReplicas();
+  }
+
+  private boolean hasNoVoterReplicas() {
+    var name = cluster.getMetadata().getName();
+    var voters = new ResourceNames(apiConnection.namespace(), name, "").votersStatefulSet();
+    try {
+      return apiConnection
+          .client()
+          .apps()
+          .statefulSets()
+          .inNamespace(apiConnection.namespace())
+          .withLabels(Labels.clusterSelector(name))
+          .list()
+          .getItems()
+          .stream()
+          .anyMatch(set ->
+              voters.equals(set.getMetadata().getName())
+                  && Objects.equals(set.getSpec().getReplicas(), 0));
+    } catch (KubernetesClientException _) {
+      return false;
+    }
   }
 
   boolean hasPod(String name) {

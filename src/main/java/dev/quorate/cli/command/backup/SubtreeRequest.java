@@ -25,6 +25,7 @@ import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
 import dev.quorate.model.RequestExpiry;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -170,10 +171,11 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
       throws InterruptedException {
     var wanted = build(path, until, mode, false);
     var restore = findUnfinished(wanted.getSpec()).orElse(wanted);
+    boolean isNew = restore.getMetadata().getUid() == null;
     var cancel = UnfinishedRestores.cancelCommand(restore);
     try (var guard = new RequestGuard(context, () -> withdraw(restore), cancel)) {
       guard.send(() -> {
-        if (restore.getMetadata().getUid() == null) {
+        if (isNew) {
           apiConnection.client().resource(restore).create();
         }
       });
@@ -187,7 +189,10 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
       Lines.print(
           context.out(),
           List.of(
-              "Created ZookeeperRestore %s.".formatted(restore.getMetadata().getName()),
+              "%s ZookeeperRestore %s."
+                  .formatted(
+                      isNew ? "Created" : "This request already exists as",
+                      restore.getMetadata().getName()),
               "It expires if it cannot start within %s. To cancel it: %s"
                   .formatted(RequestExpiry.TEXT, cancel)));
       return guard.keepIfOk(ExitCode.OK);
@@ -228,25 +233,39 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
     if (current == null || UnfinishedRestores.isFinished(current)) {
       return "ZookeeperRestore %s has ended, and will not run again.".formatted(name);
     }
-    var pods =
-        apiConnection
-            .client()
-            .pods()
-            .inNamespace(apiConnection.namespace())
-            .withLabel(Labels.BACKUP_OF)
-            .list()
-            .getItems()
-            .stream()
-            .filter(pod -> pod.hasOwnerReferenceFor(current))
-            .toList();
+    var pods = listPods(current);
     if (pods.stream().anyMatch(JobPodStatus::isRunning)) {
       return "The restore has started, and it continues. " + UnfinishedRestores.describe(current);
     }
     delete(current);
-    return "The restore was withdrawn, and will not start later."
-        + (pods.stream().anyMatch(pod -> JobPodStatus.termination(pod).isPresent())
-            ? " An earlier pod has run, so the subtree may be incomplete; run the command again."
-            : "");
+    return RequestGuard.awaitOutcome(
+        apiConnection, context, cluster, () -> findOutcome(pods, listPods(current)));
+  }
+
+  /** A pod that was waiting can still start until Kubernetes has deleted it. */
+  private static Optional<String> findOutcome(List<Pod> before, List<Pod> now) {
+    if (Stream.concat(before.stream(), now.stream())
+        .anyMatch(
+            pod -> JobPodStatus.isRunning(pod) || JobPodStatus.termination(pod).isPresent())) {
+      return Optional.of(
+          "The restore was withdrawn after one of its pods had started, so the subtree may be incomplete; run the command again.");
+    }
+    return now.isEmpty()
+        ? Optional.of("The restore was withdrawn, and will not start later.")
+        : Optional.empty();
+  }
+
+  private List<Pod> listPods(ZookeeperRestore restore) {
+    return apiConnection
+        .client()
+        .pods()
+        .inNamespace(apiConnection.namespace())
+        .withLabel(Labels.BACKUP_OF)
+        .list()
+        .getItems()
+        .stream()
+        .filter(pod -> pod.hasOwnerReferenceFor(restore))
+        .toList();
   }
 
   private int printResult(String path, ZookeeperRestoreStatus status, String nextStep) {

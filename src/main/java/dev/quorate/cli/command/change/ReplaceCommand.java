@@ -6,6 +6,7 @@ import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.cluster.RequestRecords;
 import dev.quorate.cli.command.ChangeWaiter;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.ImpactPrinter;
@@ -16,9 +17,11 @@ import dev.quorate.cli.screen.ExpectedImpact;
 import dev.quorate.cli.screen.MemberResolver;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.Lines;
+import dev.quorate.ensemble.request.Request;
 import dev.quorate.model.CancelCommands;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -98,7 +101,9 @@ public final class ReplaceCommand implements Callable<Integer> {
                   new ChangeWaiter(apiConnection, context, name).expectingNewPodAndVolume(pod))
               : Optional.<ChangeWaiter>empty();
       var cancel = CancelCommands.keepMember(facts.namespace(), pod);
-      try (var guard = new RequestGuard(context, () -> withdraw(apiConnection, pod), cancel)) {
+      var pvcs = listPvcs(apiConnection, pod);
+      try (var guard =
+          new RequestGuard(context, () -> withdraw(apiConnection, pod, pvcs), cancel)) {
         guard.send(
             () -> new AnnotationWriter(apiConnection).annotatePod(pod, Labels.REPLACE, "true"));
         if (waiter.isPresent()) {
@@ -115,23 +120,60 @@ public final class ReplaceCommand implements Callable<Integer> {
    * A member that has left and still has its PVCs simply rejoins. One that has lost them needs its
    * new pod, so that request must stay.
    */
-  private String withdraw(ApiConnection apiConnection, String pod) {
-    var pvc =
-        apiConnection
-            .client()
-            .persistentVolumeClaims()
-            .inNamespace(apiConnection.namespace())
-            .withName(MemberMount.DATA.volume() + "-" + pod)
-            .get();
-    if (pvc != null && pvc.isMarkedForDeletion()) {
-      return "The PVCs of %s are being deleted, so the replacement continues.".formatted(pod);
+  private String withdraw(
+      ApiConnection apiConnection, String pod, List<? extends HasMetadata> pvcsBefore) {
+    var pvcs = listPvcs(apiConnection, pod);
+    if (isAnyDeleted(pvcsBefore, pvcs)) {
+      return "The PVCs of %s are already deleted or terminating, so the replacement continues."
+          .formatted(pod);
     }
-    if (pvc == null
+    if (pvcs.isEmpty()
         && apiConnection.client().pods().inNamespace(apiConnection.namespace()).withName(pod).get()
             == null) {
       return "%s has neither a pod nor a PVC, so there is no request to withdraw.".formatted(pod);
     }
     new AnnotationWriter(apiConnection).annotatePod(pod, Labels.REPLACE, "false");
-    return "The request was withdrawn, so no further PVC of %s will be deleted.".formatted(pod);
+    return RequestGuard.awaitOutcome(
+        apiConnection, context, name, () -> findOutcome(apiConnection, pod, pvcsBefore));
+  }
+
+  /** The operator deletes PVCs only after it has recorded that the member has left. */
+  private Optional<String> findOutcome(
+      ApiConnection apiConnection, String pod, List<? extends HasMetadata> pvcsBefore) {
+    boolean mayBeDeleting =
+        new RequestRecords(apiConnection, name)
+            .isInState(Request.Kind.REPLACEMENT, pod, Request.State.STARTED);
+    if (isAnyDeleted(pvcsBefore, listPvcs(apiConnection, pod))) {
+      return Optional.of(
+          "The operator had already deleted the PVCs of %s. If they stay in Terminating, run the command again."
+              .formatted(pod));
+    }
+    return mayBeDeleting
+        ? Optional.empty()
+        : Optional.of("The request was withdrawn, and no PVC of %s was deleted.".formatted(pod));
+  }
+
+  private static boolean isAnyDeleted(
+      List<? extends HasMetadata> before, List<? extends HasMetadata> now) {
+    var remaining =
+        now.stream()
+            .filter(pvc -> !pvc.isMarkedForDeletion())
+            .map(pvc -> pvc.getMetadata().getUid())
+            .toList();
+    return before.stream().anyMatch(pvc -> !remaining.contains(pvc.getMetadata().getUid()));
+  }
+
+  private static List<? extends HasMetadata> listPvcs(ApiConnection apiConnection, String pod) {
+    var names =
+        List.of(MemberMount.DATA.volume() + "-" + pod, MemberMount.DATALOG.volume() + "-" + pod);
+    return apiConnection
+        .client()
+        .persistentVolumeClaims()
+        .inNamespace(apiConnection.namespace())
+        .list()
+        .getItems()
+        .stream()
+        .filter(pvc -> names.contains(pvc.getMetadata().getName()))
+        .toList();
   }
 }
