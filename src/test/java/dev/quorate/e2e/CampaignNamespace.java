@@ -70,6 +70,8 @@ final class CampaignNamespace implements AutoCloseable {
         container.put(
             "image",
             System.getProperty("quorate.campaign.image", container.path("image").asText()));
+        // The operators of all workers start at once, which takes minutes on a busy machine.
+        container.withObject("/startupProbe").put("failureThreshold", 300);
         var env = container.withArray("/env");
         env.removeIf(variable -> variable.path("name").asText().equals("QUORATE_NAMESPACES"));
         env.addObject().put("name", "QUORATE_NAMESPACES").put("value", name);
