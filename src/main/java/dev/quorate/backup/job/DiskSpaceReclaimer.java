@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,11 @@ record DiskSpaceReclaimer(Path data, Path log, FreeSpaceProbe freeSpace) {
   @FunctionalInterface
   interface FreeSpaceProbe {
     long usableBytes(Path volume) throws IOException;
+
+    /** Returns at least the space that deleting the file frees, for blocks of up to 64 KiB. */
+    default long occupiedBytes(Path file) throws IOException {
+      return Files.size(file) + (64 << 10);
+    }
   }
 
   DiskSpaceReclaimer(Path data, Path log) {
@@ -39,24 +45,51 @@ record DiskSpaceReclaimer(Path data, Path log, FreeSpaceProbe freeSpace) {
   }
 
   /**
-   * Frees space until the backup fits.
+   * Frees space until the backup fits. Deletes nothing if it would not fit anyway.
    *
    * @param size the size of the backup as a member's snapshot
    * @throws IOException if there is not enough space and nothing more may be deleted
    */
   void ensureFreeSpace(long size) throws IOException {
-    if (hasCompleteData()) {
-      for (var directory : listSetAsideDirectories()) {
+    if (lacksSpace(size) && hasCompleteData()) {
+      var oldFiles = listOldSnapshotsAndLogs();
+      var directories = listSetAsideDirectories();
+      requireSpace(
+          size, freeSpace.usableBytes(data) + occupiedBytes(oldFiles) + occupiedBytes(directories));
+      for (var directory : directories) {
         if (lacksSpace(size)) {
-          Directories.deleteRecursively(directory);
-          LOG.info("deleted {} to free disk space for the restore", directory);
+          delete(List.of(directory));
         }
       }
       if (lacksSpace(size)) {
-        deleteOldSnapshotsAndLogs();
+        delete(oldFiles);
       }
     }
-    long available = freeSpace.usableBytes(data);
+    requireSpace(size, freeSpace.usableBytes(data));
+  }
+
+  private long occupiedBytes(List<Path> paths) throws IOException {
+    long total = 0;
+    for (var path : paths) {
+      if (path.startsWith(data)) {
+        try (var files = Files.walk(path)) {
+          for (var file : files.filter(Files::isRegularFile).toList()) {
+            total += freeSpace.occupiedBytes(file);
+          }
+        }
+      }
+    }
+    return total;
+  }
+
+  private static void delete(List<Path> paths) throws IOException {
+    for (var path : paths) {
+      Directories.deleteRecursively(path);
+      LOG.info("deleted {} to free disk space for the restore", path);
+    }
+  }
+
+  private static void requireSpace(long size, long available) throws IOException {
     if (available < size) {
       throw new IOException(
           ("the restore needs %s, but the volume has only %s free; the current data is"
@@ -112,24 +145,16 @@ record DiskSpaceReclaimer(Path data, Path log, FreeSpaceProbe freeSpace) {
     return new FileTxnSnapLog(log.toFile(), data.toFile());
   }
 
-  private void deleteOldSnapshotsAndLogs() throws IOException {
+  private List<Path> listOldSnapshotsAndLogs() throws IOException {
     var files = openSnapLog();
     var newest = files.findNValidSnapshots(1).getFirst().toPath();
-    var needed = List.of(files.getSnapshotLogs(TxnLogFiles.zxidOf(newest)));
-    for (var snapshot : TxnLogFiles.listByZxid(newest.getParent(), "snapshot.")) {
-      deleteIfOlder(snapshot, newest);
-    }
-    for (var logFile : TxnLogFiles.listLogs(files.getDataLogDir().toPath())) {
-      if (!needed.contains(logFile.toFile())) {
-        deleteIfOlder(logFile, newest);
-      }
-    }
-  }
-
-  private static void deleteIfOlder(Path file, Path newest) throws IOException {
-    if (Long.compareUnsigned(TxnLogFiles.zxidOf(file), TxnLogFiles.zxidOf(newest)) < 0) {
-      Files.delete(file);
-      LOG.info("deleted {} to free disk space for the restore", file);
-    }
+    long zxid = TxnLogFiles.zxidOf(newest);
+    var needed = List.of(files.getSnapshotLogs(zxid));
+    return Stream.concat(
+            TxnLogFiles.listByZxid(newest.getParent(), "snapshot.").stream(),
+            TxnLogFiles.listLogs(files.getDataLogDir().toPath()).stream())
+        .filter(file -> !needed.contains(file.toFile()))
+        .filter(file -> Long.compareUnsigned(TxnLogFiles.zxidOf(file), zxid) < 0)
+        .toList();
   }
 }

@@ -62,8 +62,19 @@ class DiskSpaceReclaimerTest {
 
   /** Frees space for a backup of the given size, and returns the remaining files. */
   private List<String> filesLeftAfterReclaiming(int backup, int capacity) throws IOException {
-    new DiskSpaceReclaimer(volume, volume, _ -> (capacity - files().size()) * GIB + GIB / 2)
-        .ensureFreeSpace(backup * GIB);
+    var probe =
+        new DiskSpaceReclaimer.FreeSpaceProbe() {
+          @Override
+          public long usableBytes(Path unused) throws IOException {
+            return (capacity - files().size()) * GIB + GIB / 2;
+          }
+
+          @Override
+          public long occupiedBytes(Path file) {
+            return GIB;
+          }
+        };
+    new DiskSpaceReclaimer(volume, volume, probe).ensureFreeSpace(backup * GIB);
     return files();
   }
 
@@ -94,12 +105,13 @@ class DiskSpaceReclaimerTest {
   }
 
   @Test
-  void filesNeededToRecoverTheCurrentDataAreKept() throws IOException {
+  void nothingIsDeletedForABackupThatWouldNotFitAnyway() throws IOException {
+    var all = files();
     assertThatThrownBy(() -> filesLeftAfterReclaiming(7, 10))
         .hasMessageContaining("needs 7168Mi")
         .hasMessageContaining("has only 6656Mi free")
         .hasMessageContaining("spec.storage.data.size");
-    assertThat(files()).containsAll(NEEDED_FOR_RECOVERY);
+    assertThat(files()).isEqualTo(all);
   }
 
   /**
