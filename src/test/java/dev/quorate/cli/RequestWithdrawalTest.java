@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A command that does not exit with 0 leaves no request behind that could start later (invariant
@@ -231,6 +232,34 @@ class RequestWithdrawalTest {
 
     assertThat(result.exitCode()).as(result.err()).isZero();
     assertThat(clusterAnnotations()).isEqualTo(first);
+  }
+
+  /** With ephemeral storage, the command waits for the operator, and then restarts containers. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void interruptedRecoveryIsWithdrawnUnlessItHasStarted(boolean hasStarted) throws Exception {
+    client.resources(ZookeeperCluster.class).inNamespace("default").withName("zk").delete();
+    put("ZookeeperCluster", "zk", "{storage: {type: Ephemeral, acknowledgeDataLoss: true}}", "{}");
+    var task = new FutureTask<>(() -> cli.run("recover", "zk", "--from", "zk-0", "--yes"));
+    var thread = Thread.ofPlatform().start(task);
+    Eventually.holds("the request", () -> clusterAnnotations().containsKey(Labels.RECOVER_FROM));
+    if (hasStarted) {
+      client
+          .resource(
+              """
+              apiVersion: v1
+              kind: ConfigMap
+              metadata: {name: zk-membership, namespace: default}
+              data: {history: '%s'}
+              """
+                  .formatted(clusterAnnotations().get(Labels.RECOVER_FROM)))
+          .create();
+    }
+
+    thread.interrupt();
+
+    assertThat(task.get().err()).contains(hasStarted ? "has started" : "was withdrawn");
+    assertThat(clusterAnnotations().containsKey(Labels.RECOVER_FROM)).isEqualTo(hasStarted);
   }
 
   private void startRecovering(Map<String, String> request) {

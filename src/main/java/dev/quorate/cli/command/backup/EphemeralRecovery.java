@@ -80,15 +80,16 @@ record EphemeralRecovery(
     if (refusal.isPresent()) {
       return refusal.map(BlockedStatus::message);
     }
-    var others =
-        facts.requirePods().stream()
-            .filter(PodSummary::isRunning)
-            .map(PodSummary::name)
-            .filter(pod -> !pod.equals(member()));
+    var running =
+        facts.requirePods().stream().filter(PodSummary::isRunning).map(PodSummary::name).toList();
+    var others = running.stream().filter(pod -> !pod.equals(member()));
     return others.map(this::restart).toList().stream()
         .flatMap(Optional::stream)
         .findFirst()
-        .or(() -> restart(member()))
+        .or(() ->
+            running.contains(member())
+                ? restart(member())
+                : Optional.of("the container of %s is not running".formatted(member())))
         .or(() -> Optional.of(member() + " is loading its data").filter(_ -> !facts.hasQuorum()));
   }
 

@@ -8,10 +8,12 @@ import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;
+import dev.quorate.cli.cluster.RequestRecords;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.RequestGuard;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.Lines;
+import dev.quorate.ensemble.request.Request;
 import dev.quorate.model.CancelCommands;
 import dev.quorate.model.Labels;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -19,9 +21,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -110,7 +112,8 @@ public final class RecoverCommand implements Callable<Integer> {
         context
             .out()
             .println(
-                "The recovery is already running. To watch the progress: " + commandHints.watch());
+                "The recovery is already running. If its member cannot start, name a different one with --from. To watch the progress: "
+                    + commandHints.watch());
         return finish(apiConnection, facts, facts.annotation(Labels.RECOVER_FROM).orElseThrow());
       }
       if (facts.hasQuorum()) {
@@ -134,9 +137,7 @@ public final class RecoverCommand implements Callable<Integer> {
       }
       var request =
           chosen.requestPrefix() + " " + context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
-      send(apiConnection, request);
-      Lines.print(context.out(), List.of(commandHints.requestedMessage()));
-      return finish(apiConnection, facts, request);
+      return send(apiConnection, facts, request);
     }
   }
 
@@ -159,19 +160,43 @@ public final class RecoverCommand implements Callable<Integer> {
             .isPresent();
   }
 
-  private void send(ApiConnection apiConnection, String value) {
-    var writer = new AnnotationWriter(apiConnection);
-    Supplier<String> withdraw =
-        () -> {
-          writer.removeFromCluster(name, Labels.RECOVER_FROM, value);
-          return "The recovery request was withdrawn.";
-        };
+  private int send(ApiConnection apiConnection, ClusterFacts facts, String request)
+      throws InterruptedException {
     var cancel =
         CancelCommands.removeAnnotation(apiConnection.namespace(), name, Labels.RECOVER_FROM);
-    try (var guard = new RequestGuard(context, withdraw, cancel)) {
-      guard.send(() -> writer.annotateCluster(name, Labels.RECOVER_FROM, value, Labels.RESTORE));
-      guard.keepIfOk(ExitCode.OK);
+    try (var guard = new RequestGuard(context, () -> withdraw(apiConnection, request), cancel)) {
+      var writer = new AnnotationWriter(apiConnection);
+      guard.send(() -> writer.annotateCluster(name, Labels.RECOVER_FROM, request, Labels.RESTORE));
+      Lines.print(
+          context.out(), List.of(new CommandHints(facts.namespace(), name).requestedMessage()));
+      return guard.keepIfOk(finish(apiConnection, facts, request));
     }
+  }
+
+  private String withdraw(ApiConnection apiConnection, String request) {
+    var records = new RequestRecords(apiConnection, name);
+    var started =
+        "The recovery has started, and cannot be withdrawn. To continue it: %s --yes"
+            .formatted(new CommandHints(apiConnection.namespace(), name).command("recover"));
+    if (records.hasBegunHistory(request)) {
+      return started;
+    }
+    new AnnotationWriter(apiConnection).removeFromCluster(name, Labels.RECOVER_FROM, request);
+    return RequestGuard.awaitOutcome(
+        apiConnection,
+        context,
+        name,
+        () -> {
+          boolean mayBeStarting =
+              records.isInState(Request.Kind.RECOVERY, request, Request.State.WAITING)
+                  || records.isInState(Request.Kind.RECOVERY, request, Request.State.HELD);
+          if (records.hasBegunHistory(request)) {
+            return Optional.of(started);
+          }
+          return mayBeStarting
+              ? Optional.empty()
+              : Optional.of("The recovery request was withdrawn.");
+        });
   }
 
   /** Users look here for the writes that a recovery or restore has discarded. */
