@@ -78,6 +78,7 @@ class EphemeralE2E extends NodeTestBase {
     load.close();
     kubectl("delete", "pod", "zk-0", "zk-2");
     zk.awaitMessage("Ready", "kubectl zk recover zk");
+    crashSurvivor();
 
     var recovery =
         CliRunner.using(cluster.kubeconfig()).run("recover", "zk", "-n", NAMESPACE, "--yes");
@@ -103,6 +104,17 @@ class EphemeralE2E extends NodeTestBase {
 
     assertThat(restore.exitCode()).as(restore.err()).isZero();
     assertThat(load.findLostWrites()).isEmpty();
+  }
+
+  /** The kubelet still reports the exit code with which this pod first found its volume empty. */
+  private void crashSurvivor() {
+    var pods = zk.uids();
+    GrayFault.findServerProcess(zk.addresses().get("zk-1")).destroyForcibly();
+    await(() ->
+        assertThat(kubectl("get", "pod/zk-1", "-o", "jsonpath={.status.containerStatuses[0]}"))
+            .contains("\"running\"", "\"restartCount\":2"));
+    assertThat(zk.uids()).isEqualTo(pods);
+    assertThat(kubectl("get", "events")).doesNotContain("EphemeralDataLost");
   }
 
   private void assertFormsAgainWithoutData() {

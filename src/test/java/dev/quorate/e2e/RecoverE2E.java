@@ -3,8 +3,11 @@ package dev.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
+import dev.quorate.model.Labels;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Two of three volumes are lost, and the ensemble is recovered from the third one. */
 @Tag("node")
@@ -50,5 +53,72 @@ class RecoverE2E {
             .contains("no snapshot found in the data directory");
       }
     }
+  }
+
+  @Test
+  void secondRecoveryAndSetAsideDataKeepEveryZnode(@TempDir Path folder) throws Exception {
+    try (var env = TestEnvironment.inNamespace(NAMESPACE)) {
+      var cluster = env.cluster();
+      var cli = CliRunner.using(cluster.kubeconfig());
+      var zk = env.zk();
+      zk.apply(
+          TestEnvironment.threeMemberManifest()
+              .replace("  storage:\n", "  storage:\n    log: {size: 1Gi}\n"));
+      zk.awaitReady();
+      try (var client = env.newClient("zk-client")) {
+        client.create().forPath("/kept");
+        loseVolumes(zk, "zk-1");
+        zk.exec(
+            "zk-2",
+            "for f in /data/version-2/snapshot.* /datalog/version-2/log.*; do echo corrupt >$f; done; kill 1");
+        zk.awaitCondition("QuorumAvailable", "False QuorumLost");
+
+        cluster.kubectlIn(NAMESPACE, "annotate", "zkc/zk", Labels.RECOVER_FROM + "=zk-2");
+        cluster.await(
+            NAMESPACE,
+            () ->
+                assertThat(cluster.tryKubectl("", "-n", NAMESPACE, "logs", "zk-0").text())
+                    .contains("keeps its data until"));
+        recover(cli, zk, "zk-0");
+        assertThat(client.checkExists().forPath("/kept")).isNotNull();
+
+        // An earlier release left the intact member of a failed recovery in this state.
+        var directory = "set-aside-20260101T000000Z";
+        zk.exec(
+            "zk-1",
+            "for v in /data /datalog; do mkdir $v/%1$s; mv $v/version-2 $v/%1$s; done"
+                .formatted(directory));
+        var file = folder.resolve("old.snapshot.gz").toString();
+        assertThat(cli.run("recover", "zk", "-n", NAMESPACE).err())
+            .contains("--from zk-1/" + directory);
+        assertThat(
+                cli.run(
+                        "backup",
+                        "zk",
+                        "-n",
+                        NAMESPACE,
+                        "--from",
+                        "zk-1/" + directory,
+                        "--file",
+                        file)
+                    .out())
+            .contains("verified");
+        loseVolumes(zk, "zk-0");
+        loseVolumes(zk, "zk-2");
+        zk.awaitCondition("QuorumAvailable", "False QuorumLost");
+        recover(cli, zk, "zk-1/" + directory);
+        assertThat(client.checkExists().forPath("/kept")).isNotNull();
+      }
+    }
+  }
+
+  private static void loseVolumes(EnsembleOnCluster zk, String pod) {
+    zk.exec(pod, "rm -rf /data/* /datalog/*; kill 1");
+  }
+
+  private static void recover(CliRunner cli, EnsembleOnCluster zk, String source) {
+    var recovery = cli.run("recover", "zk", "-n", NAMESPACE, "--from", source, "--yes");
+    assertThat(recovery.exitCode()).as(recovery.err()).isZero();
+    zk.awaitReady();
   }
 }
