@@ -2,11 +2,17 @@ package dev.quorate.backup;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import org.apache.jute.InputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException.NoNodeException;
+import org.apache.zookeeper.KeeperException.NodeExistsException;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.data.StatPersisted;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.ZKDatabase;
@@ -20,8 +26,11 @@ import org.apache.zookeeper.txn.TxnHeader;
  * no snapshot file from the observer.
  */
 public class ObservedDatabase extends ZKDatabase {
-  public ObservedDatabase(FileTxnSnapLog files) {
+  private final EpochChangeCheck epochChanges;
+
+  public ObservedDatabase(FileTxnSnapLog files, EpochChangeCheck epochChanges) {
     super(files);
+    this.epochChanges = epochChanges;
   }
 
   @Override
@@ -41,11 +50,14 @@ public class ObservedDatabase extends ZKDatabase {
     return summary;
   }
 
-  private static final class CheckedTree extends DataTree {
+  private final class CheckedTree extends DataTree {
     private volatile boolean isSnapshotUsable;
     private volatile long newestSnapshotZxid;
     private volatile boolean matchesLastDigest = true;
     private boolean hasMatchedOnce;
+
+    /** A write can replace all that the missed writes have changed, so that its digest matches. */
+    private boolean skipsVersion;
 
     /**
      * A snapshot lacks the ACLs that were first used while it was written. No digest shows that.
@@ -65,6 +77,50 @@ public class ObservedDatabase extends ZKDatabase {
       if (zxid > newestSnapshotZxid && !path.equals(ZooDefs.CONFIG_NODE)) {
         newestSnapshotZxid = zxid;
       }
+    }
+
+    /** Loading the observer's own files is not checked, because their snapshot can be fuzzy. */
+    @Override
+    public ProcessTxnResult processTxn(TxnHeader header, Record transaction) {
+      if (isInitialized()) {
+        epochChanges.beforeTransaction(lastProcessedZxid, header.getZxid());
+      }
+      skipsVersion = false;
+      return super.processTxn(header, transaction);
+    }
+
+    @Override
+    public void createNode(
+        String path,
+        byte[] data,
+        List<ACL> acl,
+        long owner,
+        int parentCversion,
+        long zxid,
+        long time,
+        Stat result)
+        throws NoNodeException, NodeExistsException {
+      checkVersion(
+          path.substring(0, path.lastIndexOf('/')), StatPersisted::getCversion, parentCversion);
+      super.createNode(path, data, acl, owner, parentCversion, zxid, time, result);
+    }
+
+    @Override
+    public Stat setData(String path, byte[] data, int version, long zxid, long time)
+        throws NoNodeException {
+      checkVersion(path, StatPersisted::getVersion, version);
+      return super.setData(path, data, version, zxid, time);
+    }
+
+    @Override
+    public Stat setACL(String path, List<ACL> acl, int version) throws NoNodeException {
+      checkVersion(path, StatPersisted::getAversion, version);
+      return super.setACL(path, acl, version);
+    }
+
+    private void checkVersion(String path, ToIntFunction<StatPersisted> current, int next) {
+      var node = getNode(path);
+      skipsVersion |= node != null && next > current.applyAsInt(node.stat) + 1L;
     }
 
     /** The children belong to a later znode with the same path, and would be detached from it. */
@@ -87,6 +143,7 @@ public class ObservedDatabase extends ZKDatabase {
           digest != null
               && digest.getVersion() == PortableDataTree.DIGEST_VERSION
               && digest.getTreeDigest() == getTreeDigest();
+      epochChanges.afterTransaction(header, digest, matchesLastDigest && !skipsVersion);
       hasMatchedOnce |= matchesLastDigest;
       return !hasMatchedOnce || super.compareDigest(header, transaction, digest);
     }

@@ -10,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -110,7 +111,10 @@ class FuzzySnapshotTest {
 
   /** Does what a backup pod does with the tree that ZooKeeper's own replay has built. */
   private OfflineDatabase backUpFromMemory() throws IOException {
-    var observed = new ObservedDatabase(new FileTxnSnapLog(dataDir.toFile(), dataDir.toFile()));
+    var observed =
+        new ObservedDatabase(
+            new FileTxnSnapLog(dataDir.toFile(), dataDir.toFile()),
+            new EpochChangeCheck(InstantSource.system()));
     try {
       observed.loadDataBase();
     } catch (RuntimeException e) {

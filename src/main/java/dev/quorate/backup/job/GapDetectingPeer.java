@@ -1,5 +1,6 @@
 package dev.quorate.backup.job;
 
+import dev.quorate.backup.EpochChangeCheck;
 import dev.quorate.backup.HistoryEpochs;
 import dev.quorate.backup.ObservedDatabase;
 import dev.quorate.zookeeper.LogUploadRequest;
@@ -12,6 +13,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.security.sasl.SaslException;
 import org.apache.jute.Record;
 import org.apache.zookeeper.server.DataTree;
@@ -25,9 +27,19 @@ import org.apache.zookeeper.txn.TxnHeader;
  * The quorum peer of a backup observer, which detects whether it has missed transactions, so that
  * the log archive gets no unnoticed gap. A peer that was disconnected for too long receives a
  * snapshot instead of the missed transactions. A peer whose ensemble was restored from a backup
- * would mix two histories: the transactions from before and after the restore.
+ * would mix two histories: the transactions from before and after the restore. A leader can also
+ * have a gap in its own log, which ends either with an epoch ({@link EpochChangeCheck}) or within
+ * one.
  */
 final class GapDetectingPeer extends QuorumPeer {
+  /**
+   * ZooKeeper aborts a sync if the zxids jump within an epoch, and then requests the same log
+   * again.
+   */
+  private static final int MAX_FAILED_SYNCS = 3;
+
+  private final EpochChangeCheck epochChanges;
+  private final AtomicInteger unfinishedSyncs = new AtomicInteger();
   private final InstantSource clock;
   private final boolean savesSnapshots;
 
@@ -36,7 +48,10 @@ final class GapDetectingPeer extends QuorumPeer {
 
   private volatile long connectedAtNanos;
   private volatile boolean isConnected;
-  private volatile boolean hasGap;
+
+  /** Why the sync with a leader has left a gap; null if it has not. */
+  private volatile String syncGap;
+
   private volatile long requestedZxid;
   private volatile OptionalLong zxidAtDisconnect = OptionalLong.empty();
 
@@ -49,6 +64,7 @@ final class GapDetectingPeer extends QuorumPeer {
       throws SaslException {
     this.lastContact = lastContact;
     this.clock = clock;
+    this.epochChanges = new EpochChangeCheck(clock);
     this.savesSnapshots = savesSnapshots;
   }
 
@@ -80,7 +96,7 @@ final class GapDetectingPeer extends QuorumPeer {
   @Override
   public void setZKDatabase(ZKDatabase database) {
     super.setZKDatabase(
-        new ObservedDatabase(getTxnFactory()) {
+        new ObservedDatabase(getTxnFactory(), epochChanges) {
           @Override
           public DataTree.ProcessTxnResult processTxn(
               TxnHeader header, Record transaction, TxnDigest digest) {
@@ -101,9 +117,9 @@ final class GapDetectingPeer extends QuorumPeer {
   @Override
   public void setAcceptedEpoch(long epoch) throws IOException {
     if (lastContact.filter(time -> HistoryEpochs.mayBeNewHistory(epoch, time)).isPresent()) {
-      hasGap = true;
-      throw new IOException(
-          "the leader has a different data history, which happens after a restore or a recovery");
+      syncGap =
+          "the leader has a different data history, which happens after a restore or a recovery";
+      throw new IOException(syncGap);
     }
     super.setAcceptedEpoch(epoch);
   }
@@ -111,7 +127,9 @@ final class GapDetectingPeer extends QuorumPeer {
   @Override
   public void setSyncMode(SyncMode mode) {
     if (lastContact.isPresent() && (mode == SyncMode.SNAP || mode == SyncMode.TRUNC)) {
-      hasGap = true;
+      syncGap = "the leader cannot send the transactions that follow the archived ones";
+    } else if (mode == SyncMode.DIFF && unfinishedSyncs.getAndIncrement() >= MAX_FAILED_SYNCS) {
+      syncGap = "the sync from the leader's transaction log has failed repeatedly";
     }
     super.setSyncMode(mode);
   }
@@ -121,6 +139,7 @@ final class GapDetectingPeer extends QuorumPeer {
     boolean isBroadcasting = state == ZabState.BROADCAST;
     if (isBroadcasting && !isConnected) {
       connectedAtNanos = System.nanoTime();
+      unfinishedSyncs.set(0);
     } else if (!isBroadcasting && isConnected) {
       lastContact = Optional.of(clock.instant());
       zxidAtDisconnect = lastReceivedZxid();
@@ -137,9 +156,14 @@ final class GapDetectingPeer extends QuorumPeer {
     return getZkDb() == null ? 0 : getZkDb().getNodeCount();
   }
 
-  /** Returns whether the peer has missed transactions. */
+  /** Returns whether the peer has missed transactions, or cannot rule that out. */
   boolean hasGap() {
-    return hasGap;
+    return findGap().isPresent();
+  }
+
+  /** Returns the reason for {@link #hasGap}. */
+  Optional<String> findGap() {
+    return Optional.ofNullable(syncGap).or(epochChanges::findGap);
   }
 
   /** Returns how long the peer has followed the same leader without interruption. */
@@ -153,18 +177,26 @@ final class GapDetectingPeer extends QuorumPeer {
    * ZooKeeper has flushed and applied all of them by the time it reports a disconnect.
    */
   OptionalLong lastReceivedZxid() {
-    if (!isConnected) {
+    // ZooKeeper starts to apply the leader's log before it reports the connection.
+    if (!isConnected && epochChanges.findGap().isEmpty()) {
       return zxidAtDisconnect;
     }
     long zxid = getZkDb().getDataTreeLastProcessedZxid();
-    return hasGap ? zxidAtDisconnect : OptionalLong.of(zxid);
+    return syncGap != null ? zxidAtDisconnect : OptionalLong.of(epochChanges.limitToVerified(zxid));
   }
 
-  /** Returns the zxid of the last committed transaction; empty while the peer follows no leader. */
+  /**
+   * Returns the zxid of the last committed transaction; empty while the peer follows no leader, or
+   * transactions before it may be missing.
+   */
   OptionalLong lastCommittedZxid() {
     var server = getActiveServer();
-    return isConnected && server != null
-        ? OptionalLong.of(server.getZKDatabase().getDataTreeLastProcessedZxid())
+    if (!isConnected || server == null) {
+      return OptionalLong.empty();
+    }
+    long zxid = server.getZKDatabase().getDataTreeLastProcessedZxid();
+    return epochChanges.limitToVerified(zxid) == zxid
+        ? OptionalLong.of(zxid)
         : OptionalLong.empty();
   }
 }

@@ -148,7 +148,7 @@ public record LogArchiveJob(
         uploadLock.release();
       }
     } catch (MissingTransactionsException e) {
-      LOG.warn("starting a new transaction log archive: {}", e.getMessage());
+      reportGap(e.getMessage());
     } finally {
       stopReporting.run();
     }
@@ -178,11 +178,11 @@ public record LogArchiveJob(
     if (hasEnded) {
       throw new IOException("the observer that receives the ensemble's transactions has stopped");
     }
-    if (observer.peer().filter(GapDetectingPeer::hasGap).isPresent()) {
-      LOG.warn(
-          "the archive has a gap and continues from a new base backup, because the leader cannot"
-              + " send the transactions that follow the archived ones");
-    }
+    observer.peer().flatMap(GapDetectingPeer::findGap).ifPresent(LogArchiveJob::reportGap);
+  }
+
+  private static void reportGap(String reason) {
+    LOG.warn("the archive has a gap and continues from a new base backup, because {}", reason);
   }
 
   private boolean isUploadDue(Duration elapsed, boolean isRequested) {
@@ -223,7 +223,8 @@ public record LogArchiveJob(
         // The members may never come back, so the last transactions must not wait for a leader.
         upload(received.getAsLong(), Instant.EPOCH, uploader, store);
       }
-      progress.recordBlocker("there is no connection to a leader");
+      progress.recordBlocker(
+          "there is no connection to a leader whose transactions continue the archive");
     } else if (upload(committed.getAsLong(), until, uploader, store).isPresent()) {
       progress.recordSuccess();
     }

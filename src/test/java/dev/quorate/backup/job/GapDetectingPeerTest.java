@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.zookeeper.server.quorum.QuorumPeer.SyncMode;
+import org.apache.zookeeper.server.quorum.QuorumPeer.ZabState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +31,19 @@ class GapDetectingPeerTest {
         .isThrownBy(() -> peer.setAcceptedEpoch(HistoryEpochs.nextEpoch(3, NOW)))
         .withMessageContaining("a different data history");
     assertThat(peer.hasGap()).isTrue();
+  }
+
+  @Test
+  void onlyConsecutiveFailuresOfADiffSyncAreAGap() throws IOException {
+    var peer = peer();
+    IntStream.range(0, 3).forEach(_ -> peer.setSyncMode(SyncMode.DIFF));
+    peer.setZabState(ZabState.BROADCAST);
+    IntStream.range(0, 3).forEach(_ -> peer.setSyncMode(SyncMode.DIFF));
+    assertThat(peer.hasGap()).isFalse();
+
+    peer.setSyncMode(SyncMode.DIFF);
+
+    assertThat(peer.findGap().orElseThrow()).contains("failed repeatedly");
   }
 
   @ParameterizedTest

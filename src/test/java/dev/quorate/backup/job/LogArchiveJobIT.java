@@ -2,6 +2,7 @@ package dev.quorate.backup.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.backup.Directories;
 import dev.quorate.backup.TxnLogFiles;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.TransactionLogArchive;
@@ -23,6 +24,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
@@ -45,27 +47,17 @@ class LogArchiveJobIT {
   private CuratorFramework client;
   private Process pod;
 
-  /** The arguments are the server's host, a directory, and the upload interval. */
+  /** The arguments are the servers' hosts, a directory, and the upload interval. */
   static final class LogPod {
     private LogPod() {}
 
     public static void main(String[] args) throws Exception {
-      var line = "server.1=%s:2888:3888:participant;%1$s:2181".formatted(args[0]);
-      var settings = Map.of("tickTime", "1000", "initLimit", "20", "syncLimit", "3");
+      var hosts = List.of(args[0].split(",", -1));
       var folder = Path.of(args[1]);
+      Directories.deleteRecursively(folder.resolve("work"));
       new LogArchiveJob(
-              new BackupTask(
-                  "log",
-                  "ns/zk",
-                  "uid",
-                  null,
-                  null,
-                  List.of(line),
-                  settings,
-                  storageLocation(folder),
-                  null,
-                  null),
-              args[0].replaceFirst("\\d+$", "253"),
+              task(hosts, folder),
+              hosts.getFirst().replaceFirst("\\d+$", "253"),
               Optional::empty,
               Files.createDirectory(folder.resolve("work")),
               Duration.ofMinutes(1),
@@ -75,7 +67,34 @@ class LogArchiveJobIT {
     }
   }
 
-  private static StorageLocation storageLocation(Path folder) {
+  static BackupTask task(List<String> hosts, Path folder) {
+    var lines =
+        IntStream.range(0, hosts.size())
+            .mapToObj(
+                i -> "server.%d=%s:2888:3888:participant;%2$s:2181".formatted(i + 1, hosts.get(i)))
+            .toList();
+    var settings = Map.of("tickTime", "1000", "initLimit", "20", "syncLimit", "3");
+    return new BackupTask(
+        "log", "ns/zk", "uid", null, null, lines, settings, storageLocation(folder), null, null);
+  }
+
+  static Process startPod(List<String> hosts, Path folder, Duration uploadInterval)
+      throws IOException {
+    return new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            System.getProperty("java.class.path"),
+            LogPod.class.getName(),
+            String.join(",", hosts),
+            folder.toString(),
+            uploadInterval.toString())
+        .redirectErrorStream(true)
+        .redirectOutput(folder.resolve("pod.log").toFile())
+        .start();
+  }
+
+  static StorageLocation storageLocation(Path folder) {
     return new StorageLocation("ns/zk", folder.resolve("store").toString(), null, null, null);
   }
 
@@ -92,19 +111,7 @@ class LogArchiveJobIT {
     var host = ensemble.server(1).host();
     client = CuratorFrameworkFactory.newClient(host + ":2181", new RetryOneTime(100));
     client.start();
-    pod =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                LogPod.class.getName(),
-                host,
-                folder.toString(),
-                uploadInterval.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("pod.log").toFile())
-            .start();
+    pod = startPod(List.of(host), folder, uploadInterval);
     Eventually.holds("the first backup is stored", () -> !manifests().isEmpty());
     awaitReceived("following");
     for (int i = 0; i < WRITES; i++) {
