@@ -45,16 +45,19 @@ public final class BackupFile {
   /**
    * Reads a new backup file back and compares it with the summary.
    *
+   * @return warnings about the data
    * @throws IOException if they differ; the file is then deleted
    */
-  public static void verify(Path file, DataSummary written) throws IOException {
-    var scan = new Scan((_, _, _, _, _) -> {});
+  public static List<String> verify(Path file, DataSummary written) throws IOException {
+    var counters = new SequenceCounterCheck();
+    var scan = new Scan((path, node, _, _, _) -> counters.add(path, node));
     scan.readBackup(file);
     if (!DataSummary.of(scan).equals(written)) {
       Files.delete(file);
       throw new IOException(
           "verification failed: the backup file differs from the data that was written to it");
     }
+    return counters.warnings();
   }
 
   public DataSummary summary() {

@@ -116,7 +116,7 @@ public final class MemberCapacityCheck {
   }
 
   /** A container's termination message holds only 4096 bytes. */
-  private static String abbreviate(String path) {
+  static String abbreviate(String path) {
     return path.length() <= MAX_QUOTED_PATH_LENGTH
         ? path
         : path.substring(0, MAX_QUOTED_PATH_LENGTH) + "...";

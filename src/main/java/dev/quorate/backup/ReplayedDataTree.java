@@ -38,6 +38,7 @@ final class ReplayedDataTree extends PortableDataTree {
 
   private long snapshotEndZxid;
   private String conflict;
+  private boolean touchesFullCounter;
 
   /** The first of the transactions since the last matching digest; 0 if there is none. */
   private long mismatchZxid;
@@ -116,17 +117,20 @@ final class ReplayedDataTree extends PortableDataTree {
     var root = getNode("/");
     long rootDigest = root.getDigest();
     conflict = null;
+    touchesFullCounter = false;
     processTxn(header, entry.getTxn());
     if (conflict != null && entry.getDigest() == null) {
       throw new IOException(describeMismatch(lastProcessedZxid, conflict));
     }
     boolean isRootWritten = root.stat.getVersion() != 0 || root.stat.getAversion() != 0;
-    compare(entry.getDigest(), isRootWritten && root.getDigest() != rootDigest);
+    compare(
+        entry.getDigest(), touchesFullCounter || (isRootWritten && root.getDigest() != rootDigest));
   }
 
   /**
    * A leader miscalculates a digest if a write to {@code /} and a change of its children are in
-   * flight together. It logs all digests with the same error until no request is in flight.
+   * flight together, and if a sequence counter overflows. It logs all digests with the same error
+   * until no request is in flight.
    */
   private void compare(TxnDigest digest, boolean mayBeMiscalculated) {
     if (digest == null || digest.getVersion() != DIGEST_VERSION) {
@@ -180,6 +184,7 @@ final class ReplayedDataTree extends PortableDataTree {
       throws NoNodeException, NodeExistsException {
     var parentPath = path.substring(0, path.lastIndexOf('/'));
     var parent = getNode(parentPath);
+    checkCounter(parent);
     if (parent == null) {
       missingParents.add(parentPath);
     } else if (mustFit(path, zxid) && parentCversion > parent.stat.getCversion() + 1L) {
@@ -192,6 +197,7 @@ final class ReplayedDataTree extends PortableDataTree {
   public Stat setData(String path, byte[] data, int version, long zxid, long time)
       throws NoNodeException {
     var node = getNode(path);
+    checkCounter(node);
     if (node != null && mustFit(path, zxid) && version - node.stat.getVersion() > 1) {
       conflict =
           "it writes version %d of %s, which has version %d"
@@ -207,6 +213,7 @@ final class ReplayedDataTree extends PortableDataTree {
   @Override
   public void deleteNode(String path, long zxid) throws NoNodeException {
     missingParents.remove(path);
+    checkCounter(getNode(path.substring(0, path.lastIndexOf('/'))));
     var node = getNode(path);
     if (node != null) {
       for (var child : List.copyOf(node.getChildren())) {
@@ -214,6 +221,10 @@ final class ReplayedDataTree extends PortableDataTree {
       }
     }
     super.deleteNode(path, zxid);
+  }
+
+  private void checkCounter(DataNode node) {
+    touchesFullCounter |= node != null && node.stat.getCversion() == Integer.MAX_VALUE;
   }
 
   private boolean mustFit(String path, long zxid) {

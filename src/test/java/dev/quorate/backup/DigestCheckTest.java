@@ -131,6 +131,16 @@ class DigestCheckTest {
   }
 
   @Test
+  void digestsThatALeaderMiscalculatesWhenASequenceCounterOverflowsAreAccepted() throws Exception {
+    source.writeLog(
+        commit(createTxn(3, "/a/last", Integer.MAX_VALUE)),
+        commit(createTxn(4, "/a/overflow", Integer.MIN_VALUE), 42),
+        commit(txn(5, OpCode.delete, new DeleteTxn("/a/overflow")), 43),
+        commit(setData(6, "/a", 1), 44));
+    assertAccepted();
+  }
+
+  @Test
   void wrongDigestIsRejected() throws Exception {
     source.writeLog(
         commit(setData(3, "/", 1)),

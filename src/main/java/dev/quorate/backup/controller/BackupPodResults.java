@@ -58,6 +58,7 @@ final class BackupPodResults {
                 false,
                 List.of(),
                 null,
+                null,
                 "pod %s exited with code %d (%s) %s"
                     .formatted(
                         OwnedPods.name(pod),

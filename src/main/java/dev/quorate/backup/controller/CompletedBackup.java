@@ -63,6 +63,9 @@ record CompletedBackup(BackupResult result, Instant takenAt, String node) {
     if (result.undeleted() != null) {
       parts.add("expired backups could not be deleted: " + result.undeleted());
     }
+    if (result.warning() != null) {
+      parts.add("warning: " + result.warning());
+    }
     return ConditionValue.ofTrue(Reason.BACKUP_COMPLETED, String.join("; ", parts));
   }
 }

@@ -47,24 +47,27 @@ public record BackupJob(
             "backup {} already exists in the backup storage; it was taken at {}",
             task.name(),
             backupManifest.taken());
-        return new BackupResult(backupManifest, true, List.of(), null, null);
+        return new BackupResult(backupManifest, true, List.of(), null, null, null);
       }
       deleteUnfinished(backupRepository);
       var pruningStorage =
           new PruneOnFullStorage(store, () -> removed.addAll(pruneToFreeSpace(backupRepository)));
-      var backup =
+      var copy =
           new EnsembleCopier(task, address, key, work, syncTimeout, clock)
               .copyAndStore(
                   new BackupRepository(pruningStorage, key, work),
                   task.name(),
                   work.resolve("member"),
                   null);
+      var backup = copy.backup();
       var pruned =
           task.keep() == null
               ? new BackupPruner.Result(List.of(), null)
               : new BackupPruner(backupRepository, BackupRetention.of(task)).prune(backup);
       removed.addAll(pruned.removed());
-      return new BackupResult(backup.backupManifest(), false, removed, pruned.failure(), null);
+      var warning = copy.warnings().isEmpty() ? null : String.join("; ", copy.warnings());
+      return new BackupResult(
+          backup.backupManifest(), false, removed, pruned.failure(), warning, null);
     } catch (IOException e) {
       LOG.error("the backup failed: {}", e.getMessage(), e);
       return BackupResult.failed(removed, e.getMessage());

@@ -12,6 +12,7 @@ import java.util.List;
  * @param found whether the backup was already in the storage
  * @param removed the names of older backups that were deleted
  * @param undeleted why some expired backups could not be deleted; null if all were
+ * @param warning a problem in the data that needs attention; null if there is none
  * @param failure why the backup failed; null on success
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -21,6 +22,7 @@ public record BackupResult(
     boolean found,
     List<String> removed,
     String undeleted,
+    String warning,
     String failure) {
 
   /**
@@ -29,6 +31,6 @@ public record BackupResult(
    * @param removed the backups that were deleted to free space
    */
   static BackupResult failed(List<String> removed, String failure) {
-    return new BackupResult(null, false, removed, null, failure);
+    return new BackupResult(null, false, removed, null, null, failure);
   }
 }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.Version;
 import org.slf4j.Logger;
@@ -43,13 +44,16 @@ record EnsembleCopier(
     InstantSource clock) {
   private static final Logger LOG = LoggerFactory.getLogger(EnsembleCopier.class);
 
+  /** A stored backup, and the warnings about its data. */
+  record Result(StoredBackup backup, List<String> warnings) {}
+
   /**
    * Takes and uploads the backup.
    *
    * @param dataDir an empty directory, which becomes the observer's data directory
    * @param isLogBase true for the base backup of a log archive; otherwise null
    */
-  StoredBackup copyAndStore(
+  Result copyAndStore(
       BackupRepository backupRepository, String name, Path dataDir, Boolean isLogBase)
       throws IOException, InterruptedException {
     var copy = isLogBase == null ? copyForBackup(dataDir) : copyThroughFiles(dataDir);
@@ -127,7 +131,7 @@ record EnsembleCopier(
   }
 
   /** Uploads the file while it is verified. The backup exists only after both have succeeded. */
-  private StoredBackup verifyAndStore(
+  private Result verifyAndStore(
       BackupRepository backupRepository, String name, Path plain, Contents contents)
       throws IOException {
     var summary = contents.summary();
@@ -135,9 +139,11 @@ record EnsembleCopier(
     var size = sizeOf(data);
     try (var upload =
         BackgroundTask.start(() -> backupRepository.upload(name, data, describe(data, contents)))) {
+      List<String> warnings;
       try (var _ = new BackupProgress(BackupStep.VERIFY, () -> summary.znodeCount() + " znodes")) {
-        BackupFile.verify(plain, summary);
+        warnings = BackupFile.verify(plain, summary);
       }
+      warnings.forEach(warning -> LOG.warn("{}", warning));
       LOG.info(
           "verified the backup: {} znodes, last zxid 0x{}",
           summary.znodeCount(),
@@ -150,7 +156,7 @@ record EnsembleCopier(
         backupRepository.complete(backup, data);
         Files.delete(data);
         LOG.info("uploaded backup {}: {} bytes", name, backup.backupManifest().size());
-        return backup;
+        return new Result(backup, warnings);
       }
     }
   }

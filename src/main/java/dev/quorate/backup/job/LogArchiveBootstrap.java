@@ -104,7 +104,7 @@ record LogArchiveBootstrap(
                 copier.task().name(),
                 NAME_TIME_FORMAT.format(copier.clock().instant()),
                 copier.address().hashCode());
-    var backup = copier.copyAndStore(backupRepository, name, dataDir, true);
+    var backup = copier.copyAndStore(backupRepository, name, dataDir, true).backup();
     return new StartPosition(backup.zxid(), Instant.EPOCH, backup.takenAt());
   }
 }

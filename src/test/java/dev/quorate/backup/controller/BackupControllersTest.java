@@ -217,13 +217,16 @@ class BackupControllersTest {
         0,
         """
         {"manifest": {"cluster": "ns/zk", "uid": "u", "taken": "2099-01-01T00:00:00Z", "zxid": "1", "nodes": 7, "size": 9},
-         "found": false, "removed": [], "undeleted": "AccessDenied"}
+         "found": false, "removed": [], "undeleted": "AccessDenied", "warning": "a counter is high"}
         """);
     awaitReady(ZookeeperBackup.class, "now", "True BackupCompleted", Kstatus.CURRENT);
     var done = resource(ZookeeperBackup.class, "now").getStatus();
     assertThat(Instant.parse(done.taken())).isBefore(now());
     assertThat(done.conditions().getFirst().message())
-        .contains("the clock of node node-1 is wrong", "could not be deleted: AccessDenied");
+        .contains(
+            "the clock of node node-1 is wrong",
+            "could not be deleted: AccessDenied",
+            "warning: a counter is high");
 
     create("ZookeeperBackup", "never", "");
     clockOffset = Duration.ofMinutes(16);

@@ -16,6 +16,7 @@ import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.model.job.BackupStep;
 import dev.quorate.model.job.BackupTask;
 import dev.quorate.model.job.StorageLocation;
+import dev.quorate.model.job.TaskJson;
 import dev.quorate.testing.BareEnsemble;
 import dev.quorate.testing.Eventually;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +40,10 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.transaction.CuratorOp;
 import org.apache.curator.retry.RetryOneTime;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.persistence.FileSnap;
 import org.apache.zookeeper.server.persistence.Util;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -132,6 +138,40 @@ class BackupJobIT {
       assertThat(again.found()).isTrue();
       assertThat(again.manifest()).isEqualTo(result.manifest());
       restore(result, key, before);
+    }
+  }
+
+  @Test
+  void backupWarnsAboutASequenceCounterAbove80Percent() throws Exception {
+    int threshold = (int) (Integer.MAX_VALUE * 0.8);
+    var tree = new DataTree();
+    tree.createNode("/locks", null, Ids.OPEN_ACL_UNSAFE, 0, 1, 1, 0);
+    tree.createNode("/locks/old", null, Ids.OPEN_ACL_UNSAFE, 0, threshold, 2, 0);
+    try (var ensemble = BareEnsemble.of(ZooKeeperDistribution.defaultRelease(), 1, 0);
+        var client =
+            CuratorFrameworkFactory.newClient(
+                ensemble.server(1).host() + ":2181", new RetryOneTime(100))) {
+      var files = Files.createDirectory(ensemble.server(1).directory().resolve("data/version-2"));
+      new FileSnap(files.toFile())
+          .serialize(tree, new HashMap<>(), files.resolve("snapshot.2").toFile(), false);
+      ensemble.start();
+      client.start();
+
+      var below =
+          run(task("one", serverLines(ensemble)), observerAddress(ensemble), Optional.empty());
+      var child = client.create().withMode(CreateMode.PERSISTENT_SEQUENTIAL).forPath("/locks/n");
+      var above =
+          run(task("two", serverLines(ensemble)), observerAddress(ensemble), Optional.empty());
+      client.delete().deletingChildrenIfNeeded().forPath("/locks");
+      client.create().forPath("/locks");
+      var recreated =
+          run(task("three", serverLines(ensemble)), observerAddress(ensemble), Optional.empty());
+
+      assertThat(child).isEqualTo("/locks/n" + threshold);
+      assertThat(List.of(below, above, recreated)).allMatch(result -> result.failure() == null);
+      assertThat(TaskJson.write(above))
+          .contains("the sequence counter of znode /locks is at 80%", "delete and recreate");
+      assertThat(TaskJson.write(below) + TaskJson.write(recreated)).doesNotContain("warning");
     }
   }
 

@@ -77,12 +77,13 @@ public final class BackupCommand implements Callable<Integer> {
       // read back.
       var summary =
           chooseDatabase(facts).download(apiConnection).writeBackup(target.toAbsolutePath());
-      BackupFile.verify(target, summary);
+      var warnings = BackupFile.verify(target, summary);
       context
           .out()
           .printf(
               "Wrote %s: %d znodes, up to zxid 0x%x. The file was read back and verified.%n",
               target, summary.znodeCount(), summary.zxid());
+      warnings.forEach(warning -> context.out().printf("Warning: %s.%n", warning));
       return ExitCode.OK;
     } catch (IOException e) {
       throw new CommandException("The backup failed: " + e.getMessage());
