@@ -517,6 +517,13 @@ final class KubernetesWriter implements ClusterWriter {
           Reason.EVICTION_REFUSED,
           "%s: %s".formatted(ActionDescription.of(action), ApiRejection.message(e)));
     }
+    // The client retries all other requests, so their failure is more than a single timeout.
+    if (action.isDisruptive() && e.getCode() <= 0) {
+      return new WriteResult.Failed(
+          Reason.SITUATION_CHANGED,
+          "%s: the Kubernetes API did not respond, so the operator will read the state and plan again; %s"
+              .formatted(ActionDescription.of(action), ApiRejection.message(e)));
+    }
     boolean hasObjectChanged =
         e.getCode() == HttpURLConnection.HTTP_CONFLICT
             || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND

@@ -209,6 +209,19 @@ class KubernetesWriterTest extends ApiServerTestBase {
     }
   }
 
+  /** A rejection marks the ensemble as stalled, which fails a waiting command or a GitOps sync. */
+  @Test
+  void disruptiveRequestWithoutAResponseIsNoRejection() {
+    var meta = pod().getMetadata();
+    var fault = new FaultInjector.Fault.DropConnection();
+    try (var _ = server.faultInjector().inject(r -> !r.verb().equals("get"), fault)) {
+      assertThat(writer().deletePod(delete(meta.getUid(), meta.getResourceVersion())))
+          .isInstanceOfSatisfying(
+              WriteResult.Failed.class,
+              failed -> assertThat(failed.reason()).isEqualTo(Reason.SITUATION_CHANGED));
+    }
+  }
+
   /** The precondition check was in time, but the dry run of the eviction took too long. */
   @Test
   void evictionIsNotSentAfterTheObservationHasExpired() {
