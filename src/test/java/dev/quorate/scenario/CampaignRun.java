@@ -203,7 +203,10 @@ final class CampaignRun implements AutoCloseable {
 
   private void corruptLeader() throws Exception {
     if (spec.isRedundant()) {
+      // A leader serves for some seconds after SIGTERM, and the ensemble would still look settled.
+      long epoch = members.epoch();
       cluster.inject(CampaignStep.CORRUPT_DATA);
+      cluster.await("another leader", () -> members.hasLeaderAfterEpoch(epoch));
       return;
     }
     duringOutage(() -> {
