@@ -132,9 +132,9 @@ public final class SourcePreparation {
 
   /** A script that ignores the variables must enable dynamic reconfiguration itself. */
   private boolean setEntrypointVariables() {
-    return script.runsEntrypoint() && !script.replaces(EXTRA_VARIABLE)
-        ? isReadable(EXTRA_VARIABLE)
-            && setVariables(EXTRA_VARIABLE, extraConfig(), WHITELIST_VARIABLE)
+    return (script.runsEntrypoint() && !script.replaces(EXTRA_VARIABLE))
+        ? (isReadable(EXTRA_VARIABLE)
+            && setVariables(EXTRA_VARIABLE, extraConfig(), WHITELIST_VARIABLE))
         : script.contains(RECONFIG);
   }
 
