@@ -60,7 +60,19 @@ public final class ClusterObjectReader {
   }
 
   LiveObjects read(ResourceNames resourceNames, ObservationRequest request, Context<?> context) {
-    var cached = readCached(resourceNames, context);
+    var all =
+        withMissingObjects(
+            readCached(resourceNames, context), resourceNames, request, context.getClient());
+    return all.get(StatefulSet.class, resourceNames.votersStatefulSet()).isEmpty()
+        ? all.withAliasUsers(otherPodsByHostAlias(resourceNames, context))
+        : all;
+  }
+
+  LiveObjects withMissingObjects(
+      LiveObjects cached,
+      ResourceNames resourceNames,
+      ObservationRequest request,
+      KubernetesClient client) {
     var missing =
         requiredObjects(resourceNames, request).stream()
             .filter(n -> cached.get(n.type(), n.name()).isEmpty())
@@ -68,10 +80,11 @@ public final class ClusterObjectReader {
     if (missing.isEmpty()) {
       return cached;
     }
-    var all = cached.withObjects(fetch(missing, resourceNames, context.getClient()));
-    return all.get(StatefulSet.class, resourceNames.votersStatefulSet()).isEmpty()
-        ? all.withAliasUsers(otherPodsByHostAlias(resourceNames, context))
-        : all;
+    // Without a StatefulSet, the PVCs are listed. The cache may still have those of a deleted
+    // ensemble.
+    boolean listsPvcs = cached.get(StatefulSet.class, resourceNames.votersStatefulSet()).isEmpty();
+    return (listsPvcs ? cached.without(PersistentVolumeClaim.class) : cached)
+        .withObjects(fetch(missing, resourceNames, client));
   }
 
   /**

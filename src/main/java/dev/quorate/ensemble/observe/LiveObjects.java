@@ -52,6 +52,13 @@ public final class LiveObjects {
         aliasUsersByAddress);
   }
 
+  LiveObjects without(Class<? extends HasMetadata> type) {
+    return new LiveObjects(
+        cluster,
+        objects.values().stream().filter(object -> !type.isInstance(object)).toList(),
+        aliasUsersByAddress);
+  }
+
   /**
    * Returns a copy that knows which addresses pods of other ensembles have in their host aliases.
    */

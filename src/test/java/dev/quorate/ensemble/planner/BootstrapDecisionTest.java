@@ -87,6 +87,18 @@ class BootstrapDecisionTest {
     assertThat(planner.configuredServers()).containsExactly("1 participant");
   }
 
+  /** The user has deleted the ensemble and its PVCs, and immediately created it again. */
+  @Test
+  void recordOnPvcsThatAreAllBeingDeletedDoesNotPreventTheBootstrap() {
+    var states = ObservedStates.justCreated(3).pvcWithFormedRecord(1).pvcWithFormedRecord(2);
+
+    planner.plan(Ensembles.three(), states.pvcTerminating(1));
+    assertThat(planner.lastTopology().formed()).isTrue();
+
+    planner.plan(Ensembles.three(), states.pvcTerminating(2));
+    assertThat(planner.lastTopology().formed()).isFalse();
+  }
+
   @Test
   void answeredPodIsNotAnsweredAgain() {
     var answered = new Bootstrap(Optional.of(VolumeContent.EMPTY), Optional.of(true));

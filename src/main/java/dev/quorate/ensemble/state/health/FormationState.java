@@ -52,8 +52,7 @@ public record FormationState(
 
   /** Returns the state according to the records and the serving members. */
   public static FormationState of(ObservedState state) {
-    List<DataPvcFacts> pvcs =
-        state.members().values().stream().flatMap(m -> m.pvc().stream()).toList();
+    List<DataPvcFacts> pvcs = findPvcsWithValidRecords(state);
     Optional<DataPvcFacts> newest = pvcs.stream().filter(DataPvcFacts::hasFormed).max(RECORD_ORDER);
     boolean recordedOnPvcs =
         newest.isPresent() || pvcs.stream().anyMatch(c -> c.records().leftVersion().isPresent());
@@ -64,6 +63,12 @@ public record FormationState(
         state.formedInStatus() || inMembership || recordedOnPvcs || hasData(state),
         committed.or(() -> newest.flatMap(facts -> facts.records().formedVersion())),
         newest.map(record -> voters(record, pvcs)).orElseGet(TreeSet::new));
+  }
+
+  /** If all PVCs are being deleted, their records describe data that no new pod can get. */
+  private static List<DataPvcFacts> findPvcsWithValidRecords(ObservedState state) {
+    var pvcs = state.members().values().stream().flatMap(m -> m.pvc().stream()).toList();
+    return pvcs.stream().allMatch(DataPvcFacts::beingDeleted) ? List.of() : pvcs;
   }
 
   private static boolean hasData(ObservedState state) {
