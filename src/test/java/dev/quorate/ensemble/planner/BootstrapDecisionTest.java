@@ -92,10 +92,10 @@ class BootstrapDecisionTest {
   void recordOnPvcsThatAreAllBeingDeletedDoesNotPreventTheBootstrap() {
     var states = ObservedStates.justCreated(3).pvcWithFormedRecord(1).pvcWithFormedRecord(2);
 
-    planner.plan(Ensembles.three(), states.pvcTerminating(1));
+    planner.plan(Ensembles.three(), states.pvcTerminating(1).pvcWithFormedRecord(1));
     assertThat(planner.lastTopology().formed()).isTrue();
 
-    planner.plan(Ensembles.three(), states.pvcTerminating(2));
+    planner.plan(Ensembles.three(), states.pvcTerminating(2).pvcWithFormedRecord(2));
     assertThat(planner.lastTopology().formed()).isFalse();
   }
 
