@@ -203,7 +203,9 @@ class LogArchiveGapIT {
   }
 
   private List<StoredBackup> backups() throws IOException {
-    return repository().list().stream().sorted(Comparator.comparing(StoredBackup::zxid)).toList();
+    return repository().list().stream()
+        .sorted(Comparator.comparingLong(StoredBackup::zxid))
+        .toList();
   }
 
   private boolean hasCompleteSegment() throws IOException {
