@@ -524,10 +524,7 @@ final class KubernetesWriter implements ClusterWriter {
           "%s: the Kubernetes API did not respond, so the operator will read the state and plan again; %s"
               .formatted(ActionDescription.of(action), ApiRejection.message(e)));
     }
-    boolean hasObjectChanged =
-        e.getCode() == HttpURLConnection.HTTP_CONFLICT
-            || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
-            || ApiRejection.isNamespaceTerminating(e);
+    boolean hasObjectChanged = hasObjectChanged(e);
     return new WriteResult.Failed(
         hasObjectChanged ? Reason.SITUATION_CHANGED : Reason.API_REFUSED,
         "%s: %s%s%s"
@@ -538,6 +535,12 @@ final class KubernetesWriter implements ClusterWriter {
                     : "",
                 ApiRejection.message(e),
                 AdmissionRemedies.messageSuffix(action, ApiRejection.message(e))));
+  }
+
+  private static boolean hasObjectChanged(KubernetesClientException e) {
+    return e.getCode() == HttpURLConnection.HTTP_CONFLICT
+        || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
+        || ApiRejection.isNamespaceTerminating(e);
   }
 
   /** A changed annotation also makes the kubelet sync the pod. */

@@ -131,14 +131,8 @@ public final class RecoveryRule implements PlanningRule {
     var voters = voters(input);
     var withData =
         voters.stream().filter(id -> EphemeralData.mayHaveData(input.state().member(id))).toList();
-    var unconfirmed =
-        withData.stream()
-            .filter(id -> !id.equals(request.member()))
-            .filter(id -> EphemeralData.isUnconfirmed(input.state().member(id)))
-            .count();
-    if (withData.size() > voters.size() / 2 && withData.size() - unconfirmed <= voters.size() / 2) {
-      return RuleResult
-          .notApplicable(); // NoQuorumRule names the members that still have to confirm.
+    if (needsOnlyConfirmations(input, request, withData, voters.size())) {
+      return RuleResult.notApplicable(); // NoQuorumRule names the members that have to confirm.
     }
     var unfinished =
         input
@@ -168,6 +162,17 @@ public final class RecoveryRule implements PlanningRule {
                           names.namespace()))));
     }
     return beginHistory(input, request, input.state().replicas(Role.VOTER));
+  }
+
+  /** Whether too many voters may have data now, but not once the empty ones have confirmed. */
+  private static boolean needsOnlyConfirmations(
+      PlanInput input, NewHistoryRequest request, List<MemberId> withData, int voters) {
+    long unconfirmed =
+        withData.stream()
+            .filter(id -> !id.equals(request.member()))
+            .filter(id -> EphemeralData.isUnconfirmed(input.state().member(id)))
+            .count();
+    return withData.size() > voters / 2 && withData.size() - unconfirmed <= voters / 2;
   }
 
   /**
