@@ -116,7 +116,7 @@ select_requested_data() {
 # minute. The history is recorded last, so that an interrupted attempt is repeated.
 begin_history() {
   local epoch accepted minutes folder lists
-  has_only_this_member "$membership" || return 0
+  has_only_this_member "$membership" && ! is_empty || return 0
   select_requested_data
   has_database || return 0
   mark_as_not_served

@@ -201,6 +201,16 @@ class RecoveryScriptTest extends MemberScriptTestBase {
     assertThat(member.confDir().resolve("history")).doesNotExist();
   }
 
+  /** The operator and the CLI recognize a lost volume by this message. */
+  @ParameterizedTest
+  @ValueSource(strings = {"restore nightly", "zk-1 " + SET_ASIDE})
+  void volumeThatIsLostAfterARestoreOrRecoveryIsReportedAsEmpty(String history) throws Exception {
+    recoverFrom(member, "");
+    ensemble.setHistory(history);
+
+    assertThat(member.startAndAwaitExit().output()).contains("refused: the volume is empty");
+  }
+
   @Test
   void setAsideDataIsDeletedOnlyAfterItsReplacementHasServed() throws Exception {
     MemberVolume.ofMember(member, "100000000", serverLines);
