@@ -149,7 +149,12 @@ public final class StatefulSetController implements AutoCloseable {
     var statefulSetRevisions =
         StatefulSetRevisions.of(statefulSet, existing, client.getKubernetesSerialization());
     if (statefulSetRevisions.needsWrite(existing)) {
-      client.resource(statefulSetRevisions.update()).createOr(r -> r.update());
+      var revision = statefulSetRevisions.update();
+      if (revision.getMetadata().getResourceVersion() == null) {
+        IdempotentCreator.createIfAbsent(client, revision);
+      } else {
+        client.resource(revision).update();
+      }
     }
     return statefulSetRevisions;
   }
