@@ -134,6 +134,8 @@ public record PodFacts(
      * it uses DNS.
      */
     VOTER_HOST_ALIASES,
+    /** The pod is from before the sync guard, so it can send a history with a gap. */
+    NO_SYNC_GUARD,
     /** The server closes plaintext sessions. */
     REJECTS_PLAINTEXT,
     /** The AdminServer listens only on the loopback interface. */
