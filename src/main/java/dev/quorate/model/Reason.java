@@ -161,6 +161,7 @@ public enum Reason {
   CHANGING_PASSWORD("ChangingPassword"),
   CREDENTIALS_ROTATED("CredentialsRotated"),
   REVOKING("Revoking"),
+  REVOCATIONS_MISSING("RevocationsMissing", Severity.WARNING),
   CREDENTIALS_REVOKED("CredentialsRevoked"),
   UNGRANTED_ACCESS("UngrantedAccess", Severity.WARNING),
   WAITING_FOR_PATH("WaitingForPath"),
