@@ -13,6 +13,7 @@ spec:
       app.kubernetes.io/component: operator
   podMetricsEndpoints:
     - port: http
+      interval: 15s
       honorLabels: true # keeps the ensemble's namespace in the namespace label
 ---
 apiVersion: monitoring.coreos.com/v1
@@ -26,7 +27,9 @@ spec:
       - {key: zookeeper.quorate.dev/cluster, operator: Exists}
   podMetricsEndpoints:
     - port: metrics
+      interval: 15s
     - port: metrics-tls # for spec.tls.metrics: Required; these members must be scraped by DNS name
+      interval: 15s
       scheme: https
       tlsConfig: {insecureSkipVerify: true}
       relabelings:

@@ -277,7 +277,7 @@ metrics:
     # -- Labels to add to the ServiceMonitor, for example the release label that your Prometheus selects.
     labels: {}
     # -- Scrape interval of the ServiceMonitor.
-    interval: 30s
+    interval: 15s
     # -- Scrape timeout of the ServiceMonitor.
     scrapeTimeout: 10s
     # -- Relabeling rules that Prometheus applies to the targets before it scrapes them.
@@ -291,7 +291,7 @@ metrics:
     # -- Labels to add to the PodMonitor, for example the release label that your Prometheus selects.
     labels: {}
     # -- Scrape interval of the PodMonitor.
-    interval: 30s
+    interval: 15s
     # -- Scrape timeout of the PodMonitor.
     scrapeTimeout: 10s
     # -- Relabeling rules that Prometheus applies to the targets before it scrapes them.

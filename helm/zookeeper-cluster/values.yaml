@@ -59,7 +59,7 @@ podMonitor:
   # -- Labels to add to the PodMonitor, for example the release label that your Prometheus selects.
   labels: {}
   # -- Scrape interval of the PodMonitor.
-  interval: 30s
+  interval: 15s
   # -- Scrape timeout of the PodMonitor.
   scrapeTimeout: 10s
   # -- Makes Prometheus verify the members' certificates if spec.tls.metrics is Required. The metrics port keeps the

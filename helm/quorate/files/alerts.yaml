@@ -1,6 +1,20 @@
 # Alerts about the operator, blocked changes, certificates and backups. The alerts of the diagnostic rules are in problems.yaml.
+# last_over_time bridges failed scrapes, and the aggregation hides which operator replica is active.
+- alert: ZookeeperQuorumUnknown
+  # While the members show a leader, clients are probably served, so the operator gets three more minutes.
+  expr: |-
+    quorate:last_reported_outage > 0
+    unless (quorate:leader_scraped and min_over_time(quorate:reported_outage[3m]) == 0)
+    unless on (namespace, cluster) ALERTS{alertname="ZookeeperNoQuorum", alertstate="firing"}
+  for: 30s
+  labels:
+    severity: critical
+  annotations:
+    runbook_url: ZookeeperQuorumUnknown.md
+    summary: The operator cannot confirm that ensemble {{ $labels.namespace }}/{{ $labels.cluster }} has a quorum
+    description: Either the members are down and writes fail, or the operator cannot reach them. Check their nodes, and run kubectl zk doctor.
 - alert: QuorateDown
-  expr: absent(quorate_leading == 1)
+  expr: absent(quorate_leading{namespace="OPERATOR_NAMESPACE"} == 1)
   for: 5m
   labels:
     severity: warning
@@ -9,7 +23,7 @@
     summary: No replica of the Quorate operator is active
     description: Ensembles keep serving clients, but the operator does not repair or change them and reports no problems. Check the operator's pods and its leader election Lease.
 - alert: QuorateStranded
-  expr: quorate_watchdog_stranded > 0
+  expr: last_over_time(quorate_watchdog_stranded[2m]) > 0
   for: 5m
   labels:
     severity: warning
@@ -18,7 +32,7 @@
     summary: The Quorate operator has stopped reconciling a resource
     description: The liveness probe (/livez) fails, so Kubernetes restarts the operator pod. If this alert fires again, find the affected resource in the operator's log.
 - alert: ZookeeperBlocked
-  expr: quorate_cluster_blocked{reason!~"WaitingForWindow|WaitingForApproval|WaitingForTurn|RolloutPaused|CanarySoaking"} == 1
+  expr: max by (namespace, cluster, reason) (last_over_time(quorate_cluster_blocked{reason!~"WaitingForWindow|WaitingForApproval|WaitingForTurn|RolloutPaused|CanarySoaking"}[2m])) == 1
   for: 1h
   labels:
     severity: warning
@@ -27,8 +41,8 @@
     summary: A change to ensemble {{ $labels.namespace }}/{{ $labels.cluster }} has been blocked for an hour ({{ $labels.reason }})
     description: The operator does not continue the change until the cause is resolved. Run kubectl describe zkc and read status.blocked for the cause and the remedy.
 - alert: ZookeeperCertificateExpiring
-  expr: quorate_cluster_certificate_expiry_timestamp_seconds - time() < 3 * 86400 and on (namespace, cluster) quorate_cluster_blocked{reason=~"CertificateExpiring|CertificatesLost"} == 1
-  for: 5m
+  expr: max by (namespace, cluster) (last_over_time(quorate_cluster_certificate_alert_timestamp_seconds[2m])) < time()
+  for: 3m
   labels:
     severity: critical
   annotations:
@@ -36,7 +50,7 @@
     summary: A TLS certificate of ensemble {{ $labels.namespace }}/{{ $labels.cluster }} expires within three days and has not been renewed
     description: After it expires, clients may fail to connect, or restarted members may fail to rejoin. Run kubectl describe zkc to see which Secret needs a new certificate.
 - alert: ZookeeperBackupOverdue
-  expr: quorate_backup_overdue == 1
+  expr: max by (namespace, schedule) (last_over_time(quorate_backup_overdue[2m])) == 1
   for: 15m
   labels:
     severity: warning
@@ -45,7 +59,7 @@
     summary: Backup schedule {{ $labels.namespace }}/{{ $labels.schedule }} has had no successful backup for two scheduled runs, or is invalid
     description: Clients are not affected, but a restore would lose all writes since the last successful backup. Run kubectl get zkschedule,zkbackup -o wide to see the cause.
 - alert: ZookeeperRestoreCheckFailing
-  expr: quorate_restore_check_failing == 1
+  expr: max by (namespace, restore) (last_over_time(quorate_restore_check_failing[2m])) == 1
   for: 15m
   labels:
     severity: warning
@@ -54,7 +68,7 @@
     summary: Restore check {{ $labels.namespace }}/{{ $labels.restore }} has failed, or its newest restorable data is too old
     description: Clients are not affected, but a failover would fail or lose more writes than planned. Run kubectl describe zkrestore to see the cause.
 - alert: ZookeeperLogNotStored
-  expr: quorate_backup_log_stored == 0
+  expr: max by (namespace, schedule) (last_over_time(quorate_backup_log_stored[2m])) == 0
   for: 10m
   labels:
     severity: warning

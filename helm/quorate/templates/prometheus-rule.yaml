@@ -1,8 +1,10 @@
 {{- with .Values.metrics.prometheusRule }}
 {{- if .enabled }}
-{{- $rules := list }}
+{{- $rules := $.Files.Get "files/records.yaml" | fromYamlArray }}
 {{- $runbooks := trimSuffix "/" $.Values.diagnosis.runbooksUrl }}
-{{- $alerts := concat ($.Files.Get "files/alerts.yaml" | fromYamlArray) ($.Files.Get "files/problems.yaml" | fromYamlArray) }}
+{{- $fixed := $.Files.Get "files/alerts.yaml" | replace "OPERATOR_NAMESPACE" $.Release.Namespace | fromYamlArray }}
+{{- /* ZookeeperQuorumUnknown reads the state of ZookeeperNoQuorum, so it must come later. */}}
+{{- $alerts := concat ($.Files.Get "files/problems.yaml" | fromYamlArray) $fixed }}
 {{- range $alerts }}
 {{- if not (has .alert $.Values.metrics.prometheusRule.excludeRules) }}
 {{- $_ := set .annotations "runbook_url" (printf "%s/%s" $runbooks .annotations.runbook_url) }}
@@ -23,6 +25,7 @@ metadata:
 spec:
   groups:
     - name: quorate
+      interval: 15s
       rules:
         {{- toYaml $rules | nindent 8 }}
 {{- end }}

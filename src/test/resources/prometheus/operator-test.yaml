@@ -2,11 +2,12 @@
 rule_files: [rules.yaml]
 evaluation_interval: 1m
 tests:
-  - name: no replica is active after the fourth minute
+  - name: no replica is active after the fourth minute, except in another installation
     interval: 1m
     input_series:
-      - {series: 'quorate_leading{pod="quorate-0"}', values: "1x4 0x30"}
-      - {series: 'quorate_leading{pod="quorate-1"}', values: "0x35"}
+      - {series: 'quorate_leading{namespace="quorate-system",pod="quorate-0"}', values: "1x4 0x30"}
+      - {series: 'quorate_leading{namespace="quorate-system",pod="quorate-1"}', values: "0x35"}
+      - {series: 'quorate_leading{namespace="other-team",pod="quorate-0"}', values: "1x35"}
     alert_rule_test:
       - {eval_time: 4m, alertname: QuorateDown, exp_alerts: []}
       - {eval_time: 9m, alertname: QuorateDown, exp_alerts: []}
@@ -28,8 +29,8 @@ tests:
   - name: another replica takes over within the time
     interval: 1m
     input_series:
-      - {series: 'quorate_leading{pod="quorate-0"}', values: "1x4 0x30"}
-      - {series: 'quorate_leading{pod="quorate-1"}', values: "0x8 1x30"}
+      - {series: 'quorate_leading{namespace="quorate-system",pod="quorate-0"}', values: "1x4 0x30"}
+      - {series: 'quorate_leading{namespace="quorate-system",pod="quorate-1"}', values: "0x8 1x30"}
     alert_rule_test:
       - {eval_time: 9m, alertname: QuorateDown, exp_alerts: []}
       - {eval_time: 30m, alertname: QuorateDown, exp_alerts: []}
@@ -50,10 +51,11 @@ tests:
               description: The liveness probe (/livez) fails, so Kubernetes restarts the operator pod. If this alert fires again, find the affected resource in the operator's log.
       - {eval_time: 12m, alertname: QuorateStranded, exp_alerts: []}
 
-  - name: a change waits for an hour for one reason, another for two reasons in turn, and a third waits for an approval
+  - name: a change waits for an hour for one reason across a failover, another for two reasons in turn, and a third waits for an approval
     interval: 1m
     input_series:
-      - {series: 'quorate_cluster_blocked{namespace="orders",cluster="zk",reason="VoterNotSynced",pod="quorate-0"}', values: "1x100"}
+      - {series: 'quorate_cluster_blocked{namespace="orders",cluster="zk",reason="VoterNotSynced",pod="quorate-0"}', values: "1x30 stale"}
+      - {series: 'quorate_cluster_blocked{namespace="orders",cluster="zk",reason="VoterNotSynced",pod="quorate-1"}', values: "_x32 1x60"}
       - {series: 'quorate_cluster_blocked{namespace="carts",cluster="zk",reason="ClientsSettling",pod="quorate-0"}', values: "1x29 stale"}
       - {series: 'quorate_cluster_blocked{namespace="carts",cluster="zk",reason="EvictionRefused",pod="quorate-0"}', values: "_x30 1x20 stale"}
       - {series: 'quorate_cluster_blocked{namespace="books",cluster="zk",reason="WaitingForApproval",pod="quorate-0"}', values: "1x100"}
@@ -62,7 +64,7 @@ tests:
       - eval_time: 1h
         alertname: ZookeeperBlocked
         exp_alerts:
-          - exp_labels: {severity: warning, namespace: orders, cluster: zk, reason: VoterNotSynced, pod: quorate-0}
+          - exp_labels: {severity: warning, namespace: orders, cluster: zk, reason: VoterNotSynced}
             exp_annotations:
               runbook_url: https://runbooks.example.com/ZookeeperBlocked.md
               summary: A change to ensemble orders/zk has been blocked for an hour (VoterNotSynced)
@@ -71,15 +73,14 @@ tests:
   - name: a certificate expires in three days and an hour, and one of another cluster that will be renewed
     interval: 1m
     input_series:
-      - {series: 'quorate_cluster_certificate_expiry_timestamp_seconds{namespace="orders",cluster="zk",pod="quorate-0"}', values: "262800x100"}
-      - {series: 'quorate_cluster_certificate_expiry_timestamp_seconds{namespace="carts",cluster="zk",pod="quorate-0"}', values: "262800x100"}
-      - {series: 'quorate_cluster_blocked{namespace="orders",cluster="zk",reason="CertificateExpiring",pod="quorate-0"}', values: "1x100"}
+      - {series: 'quorate_cluster_certificate_alert_timestamp_seconds{namespace="orders",cluster="zk",pod="quorate-0"}', values: "3600x100"}
+      - {series: 'quorate_cluster_certificate_alert_timestamp_seconds{namespace="carts",cluster="zk",pod="quorate-0"}', values: "3600x60 90000x40"}
     alert_rule_test:
-      - {eval_time: 65m, alertname: ZookeeperCertificateExpiring, exp_alerts: []}
-      - eval_time: 66m
+      - {eval_time: 63m, alertname: ZookeeperCertificateExpiring, exp_alerts: []}
+      - eval_time: 64m
         alertname: ZookeeperCertificateExpiring
         exp_alerts:
-          - exp_labels: {severity: critical, namespace: orders, cluster: zk, pod: quorate-0}
+          - exp_labels: {severity: critical, namespace: orders, cluster: zk}
             exp_annotations:
               runbook_url: https://runbooks.example.com/ZookeeperCertificateExpiring.md
               summary: A TLS certificate of ensemble orders/zk expires within three days and has not been renewed
@@ -95,7 +96,7 @@ tests:
       - eval_time: 26m
         alertname: ZookeeperRestoreCheckFailing
         exp_alerts:
-          - exp_labels: {severity: warning, namespace: orders, restore: check, pod: quorate-0}
+          - exp_labels: {severity: warning, namespace: orders, restore: check}
             exp_annotations:
               runbook_url: https://runbooks.example.com/ZookeeperRestoreCheckFailing.md
               summary: Restore check orders/check has failed, or its newest restorable data is too old
@@ -111,7 +112,7 @@ tests:
       - eval_time: 26m
         alertname: ZookeeperBackupOverdue
         exp_alerts:
-          - exp_labels: {severity: warning, namespace: orders, schedule: nightly, pod: quorate-0}
+          - exp_labels: {severity: warning, namespace: orders, schedule: nightly}
             exp_annotations:
               runbook_url: https://runbooks.example.com/ZookeeperBackupOverdue.md
               summary: Backup schedule orders/nightly has had no successful backup for two scheduled runs, or is invalid
@@ -127,7 +128,7 @@ tests:
       - eval_time: 21m
         alertname: ZookeeperLogNotStored
         exp_alerts:
-          - exp_labels: {severity: warning, namespace: orders, schedule: nightly, pod: quorate-0}
+          - exp_labels: {severity: warning, namespace: orders, schedule: nightly}
             exp_annotations:
               runbook_url: https://runbooks.example.com/ZookeeperLogNotStored.md
               summary: Backup schedule orders/nightly is not archiving the transaction log

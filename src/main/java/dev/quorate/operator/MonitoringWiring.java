@@ -116,6 +116,7 @@ final class MonitoringWiring {
   static ReconcileListener listener(
       ClusterMeters meters, PerformanceProbe performance, EnsembleCache ensembles) {
     return (namespace, name, reconcileSummary, changes) -> {
+      meters.recordOutage(namespace, name, reconcileSummary, changes);
       recordMetrics(namespace, name, reconcileSummary, meters);
       ensembles.onReconciled(reconcileSummary);
       performance.onReconciled(reconcileSummary);

@@ -331,7 +331,7 @@ public final class OperatorProcess implements AutoCloseable {
   private final class LoopOwner implements ControlLoop.Callbacks {
     @Override
     public void onDeleted(String namespace, String name) {
-      clusterMeters.remove(namespace, name);
+      clusterMeters.recordDeletion(namespace, name);
       controllers.onClusterDeleted().accept(namespace, name);
     }
 

@@ -46,6 +46,7 @@ public record ChartAlertRules(Object spec) {
     var groups = new ObjectMapper().<JsonNode>valueToTree(spec).path("groups");
     return StreamSupport.stream(groups.spliterator(), false)
         .flatMap(group -> StreamSupport.stream(group.path("rules").spliterator(), false))
+        .filter(rule -> rule.has("alert"))
         .toList();
   }
 }

@@ -44,6 +44,10 @@ class MonitoringFilesTest {
             folder, "{metrics: {prometheusRule: {enabled: true}}}");
     rule.setMetadata(new ObjectMetaBuilder().withName("quorate").build());
 
+    // Only the chart knows the operator's namespace.
+    rule.<List<Map<String, String>>>get("spec", "groups", 0, "rules")
+        .forEach(each ->
+            each.put("expr", each.get("expr").replace("{namespace=\"quorate-system\"}", "")));
     GoldenFile.at(FOLDER + "/rules.yaml")
         .assertUpToDate(
             "# Generated from the chart. To refresh it:\n# %s\n%s"

@@ -359,7 +359,7 @@ class QuorateChartTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"alerts.yaml", "problems.yaml"})
+  @ValueSource(strings = {"alerts.yaml", "problems.yaml", "records.yaml"})
   void alertsUseOnlyExistingMetrics(String file) throws IOException {
     var mentioned = METRIC.matcher(Files.readString(Path.of("helm/quorate/files", file)));
     var known = Arrays.stream(Metric.values()).map(Metric::family).collect(Collectors.toSet());

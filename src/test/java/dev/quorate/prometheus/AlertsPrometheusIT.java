@@ -26,6 +26,8 @@ class AlertsPrometheusIT {
   private static final Path HAND_WRITTEN_TESTS =
       Path.of("src/test/resources/prometheus/operator-test.yaml");
 
+  private static final Path OUTAGE_TESTS = HAND_WRITTEN_TESTS.resolveSibling("outage-test.yaml");
+
   private Path folder;
   private PrometheusBinaries programs;
   private ChartAlertRules rules;
@@ -39,6 +41,7 @@ class AlertsPrometheusIT {
     rules.write(folder.resolve("rules.yaml"));
     generated = folder.resolve("problems-test.yaml");
     PromtoolTestGenerator.of(rules).write(generated);
+    Files.copy(OUTAGE_TESTS, folder.resolve(OUTAGE_TESTS.getFileName()));
     Files.copy(HAND_WRITTEN_TESTS, folder.resolve(HAND_WRITTEN_TESTS.getFileName()));
   }
 
@@ -55,7 +58,9 @@ class AlertsPrometheusIT {
                 .distinct())
         .hasSize(
             (int)
-                DiagnosticRules.all().stream().filter(r -> r.severity() != Severity.INFO).count());
+                DiagnosticRules.all().stream()
+                    .filter(r -> r.severity() != Severity.INFO && !r.name().equals("NoQuorum"))
+                    .count());
     assertSucceeded(promtool("test", "rules", generated.toString()));
   }
 
@@ -65,8 +70,14 @@ class AlertsPrometheusIT {
   }
 
   @Test
+  void onlyUnplannedOutagesPage() throws Exception {
+    assertSucceeded(promtool("test", "rules", OUTAGE_TESTS.getFileName().toString()));
+  }
+
+  @Test
   void everyAlertHasATest() throws IOException {
     Set<String> tested = new TreeSet<>(alertsExpectedToFire(generated));
+    tested.addAll(alertsExpectedToFire(OUTAGE_TESTS));
     tested.addAll(alertsExpectedToFire(HAND_WRITTEN_TESTS));
     assertThat(rules.alerts().stream().map(AlertsPrometheusIT::name).distinct())
         .hasSizeGreaterThan(40)

@@ -56,7 +56,9 @@ record PromtoolTestGenerator(List<JsonNode> alerts) {
   private static void addTest(ObjectNode test, JsonNode alert, JsonNode other) {
     String rule = rule(alert).name();
     int severityValue = severity(alert).equals("critical") ? 2 : 1;
-    // One value every 15 seconds. The problem is present from minute 1 until minute 2.
+    // One value every 15 seconds. The problem is present from minute 1 until minute 2. The alert
+    // lasts
+    // two minutes longer, because a failed scrape looks the same.
     String values = "_ _ _ _ %1$d %1$d %1$d %1$d stale".formatted(severityValue);
     test.put("name", rule + ", " + severity(alert)).put("interval", "15s");
     var series = test.putArray("input_series");
@@ -68,7 +70,8 @@ record PromtoolTestGenerator(List<JsonNode> alerts) {
     expectFiring(addExpectationAt(expected, "1m", alert).addObject(), alert);
     addExpectationAt(expected, "1m", other);
     expectFiring(addExpectationAt(expected, "105s", alert).addObject(), alert);
-    addExpectationAt(expected, "2m", alert);
+    expectFiring(addExpectationAt(expected, "210s", alert).addObject(), alert);
+    addExpectationAt(expected, "4m", alert);
   }
 
   private static void addSeries(ArrayNode list, String labels, String rule, String values) {

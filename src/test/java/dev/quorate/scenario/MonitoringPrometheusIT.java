@@ -193,9 +193,10 @@ class MonitoringPrometheusIT extends EnsembleTestBase {
 
   @Test
   @Order(10)
-  void deletedClusterLeavesNoSeries() {
+  void deletedClusterLeavesOnlyTheNoticeOfItsDeletion() {
     user.delete(ZK);
-    cluster.await("no series", () -> prometheus.value(SERIES_COUNT_QUERY).isEmpty());
+    awaitNumber("one series", SERIES_COUNT_QUERY, 1);
+    awaitNumber("the notice", "quorate_cluster_outage{reason=\"Deleted\"}", 1);
     awaitNumber("no cluster", "max(quorate_clusters) == bool 0", 1);
   }
 

@@ -16,78 +16,49 @@ metadata:
 spec:
   groups:
   - name: "quorate"
+    interval: "15s"
     rules:
-    - alert: "QuorateDown"
-      annotations:
-        description: "Ensembles keep serving clients, but the operator does not repair\
-          \ or change them and reports no problems. Check the operator's pods and\
-          \ its leader election Lease."
-        runbook_url: "https://git.example.com/quorate/docs/runbooks/QuorateDown.md"
-        summary: "No replica of the Quorate operator is active"
-      expr: "absent(quorate_leading == 1)"
-      for: "5m"
-      labels:
-        severity: "warning"
-    - alert: "QuorateStranded"
-      annotations:
-        description: "The liveness probe (/livez) fails, so Kubernetes restarts the\
-          \ operator pod. If this alert fires again, find the affected resource in\
-          \ the operator's log."
-        runbook_url: "https://git.example.com/quorate/docs/runbooks/QuorateStranded.md"
-        summary: "The Quorate operator has stopped reconciling a resource"
-      expr: "quorate_watchdog_stranded > 0"
-      for: "5m"
-      labels:
-        severity: "warning"
-    - alert: "ZookeeperCertificateExpiring"
-      annotations:
-        description: "After it expires, clients may fail to connect, or restarted\
-          \ members may fail to rejoin. Run kubectl describe zkc to see which Secret\
-          \ needs a new certificate."
-        runbook_url: "https://git.example.com/quorate/docs/runbooks/ZookeeperCertificateExpiring.md"
-        summary: "A TLS certificate of ensemble {{ $labels.namespace }}/{{ $labels.cluster\
-          \ }} expires within three days and has not been renewed"
-      expr: "quorate_cluster_certificate_expiry_timestamp_seconds - time() < 3 * 86400\
-        \ and on (namespace, cluster) quorate_cluster_blocked{reason=~\"CertificateExpiring|CertificatesLost\"\
-        } == 1"
-      for: "5m"
-      labels:
-        severity: "critical"
-    - alert: "ZookeeperBackupOverdue"
-      annotations:
-        description: "Clients are not affected, but a restore would lose all writes\
-          \ since the last successful backup. Run kubectl get zkschedule,zkbackup\
-          \ -o wide to see the cause."
-        runbook_url: "https://git.example.com/quorate/docs/runbooks/ZookeeperBackupOverdue.md"
-        summary: "Backup schedule {{ $labels.namespace }}/{{ $labels.schedule }} has\
-          \ had no successful backup for two scheduled runs, or is invalid"
-      expr: "quorate_backup_overdue == 1"
-      for: "15m"
-      labels:
-        severity: "warning"
-    - alert: "ZookeeperRestoreCheckFailing"
-      annotations:
-        description: "Clients are not affected, but a failover would fail or lose\
-          \ more writes than planned. Run kubectl describe zkrestore to see the cause."
-        runbook_url: "https://git.example.com/quorate/docs/runbooks/ZookeeperRestoreCheckFailing.md"
-        summary: "Restore check {{ $labels.namespace }}/{{ $labels.restore }} has\
-          \ failed, or its newest restorable data is too old"
-      expr: "quorate_restore_check_failing == 1"
-      for: "15m"
-      labels:
-        severity: "warning"
-    - alert: "ZookeeperLogNotStored"
-      annotations:
-        description: "Clients are not affected, but point-in-time recovery (PITR)\
-          \ cannot restore recent writes. Run kubectl describe zkschedule to see when\
-          \ and why archiving stopped."
-        runbook_url: "https://git.example.com/quorate/docs/runbooks/ZookeeperLogNotStored.md"
-        summary: "Backup schedule {{ $labels.namespace }}/{{ $labels.schedule }} is\
-          \ not archiving the transaction log"
-      expr: "quorate_backup_log_stored == 0"
-      for: "10m"
-      labels:
-        severity: "warning"
+    - expr: |-
+        (
+          2 * group by (namespace, cluster) (quorate_cluster_outage{reason=~"QuorumLost|NoLeader"})
+          or group by (namespace, cluster) (quorate_cluster_outage{reason="QuorumUnknown"})
+        ) and on (namespace, cluster) (
+          time() - timestamp(quorate_cluster_outage) < 20
+          or sum by (namespace, cluster) (count_over_time(quorate_cluster_outage[2m])) > 1
+        )
+        or 0 * group by (namespace, cluster) (quorate_cluster_ready or quorate_cluster_outage)
+      record: "quorate:reported_outage"
+    - expr: |-
+        group by (namespace, cluster) (label_replace(
+          leader_uptime,
+          "cluster", "$1", "pod", "(.+)-[0-9]+"))
+      record: "quorate:leader_scraped"
+    - expr: |-
+        0 * group by (namespace, cluster) (quorate_cluster_outage{reason!~"QuorumLost|NoLeader|QuorumUnknown"})
+        or quorate:leader_scraped and (quorate:reported_outage or last_over_time(quorate:leader_expected[1h]))
+        or last_over_time(quorate:leader_expected[1h]) and group by (namespace, cluster) (label_replace(
+          up,
+          "cluster", "$1", "pod", "(.+)-[0-9]+"))
+      record: "quorate:leader_expected"
+    - expr: |-
+        0 * group by (namespace, cluster) (label_replace(
+          (idelta(commit_count[1m]) or idelta(commit_count_total[1m])) > 0
+          or leader_uptime and (commit_count == proposal_count or commit_count_total == proposal_count_total),
+          "cluster", "$1", "pod", "(.+)-[0-9]+"))
+        or group by (namespace, cluster) (label_replace(
+          (idelta(proposal_count[1m]) or idelta(proposal_count_total[1m])) > 0,
+          "cluster", "$1", "pod", "(.+)-[0-9]+"))
+      record: "quorate:commits_stalled"
+    - expr: "quorate:reported_outage or (last_over_time(quorate:reported_outage[5m])\
+        \ unless quorate:leader_scraped)"
+      record: "quorate:last_reported_outage"
+    - expr: |-
+        group by (namespace, cluster) (
+          quorate:last_reported_outage == 2
+          or last_over_time(quorate:leader_expected[1h]) == 1 unless quorate:leader_scraped unless quorate:reported_outage == 0
+          or last_over_time(quorate:commits_stalled[1h]) == 1 and quorate:leader_expected == 1
+        )
+      record: "quorate:writes_fail"
     - alert: "ZookeeperNoQuorum"
       annotations:
         description: "Clients are disconnected and cannot read or write. Their sessions\
@@ -97,8 +68,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/NoQuorum.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
           \ no quorum, so it has no leader and writes fail"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"NoQuorum\"\
-        }) > 0"
+      expr: "quorate:writes_fail"
+      for: "30s"
       labels:
         severity: "critical"
     - alert: "ZookeeperDivergingViews"
@@ -110,8 +81,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/DivergingViews.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
           \ members that disagree about the leader or the membership"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"DivergingViews\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        DivergingViews\"}[2m])) > 0"
       labels:
         severity: "critical"
     - alert: "ZookeeperOneFailureFromOutage"
@@ -123,8 +94,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/OneFailureFromOutage.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble cannot\
           \ lose another voter without an outage"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"OneFailureFromOutage\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        OneFailureFromOutage\"}[2m])) == 1"
       labels:
         severity: "warning"
     - alert: "ZookeeperOneFailureFromOutage"
@@ -136,8 +107,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/OneFailureFromOutage.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble cannot\
           \ lose another voter without an outage"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"OneFailureFromOutage\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        OneFailureFromOutage\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperMemberMissing"
@@ -149,8 +120,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/MemberMissing.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member is down\
           \ or not synced"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"MemberMissing\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        MemberMissing\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperLaggingMember"
@@ -162,8 +133,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/LaggingMember.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member lags behind\
           \ the leader"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"LaggingMember\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        LaggingMember\"}[2m])) == 1"
       labels:
         severity: "warning"
     - alert: "ZookeeperLaggingMember"
@@ -175,8 +146,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/LaggingMember.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member lags behind\
           \ the leader"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"LaggingMember\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        LaggingMember\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperSyncLoops"
@@ -189,8 +160,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/SyncLoops.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble repeatedly\
           \ sends full snapshots (SNAP syncs) from the leader to followers"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"SyncLoops\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        SyncLoops\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperLeaderFlapping"
@@ -202,33 +173,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/LeaderFlapping.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
           \ repeated unplanned leader elections"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"LeaderFlapping\"\
-        }) == 1"
-      labels:
-        severity: "warning"
-    - alert: "ZookeeperLeaderFlapping"
-      annotations:
-        description: "Each election pauses writes for seconds, and clients must reconnect.\
-          \ Unless nodes are being drained, check the members for JVM pauses and slow\
-          \ disks. Then check for packet loss between the members, in each direction.\
-          \ For the evidence and the next command, run kubectl describe zkc."
-        runbook_url: "https://git.example.com/quorate/docs/runbooks/LeaderFlapping.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
-          \ repeated unplanned leader elections"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"LeaderFlapping\"\
-        }) == 2"
-      labels:
-        severity: "critical"
-    - alert: "ZookeeperSlowElection"
-      annotations:
-        description: "Writes failed during the election. Check DNS, and look for members\
-          \ that do not respond. For the evidence and the next command, run kubectl\
-          \ describe zkc."
-        runbook_url: "https://git.example.com/quorate/docs/runbooks/SlowElection.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member took a long\
-          \ time to complete a leader election"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"SlowElection\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        LeaderFlapping\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperSlowElection"
@@ -239,23 +185,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/SlowElection.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member took a long\
           \ time to complete a leader election"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"SlowElection\"\
-        }) == 2"
-      labels:
-        severity: "critical"
-    - alert: "ZookeeperZxidRollOver"
-      annotations:
-        description: "The rollover forces a leader election at an unplanned time,\
-          \ which pauses writes for seconds. To reset the counter, restart the leader\
-          \ when traffic is low: kubectl annotate pod <pod> -n {{ $labels.namespace\
-          \ }} zookeeper.quorate.dev/restart=true. For the evidence and the next command,\
-          \ run kubectl describe zkc."
-        runbook_url: "https://git.example.com/quorate/docs/runbooks/ZxidRollOver.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon\
-          \ step down as leader, because its 32-bit transaction counter (zxid) is\
-          \ nearly exhausted"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"ZxidRollOver\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        SlowElection\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperZxidRollOver"
@@ -269,8 +200,23 @@ spec:
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon\
           \ step down as leader, because its 32-bit transaction counter (zxid) is\
           \ nearly exhausted"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"ZxidRollOver\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        ZxidRollOver\"}[2m])) == 1"
+      labels:
+        severity: "warning"
+    - alert: "ZookeeperZxidRollOver"
+      annotations:
+        description: "The rollover forces a leader election at an unplanned time,\
+          \ which pauses writes for seconds. To reset the counter, restart the leader\
+          \ when traffic is low: kubectl annotate pod <pod> -n {{ $labels.namespace\
+          \ }} zookeeper.quorate.dev/restart=true. For the evidence and the next command,\
+          \ run kubectl describe zkc."
+        runbook_url: "https://git.example.com/quorate/docs/runbooks/ZxidRollOver.md"
+        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon\
+          \ step down as leader, because its 32-bit transaction counter (zxid) is\
+          \ nearly exhausted"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        ZxidRollOver\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperRequestQueue"
@@ -282,8 +228,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/RequestQueue.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot keep\
           \ up with client requests"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"RequestQueue\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        RequestQueue\"}[2m])) == 1"
       labels:
         severity: "warning"
     - alert: "ZookeeperRequestQueue"
@@ -295,8 +241,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/RequestQueue.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot keep\
           \ up with client requests"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"RequestQueue\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        RequestQueue\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperSlowLogDisk"
@@ -310,8 +256,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/SlowLogDisk.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a slow\
           \ disk for its transaction log"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"SlowLogDisk\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        SlowLogDisk\"}[2m])) == 1"
       labels:
         severity: "warning"
     - alert: "ZookeeperSlowLogDisk"
@@ -325,8 +271,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/SlowLogDisk.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a slow\
           \ disk for its transaction log"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"SlowLogDisk\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        SlowLogDisk\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperSlowWrites"
@@ -338,8 +284,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/SlowWrites.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has high\
           \ write latency"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"SlowWrites\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        SlowWrites\"}[2m])) == 1"
       labels:
         severity: "warning"
     - alert: "ZookeeperSlowWrites"
@@ -351,8 +297,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/SlowWrites.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has high\
           \ write latency"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"SlowWrites\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        SlowWrites\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperSlowReads"
@@ -363,8 +309,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/SlowReads.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has high\
           \ read latency"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"SlowReads\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        SlowReads\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperProbeFails"
@@ -376,8 +322,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/ProbeFails.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member fails the\
           \ performance probe, although it reports that it is healthy"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"ProbeFails\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        ProbeFails\"}[2m])) > 0"
       labels:
         severity: "critical"
     - alert: "ZookeeperProcessorLimit"
@@ -389,8 +335,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/ProcessorLimit.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member is close\
           \ to its CPU limit"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"ProcessorLimit\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        ProcessorLimit\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperHeapPressure"
@@ -402,8 +348,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/HeapPressure.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has little\
           \ free JVM heap left"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"HeapPressure\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        HeapPressure\"}[2m])) == 1"
       labels:
         severity: "warning"
     - alert: "ZookeeperHeapPressure"
@@ -415,8 +361,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/HeapPressure.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has little\
           \ free JVM heap left"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"HeapPressure\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        HeapPressure\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperLongPauses"
@@ -428,8 +374,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/LongPauses.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member had long\
           \ pauses, caused by garbage collection (GC) or by its node"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"LongPauses\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        LongPauses\"}[2m])) == 1"
       labels:
         severity: "warning"
     - alert: "ZookeeperLongPauses"
@@ -441,8 +387,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/LongPauses.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member had long\
           \ pauses, caused by garbage collection (GC) or by its node"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"LongPauses\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        LongPauses\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperContainerRestarted"
@@ -454,35 +400,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/ContainerRestarted.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member restarted\
           \ because its ZooKeeper process exited"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"ContainerRestarted\"\
-        }) == 1"
-      labels:
-        severity: "warning"
-    - alert: "ZookeeperContainerRestarted"
-      annotations:
-        description: "Clients of this member had to reconnect. If the member was the\
-          \ leader, writes paused for seconds. Read the log of the previous container.\
-          \ If it was OOMKilled, increase the memory limit in spec.pod.resources.\
-          \ For the evidence and the next command, run kubectl describe zkc."
-        runbook_url: "https://git.example.com/quorate/docs/runbooks/ContainerRestarted.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member restarted\
-          \ because its ZooKeeper process exited"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"ContainerRestarted\"\
-        }) == 2"
-      labels:
-        severity: "critical"
-    - alert: "ZookeeperDiskFilling"
-      annotations:
-        description: "ZooKeeper exits when it cannot write its transaction log. The\
-          \ volumes of all members usually fill up at about the same time. Increase\
-          \ size or maxSize of the volume in spec.storage. The operator then expands\
-          \ the PVCs while the members keep running. For the evidence and the next\
-          \ command, run kubectl describe zkc."
-        runbook_url: "https://git.example.com/quorate/docs/runbooks/DiskFilling.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a volume\
-          \ that is nearly full"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"DiskFilling\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        ContainerRestarted\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperDiskFilling"
@@ -495,8 +414,22 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/DiskFilling.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a volume\
           \ that is nearly full"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"DiskFilling\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        DiskFilling\"}[2m])) == 1"
+      labels:
+        severity: "warning"
+    - alert: "ZookeeperDiskFilling"
+      annotations:
+        description: "ZooKeeper exits when it cannot write its transaction log. The\
+          \ volumes of all members usually fill up at about the same time. Increase\
+          \ size or maxSize of the volume in spec.storage. The operator then expands\
+          \ the PVCs while the members keep running. For the evidence and the next\
+          \ command, run kubectl describe zkc."
+        runbook_url: "https://git.example.com/quorate/docs/runbooks/DiskFilling.md"
+        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a volume\
+          \ that is nearly full"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        DiskFilling\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperTooManyNodes"
@@ -508,8 +441,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/TooManyNodes.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member holds too\
           \ many znodes"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"TooManyNodes\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        TooManyNodes\"}[2m])) == 1"
       labels:
         severity: "warning"
     - alert: "ZookeeperTooManyNodes"
@@ -521,8 +454,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/TooManyNodes.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member holds too\
           \ many znodes"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"TooManyNodes\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        TooManyNodes\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperDataTooLarge"
@@ -534,8 +467,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/DataTooLarge.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member holds more\
           \ data than ZooKeeper is designed for"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"DataTooLarge\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        DataTooLarge\"}[2m])) == 1"
       labels:
         severity: "warning"
     - alert: "ZookeeperDataTooLarge"
@@ -547,8 +480,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/DataTooLarge.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member holds more\
           \ data than ZooKeeper is designed for"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"DataTooLarge\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        DataTooLarge\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperSlowSync"
@@ -560,8 +493,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/SlowSync.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member needs most\
           \ of the time that initLimit allows to sync with the leader"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"SlowSync\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        SlowSync\"}[2m])) == 1"
       labels:
         severity: "warning"
     - alert: "ZookeeperSlowSync"
@@ -573,8 +506,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/SlowSync.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member needs most\
           \ of the time that initLimit allows to sync with the leader"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"SlowSync\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        SlowSync\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperSlowSnapshots"
@@ -586,8 +519,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/SlowSnapshots.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member takes a\
           \ long time to write a snapshot"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"SlowSnapshots\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        SlowSnapshots\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperTooManyWatches"
@@ -599,8 +532,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/TooManyWatches.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has too\
           \ many watches"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"TooManyWatches\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        TooManyWatches\"}[2m])) == 1"
       labels:
         severity: "warning"
     - alert: "ZookeeperTooManyWatches"
@@ -612,8 +545,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/TooManyWatches.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has too\
           \ many watches"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"TooManyWatches\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        TooManyWatches\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperWatchStorm"
@@ -625,8 +558,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/WatchStorm.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member sends bursts\
           \ of watch notifications"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"WatchStorm\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        WatchStorm\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperEphemeralSurge"
@@ -638,8 +571,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/EphemeralSurge.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble gained\
           \ or lost many ephemeral znodes within a minute"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"EphemeralSurge\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        EphemeralSurge\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperSessionsExpiring"
@@ -652,8 +585,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/SessionsExpiring.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member expires\
           \ many client sessions"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"SessionsExpiring\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        SessionsExpiring\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperConnectionChurn"
@@ -664,8 +597,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/ConnectionChurn.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member receives\
           \ far more new connections than in the previous minutes"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"ConnectionChurn\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        ConnectionChurn\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperConnectionLimit"
@@ -677,8 +610,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/ConnectionLimit.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member rejects\
           \ client connections because a connection limit is reached"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"ConnectionLimit\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        ConnectionLimit\"}[2m])) == 1"
       labels:
         severity: "warning"
     - alert: "ZookeeperConnectionLimit"
@@ -690,8 +623,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/ConnectionLimit.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member rejects\
           \ client connections because a connection limit is reached"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"ConnectionLimit\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        ConnectionLimit\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperConnectionImbalance"
@@ -703,8 +636,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/ConnectionImbalance.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
           \ most client connections on one member"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"ConnectionImbalance\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        ConnectionImbalance\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperOversizeData"
@@ -717,8 +650,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/OversizeData.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member handles\
           \ packets that are close to or above the size limit (jute.maxbuffer)"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"OversizeData\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        OversizeData\"}[2m])) == 1"
       labels:
         severity: "warning"
     - alert: "ZookeeperOversizeData"
@@ -731,8 +664,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/OversizeData.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member handles\
           \ packets that are close to or above the size limit (jute.maxbuffer)"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"OversizeData\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        OversizeData\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperFileDescriptors"
@@ -744,8 +677,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/FileDescriptors.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has few\
           \ free file descriptors left"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"FileDescriptors\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        FileDescriptors\"}[2m])) == 1"
       labels:
         severity: "warning"
     - alert: "ZookeeperFileDescriptors"
@@ -757,8 +690,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/FileDescriptors.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has few\
           \ free file descriptors left"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"FileDescriptors\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        FileDescriptors\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperAuthFailures"
@@ -772,8 +705,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/AuthFailures.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member rejects\
           \ client authentication attempts"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"AuthFailures\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        AuthFailures\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperQuotaNearlyUsed"
@@ -788,8 +721,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/QuotaNearlyUsed.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
           \ nearly reached the sum of the quotas below one top-level znode"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"QuotaNearlyUsed\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        QuotaNearlyUsed\"}[2m])) == 1"
       labels:
         severity: "warning"
     - alert: "ZookeeperQuotaNearlyUsed"
@@ -804,8 +737,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/QuotaNearlyUsed.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
           \ nearly reached the sum of the quotas below one top-level znode"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"QuotaNearlyUsed\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        QuotaNearlyUsed\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperDataDivergence"
@@ -818,8 +751,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/DataDivergence.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has data\
           \ that differs from the majority of the voters"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"DataDivergence\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        DataDivergence\"}[2m])) > 0"
       labels:
         severity: "critical"
     - alert: "ZookeeperCorruptData"
@@ -831,8 +764,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/CorruptData.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot load\
           \ its snapshot or transaction log"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"CorruptData\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        CorruptData\"}[2m])) > 0"
       labels:
         severity: "critical"
     - alert: "ZookeeperNotInPeerList"
@@ -844,8 +777,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/NotInPeerList.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member was started\
           \ with a server list that does not include it"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"NotInPeerList\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        NotInPeerList\"}[2m])) > 0"
       labels:
         severity: "critical"
     - alert: "ZookeeperNameUnresolved"
@@ -857,8 +790,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/NameUnresolved.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot use\
           \ its own DNS name"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"NameUnresolved\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        NameUnresolved\"}[2m])) == 1"
       labels:
         severity: "warning"
     - alert: "ZookeeperNameUnresolved"
@@ -870,8 +803,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/NameUnresolved.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot use\
           \ its own DNS name"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"NameUnresolved\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        NameUnresolved\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperUnrecoverableError"
@@ -884,10 +817,10 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/UnrecoverableError.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has repeated\
           \ unrecoverable errors in critical ZooKeeper threads"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"UnrecoverableError\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        UnrecoverableError\"}[2m])) > 0"
       labels:
-        severity: "critical"
+        severity: "warning"
     - alert: "ZookeeperReadOnlyMember"
       annotations:
         description: "Clients of this member cannot write, and may read stale data.\
@@ -896,8 +829,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/ReadOnlyMember.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot reach\
           \ a majority of the voters and runs in read-only mode"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"ReadOnlyMember\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        ReadOnlyMember\"}[2m])) > 0"
       labels:
         severity: "critical"
     - alert: "ZookeeperConfigDrift"
@@ -909,8 +842,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/ConfigDrift.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member runs with\
           \ settings that differ from spec.config"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"ConfigDrift\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        ConfigDrift\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperVersionRisk"
@@ -922,8 +855,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/VersionRisk.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble runs\
           \ a ZooKeeper version with known bugs, or a mix of versions"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"VersionRisk\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        VersionRisk\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperThrottlingActive"
@@ -934,8 +867,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/ThrottlingActive.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member throttles\
           \ client requests, or rejects large requests"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"ThrottlingActive\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        ThrottlingActive\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperPendingSyncs"
@@ -947,8 +880,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/PendingSyncs.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member is slow\
           \ to answer sync requests"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"PendingSyncs\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        PendingSyncs\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperKilledForMemory"
@@ -960,8 +893,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/KilledForMemory.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member ran out\
           \ of memory (OOM)"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"KilledForMemory\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        KilledForMemory\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperDiskFull"
@@ -974,8 +907,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/DiskFull.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member exited because\
           \ a volume is full"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"DiskFull\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        DiskFull\"}[2m])) > 0"
       labels:
         severity: "critical"
     - alert: "ZookeeperPeerUnreachable"
@@ -988,8 +921,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/PeerUnreachable.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot reach\
           \ another running member"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"PeerUnreachable\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        PeerUnreachable\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperProbeSlow"
@@ -1001,8 +934,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/ProbeSlow.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member responds\
           \ slowly to the performance probe"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"ProbeSlow\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        ProbeSlow\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperClientsMissing"
@@ -1015,8 +948,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/ClientsMissing.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
           \ clients that did not reconnect after an election or a member restart"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"ClientsMissing\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        ClientsMissing\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperDiskHangs"
@@ -1028,8 +961,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/DiskHangs.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot write\
           \ its transaction log, because its disk does not respond"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"DiskHangs\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        DiskHangs\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperRecordTooLarge"
@@ -1041,8 +974,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/RecordTooLarge.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot read\
           \ a transaction or a znode that is larger than jute.maxbuffer allows"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"RecordTooLarge\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        RecordTooLarge\"}[2m])) > 0"
       labels:
         severity: "critical"
     - alert: "ZookeeperHeapFilling"
@@ -1055,8 +988,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/HeapFilling.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon\
           \ have too little JVM heap for its znodes and watches"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"HeapFilling\"\
-        }) == 1"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        HeapFilling\"}[2m])) == 1"
       labels:
         severity: "warning"
     - alert: "ZookeeperHeapFilling"
@@ -1069,8 +1002,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/HeapFilling.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon\
           \ have too little JVM heap for its znodes and watches"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"HeapFilling\"\
-        }) == 2"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        HeapFilling\"}[2m])) == 2"
       labels:
         severity: "critical"
     - alert: "ZookeeperSaslLoginFailures"
@@ -1083,8 +1016,8 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/SaslLoginFailures.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member rejects\
           \ SASL logins"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"SaslLoginFailures\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        SaslLoginFailures\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperMemoryLimit"
@@ -1096,7 +1029,94 @@ spec:
         runbook_url: "https://git.example.com/quorate/docs/runbooks/MemoryLimit.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a memory\
           \ limit that is too low for its JVM heap"
-      expr: "max by (namespace, cluster) (quorate_cluster_problem{rule=\"MemoryLimit\"\
-        }) > 0"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        MemoryLimit\"}[2m])) > 0"
+      labels:
+        severity: "warning"
+    - alert: "ZookeeperQuorumUnknown"
+      annotations:
+        description: "Either the members are down and writes fail, or the operator\
+          \ cannot reach them. Check their nodes, and run kubectl zk doctor."
+        runbook_url: "https://git.example.com/quorate/docs/runbooks/ZookeeperQuorumUnknown.md"
+        summary: "The operator cannot confirm that ensemble {{ $labels.namespace }}/{{\
+          \ $labels.cluster }} has a quorum"
+      expr: |-
+        quorate:last_reported_outage > 0
+        unless (quorate:leader_scraped and min_over_time(quorate:reported_outage[3m]) == 0)
+        unless on (namespace, cluster) ALERTS{alertname="ZookeeperNoQuorum", alertstate="firing"}
+      for: "30s"
+      labels:
+        severity: "critical"
+    - alert: "QuorateDown"
+      annotations:
+        description: "Ensembles keep serving clients, but the operator does not repair\
+          \ or change them and reports no problems. Check the operator's pods and\
+          \ its leader election Lease."
+        runbook_url: "https://git.example.com/quorate/docs/runbooks/QuorateDown.md"
+        summary: "No replica of the Quorate operator is active"
+      expr: "absent(quorate_leading{namespace=\"quorate-system\"} == 1)"
+      for: "5m"
+      labels:
+        severity: "warning"
+    - alert: "QuorateStranded"
+      annotations:
+        description: "The liveness probe (/livez) fails, so Kubernetes restarts the\
+          \ operator pod. If this alert fires again, find the affected resource in\
+          \ the operator's log."
+        runbook_url: "https://git.example.com/quorate/docs/runbooks/QuorateStranded.md"
+        summary: "The Quorate operator has stopped reconciling a resource"
+      expr: "last_over_time(quorate_watchdog_stranded[2m]) > 0"
+      for: "5m"
+      labels:
+        severity: "warning"
+    - alert: "ZookeeperCertificateExpiring"
+      annotations:
+        description: "After it expires, clients may fail to connect, or restarted\
+          \ members may fail to rejoin. Run kubectl describe zkc to see which Secret\
+          \ needs a new certificate."
+        runbook_url: "https://git.example.com/quorate/docs/runbooks/ZookeeperCertificateExpiring.md"
+        summary: "A TLS certificate of ensemble {{ $labels.namespace }}/{{ $labels.cluster\
+          \ }} expires within three days and has not been renewed"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_certificate_alert_timestamp_seconds[2m]))\
+        \ < time()"
+      for: "3m"
+      labels:
+        severity: "critical"
+    - alert: "ZookeeperBackupOverdue"
+      annotations:
+        description: "Clients are not affected, but a restore would lose all writes\
+          \ since the last successful backup. Run kubectl get zkschedule,zkbackup\
+          \ -o wide to see the cause."
+        runbook_url: "https://git.example.com/quorate/docs/runbooks/ZookeeperBackupOverdue.md"
+        summary: "Backup schedule {{ $labels.namespace }}/{{ $labels.schedule }} has\
+          \ had no successful backup for two scheduled runs, or is invalid"
+      expr: "max by (namespace, schedule) (last_over_time(quorate_backup_overdue[2m]))\
+        \ == 1"
+      for: "15m"
+      labels:
+        severity: "warning"
+    - alert: "ZookeeperRestoreCheckFailing"
+      annotations:
+        description: "Clients are not affected, but a failover would fail or lose\
+          \ more writes than planned. Run kubectl describe zkrestore to see the cause."
+        runbook_url: "https://git.example.com/quorate/docs/runbooks/ZookeeperRestoreCheckFailing.md"
+        summary: "Restore check {{ $labels.namespace }}/{{ $labels.restore }} has\
+          \ failed, or its newest restorable data is too old"
+      expr: "max by (namespace, restore) (last_over_time(quorate_restore_check_failing[2m]))\
+        \ == 1"
+      for: "15m"
+      labels:
+        severity: "warning"
+    - alert: "ZookeeperLogNotStored"
+      annotations:
+        description: "Clients are not affected, but point-in-time recovery (PITR)\
+          \ cannot restore recent writes. Run kubectl describe zkschedule to see when\
+          \ and why archiving stopped."
+        runbook_url: "https://git.example.com/quorate/docs/runbooks/ZookeeperLogNotStored.md"
+        summary: "Backup schedule {{ $labels.namespace }}/{{ $labels.schedule }} is\
+          \ not archiving the transaction log"
+      expr: "max by (namespace, schedule) (last_over_time(quorate_backup_log_stored[2m]))\
+        \ == 0"
+      for: "10m"
       labels:
         severity: "warning"

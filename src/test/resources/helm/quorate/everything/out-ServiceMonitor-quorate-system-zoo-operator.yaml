@@ -23,7 +23,7 @@ spec:
   - port: "http"
     path: "/metrics"
     honorLabels: true
-    interval: "30s"
+    interval: "15s"
     scrapeTimeout: "10s"
     relabelings:
     - action: "labeldrop"

@@ -21,11 +21,11 @@ spec:
   podMetricsEndpoints:
   - port: "metrics"
     path: "/metrics"
-    interval: "30s"
+    interval: "15s"
     scrapeTimeout: "10s"
   - port: "metrics-tls"
     path: "/metrics"
-    interval: "30s"
+    interval: "15s"
     scrapeTimeout: "10s"
     scheme: "https"
     tlsConfig:

@@ -124,10 +124,14 @@ final class EnsembleDashboard {
         Panel.stateTimeline(
                 "Quorum and readiness",
                 PanelUnit.YES_NO,
-                "The periods in which the ensemble had a quorum, and in which it was ready.",
+                "The periods in which the ensemble had a quorum, and in which it was ready. Each reason"
+                    + " for a missing quorum has its own row.",
                 "if the quorum has gaps that no change or known failure explains.")
             .withColorScheme(PanelColorScheme.ONE_IS_GOOD)
             .withSeries("quorum", operatorGauge("quorate_cluster_quorum_available"))
+            .withSeries(
+                "quorum ({{reason}})",
+                "1 - max by (reason) (quorate_cluster_outage" + SELECTOR + ")")
             .withSeries("ready", operatorGauge("quorate_cluster_ready")),
         Panel.stateTimeline(
                 "Synced members",

@@ -275,7 +275,7 @@ record MemberPanels(String selector) {
             "New, rejected and dropped connections",
             PanelUnit.PER_SECOND,
             "Connection requests, connections rejected because of a limit (maxClientCnxns, maxCnxns), and"
-                + " connections that the server closed.",
+                + " connections that the client closed (dropped).",
             "if connections are rejected, or if clients reconnect repeatedly"
                 + " (docs/runbooks/ConnectionChurn.md).")
         .withSeries("new " + POD_LEGEND, rateOfCounter("connection_request_count"))

@@ -109,6 +109,10 @@ final class OverviewDashboard {
             PanelUnit.SECONDS,
             perEnsemble("quorate_cluster_certificate_expiry_timestamp_seconds") + " - time()")
         .withColumn(
+            "certificate alert in",
+            PanelUnit.SECONDS,
+            perEnsemble("quorate_cluster_certificate_alert_timestamp_seconds") + " - time()")
+        .withColumn(
             "connections",
             PanelUnit.COUNT,
             "sum by (namespace, cluster) (max by (namespace, cluster, member) (quorate_member_connections"

@@ -4,6 +4,8 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.ExecutionResult;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.ensemble.status.ReconcileSummary;
+import dev.quorate.ensemble.status.StatusMetrics;
 import dev.quorate.model.EnsembleOrigin;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.runtime.metrics.BackupMeters;
@@ -16,6 +18,9 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapsho
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -29,11 +34,11 @@ import java.util.stream.Stream;
 
 /**
  * Exports the per-ensemble metrics from the most recently recorded values. The series are built at
- * scrape time, so deleted ensembles, removed members and resolved blockers leave no stale series.
- * Thread-safe.
+ * scrape time, so removed members and resolved blockers leave no stale series. Thread-safe.
  */
 public final class ClusterMeters implements MultiCollector {
   private static final int MAX_SERIES_PER_CLUSTER = 60;
+  private static final Duration DELETION_NOTICE = Duration.ofMinutes(10);
 
   /**
    * All counters start at 0, because Prometheus does not see the first value of a new series as an
@@ -62,20 +67,26 @@ public final class ClusterMeters implements MultiCollector {
       List<SeriesValue> observed,
       Map<String, Integer> problems,
       Map<String, Boolean> advisories,
-      Map<CounterKey, Long> counts) {
+      Map<CounterKey, Long> counts,
+      Outage outage) {
     static final ClusterValues NONE =
-        new ClusterValues(List.of(), Map.of(), Map.of(), INITIAL_COUNTS);
+        new ClusterValues(List.of(), Map.of(), Map.of(), INITIAL_COUNTS, Outage.NONE);
 
     ClusterValues withObserved(List<SeriesValue> samples) {
-      return new ClusterValues(samples, problems, advisories, counts);
+      return new ClusterValues(samples, problems, advisories, counts, outage);
     }
 
     ClusterValues withProblems(Map<String, Integer> rules) {
-      return new ClusterValues(observed, Map.copyOf(rules), advisories, counts);
+      return new ClusterValues(observed, Map.copyOf(rules), advisories, counts, outage);
     }
 
     ClusterValues withAdvisories(Map<String, Boolean> newAdvisories) {
-      return new ClusterValues(observed, problems, Map.copyOf(newAdvisories), counts);
+      return new ClusterValues(observed, problems, Map.copyOf(newAdvisories), counts, outage);
+    }
+
+    ClusterValues withOutage(ReconcileSummary summary, StatusMetrics status) {
+      return new ClusterValues(
+          observed, problems, advisories, counts, outage.next(summary, status));
     }
 
     /**
@@ -85,6 +96,10 @@ public final class ClusterMeters implements MultiCollector {
     List<SeriesValue> samples() {
       List<SeriesValue> samples = new ArrayList<>();
       observed.stream().filter(s -> !s.isMemberLoadMetric()).forEach(samples::add);
+      samples.removeIf(s -> outage.isStop() && s.metric() == Metric.CLUSTER_QUORUM_AVAILABLE);
+      outage
+          .reason()
+          .ifPresent(reason -> samples.add(new SeriesValue(Metric.CLUSTER_OUTAGE, reason, 1)));
       problems.forEach((rule, n) -> samples.add(new SeriesValue(Metric.CLUSTER_PROBLEM, rule, n)));
       advisories.forEach((id, curable) ->
           samples.add(new SeriesValue(Metric.CLUSTER_ADVISORY, id, curable ? 1 : 0)));
@@ -102,13 +117,23 @@ public final class ClusterMeters implements MultiCollector {
     ClusterValues withIncrement(CounterKey key) {
       var updated = new HashMap<>(counts);
       updated.merge(key, 1L, Long::sum);
-      return new ClusterValues(observed, problems, advisories, updated);
+      return new ClusterValues(observed, problems, advisories, updated, outage);
     }
   }
 
   private final Map<ClusterKey, ClusterValues> clusters = new ConcurrentHashMap<>();
   private final PerformanceProbeMeters probe = new PerformanceProbeMeters();
   private final BackupMeters backups = new BackupMeters();
+  private final Map<ClusterKey, Instant> deletions = new ConcurrentHashMap<>();
+  private final InstantSource clock;
+
+  public ClusterMeters() {
+    this(InstantSource.system());
+  }
+
+  ClusterMeters(InstantSource clock) {
+    this.clock = clock;
+  }
 
   /** The metrics of backup schedules. */
   public BackupMeters backups() {
@@ -143,6 +168,14 @@ public final class ClusterMeters implements MultiCollector {
     clusters.compute(
         new ClusterKey(namespace, name),
         (_, values) -> (values == null ? ClusterValues.NONE : values).withObserved(samples));
+  }
+
+  /** Records whether the ensemble has a quorum, and if not, whether that is planned. */
+  public void recordOutage(
+      String namespace, String name, ReconcileSummary summary, StatusMetrics status) {
+    clusters.compute(
+        new ClusterKey(namespace, name),
+        (_, values) -> (values == null ? ClusterValues.NONE : values).withOutage(summary, status));
   }
 
   /** Counts the disruptive actions that were performed. */
@@ -189,7 +222,25 @@ public final class ClusterMeters implements MultiCollector {
         (_, values) -> (values == null ? ClusterValues.NONE : values).withIncrement(key));
   }
 
-  /** Removes all series of a deleted cluster. */
+  /**
+   * Replaces the series of a deleted cluster with one that reports the deletion for some minutes.
+   * Without it, Prometheus could not tell a deletion from a failure of the members and the
+   * operator.
+   */
+  public void recordDeletion(String namespace, String name) {
+    dropOldDeletions();
+    var key = new ClusterKey(namespace, name);
+    if (clusters.remove(key) != null) {
+      deletions.put(key, clock.instant());
+    }
+  }
+
+  private void dropOldDeletions() {
+    deletions.values().removeIf(clock.instant().minus(DELETION_NOTICE)::isAfter);
+    deletions.keySet().removeIf(clusters::containsKey);
+  }
+
+  /** Removes all series of a cluster. */
   public void remove(String namespace, String name) {
     clusters.remove(new ClusterKey(namespace, name));
   }
@@ -201,6 +252,11 @@ public final class ClusterMeters implements MultiCollector {
     clusters.forEach((clusterKey, values) -> {
       values.samples().forEach(s -> add(points, clusterKey, s));
     });
+    dropOldDeletions();
+    deletions
+        .keySet()
+        .forEach(
+            key -> add(points, key, new SeriesValue(Metric.CLUSTER_OUTAGE, Outage.DELETED, 1)));
     return new MetricSnapshots(
         Stream.of(
                 points.entrySet().stream().map(e -> snapshot(e.getKey(), e.getValue())),

@@ -13,6 +13,7 @@ import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.runtime.metrics.Metric;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,8 @@ final class ClusterSeries {
 
   /** The number of load metrics that each member reports. */
   static final int LOAD_SAMPLES_PER_MEMBER = 4;
+
+  private static final Duration EXPIRY_NOTICE = Duration.ofDays(3);
 
   private ClusterSeries() {}
 
@@ -55,6 +58,7 @@ final class ClusterSeries {
             Stream.of(SeriesValue.of(Metric.CLUSTER_READY, ready)),
             quorumSamples(state.quorum()),
             certificateExpiry(state),
+            certificateAlertTime(state),
             blockers
                 .distinct()
                 .map(reason -> new SeriesValue(Metric.CLUSTER_BLOCKED, reason.text(), 1)),
@@ -81,13 +85,37 @@ final class ClusterSeries {
 
   /** The expiry time of the certificate that expires first. */
   private static Stream<SeriesValue> certificateExpiry(ObservedState state) {
-    return Stream.concat(
-        state.tls().memberCertificate().stream(), state.tls().detailedServerCertificate().stream())
+    return certificates(state)
         .map(CertificateFacts::expiresAt)
         .min(Comparator.naturalOrder())
         .map(expiresAt ->
             new SeriesValue(Metric.CLUSTER_CERTIFICATE_END, "", expiresAt.getEpochSecond()))
         .stream();
+  }
+
+  /**
+   * A short-lived certificate is always close to its expiry, so it counts only when its renewal is
+   * due. A certificate that no member uses, for example after TLS was turned off, may expire.
+   */
+  private static Stream<SeriesValue> certificateAlertTime(ObservedState state) {
+    if (state.members().values().stream()
+        .flatMap(member -> member.pod().stream())
+        .noneMatch(pod -> pod.tls().servesTls())) {
+      return Stream.empty();
+    }
+    return certificates(state)
+        .map(certificate ->
+            Math.max(
+                certificate.expiresAt().getEpochSecond() - EXPIRY_NOTICE.toSeconds(),
+                certificate.renewalTime().getEpochSecond()))
+        .min(Comparator.naturalOrder())
+        .map(time -> SeriesValue.of(Metric.CLUSTER_CERTIFICATE_ALERT, time.doubleValue()))
+        .stream();
+  }
+
+  private static Stream<CertificateFacts> certificates(ObservedState state) {
+    return Stream.concat(
+        state.tls().memberCertificate().stream(), state.tls().detailedServerCertificate().stream());
   }
 
   private static Stream<ObservedMember> members(ObservedState state) {

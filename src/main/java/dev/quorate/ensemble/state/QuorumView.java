@@ -346,6 +346,12 @@ public record QuorumView(
         && config.ifKnown().filter(c -> c.voters().size() - notServing >= c.majority()).isPresent();
   }
 
+  /** Whether a majority is synced. External voters count, because they may not answer probes. */
+  public boolean hasSyncedMajority() {
+    long missing = unsyncedVoters().stream().filter(id -> !external.contains(id)).count();
+    return config.ifKnown().filter(c -> c.voters().size() - missing >= c.majority()).isPresent();
+  }
+
   /**
    * The voters of the committed configuration that are not synced; empty if the configuration is
    * unknown.

@@ -35,7 +35,8 @@ final class ClusterConditions {
   static ClusterConditions of(
       ConditionInput input, StatusView before, ConditionText diagnosis, RequestReport requests) {
     var outage = PlannedOutage.evaluate(input, before);
-    var quorum = outage.orElseGet(() -> requests.describeQuorum(QuorumCondition.evaluate(input)));
+    var quorum =
+        outage.orElseGet(() -> requests.describeQuorum(QuorumCondition.evaluate(input, before)));
     var membership = MembershipCondition.evaluate(input);
     var upToDate = UpToDateCondition.evaluate(input);
     var stalled = StalledCondition.evaluate(input);

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.status;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.health.LeaderAbsence;
 import dev.quorate.ensemble.state.health.QuorumSummary;
+import dev.quorate.model.ConditionType;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
@@ -16,6 +17,26 @@ import dev.quorate.model.Reason;
  */
 final class QuorumCondition {
   private QuorumCondition() {}
+
+  /**
+   * A leader keeps counting lost followers for some seconds, so its count alone does not end an
+   * outage.
+   */
+  static ConditionValue evaluate(ConditionInput input, StatusView before) {
+    var quorum = input.quorum();
+    boolean wasLost =
+        before
+            .condition(ConditionType.QUORUM_AVAILABLE)
+            .filter(previous ->
+                QuorumEvents.LOSS_REASONS.stream()
+                    .anyMatch(r -> r.text().equals(previous.reason())))
+            .isPresent();
+    return wasLost && quorum.canCommitWrites() && !quorum.hasSyncedMajority()
+        ? ConditionValue.ofUnknown(
+            Reason.QUORUM_UNKNOWN,
+            "too few voters confirm that they follow the leader; " + QuorumSummary.format(quorum))
+        : evaluate(input);
+  }
 
   static ConditionValue evaluate(ConditionInput input) {
     var quorum = input.quorum();

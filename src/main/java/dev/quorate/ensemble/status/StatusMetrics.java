@@ -1,9 +1,14 @@
 package dev.quorate.ensemble.status;
 
+import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.status.LeaderHistory.Election;
+import dev.quorate.model.ConditionType;
+import dev.quorate.model.Conditions;
+import dev.quorate.model.Reason;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -13,8 +18,14 @@ import java.util.TreeMap;
  * @param elections the elections that the previous status did not contain
  * @param severityByRule the severity by rule name: 2 is critical, 1 is a warning, 0 is
  *     informational
+ * @param quorumReason the reason of the condition QuorumAvailable; empty if the condition is true
+ * @param isRecovering whether a restore or a recovery is running and has not stalled
  */
-public record StatusMetrics(List<Election> elections, SortedMap<String, Integer> severityByRule) {
+public record StatusMetrics(
+    List<Election> elections,
+    SortedMap<String, Integer> severityByRule,
+    Optional<String> quorumReason,
+    boolean isRecovering) {
   public StatusMetrics {
     elections = List.copyOf(elections);
     severityByRule = Collections.unmodifiableSortedMap(new TreeMap<>(severityByRule));
@@ -27,8 +38,18 @@ public record StatusMetrics(List<Election> elections, SortedMap<String, Integer>
    */
   public static StatusMetrics between(
       ZookeeperClusterStatus before, ZookeeperClusterStatus current) {
+    var status = StatusView.of(current);
     return new StatusMetrics(
-        LeaderHistory.newElections(before, current), highestSeverities(StatusView.of(current)));
+        LeaderHistory.newElections(before, current),
+        highestSeverities(status),
+        status
+            .condition(ConditionType.QUORUM_AVAILABLE)
+            .filter(quorum -> !Conditions.isTrue(quorum))
+            .map(Condition::reason),
+        status
+            .condition(ConditionType.READY)
+            .filter(ready -> Reason.RECOVERING.text().equals(ready.reason()))
+            .isPresent());
   }
 
   /** Takes the highest severity per rule, because several members can have the same problem. */

@@ -80,8 +80,16 @@ public enum Metric {
   CLUSTER_QUORUM_AVAILABLE(
       Type.GAUGE,
       "quorate_cluster_quorum_available",
-      "1 if the operator observed a leader with a quorum, otherwise 0.",
+      "1 if the operator observed a leader with a quorum, otherwise 0. Absent while the"
+          + " ensemble is stopped.",
       Scope.CLUSTER),
+  CLUSTER_OUTAGE(
+      Type.GAUGE,
+      "quorate_cluster_outage",
+      "1 while the ensemble has no confirmed quorum. The reasons QuorumLost, NoLeader and"
+          + " QuorumUnknown are failures. Forming, Stopped, Waking, Restarting, Restoring and Deleted"
+          + " (for ten minutes) are planned.",
+      Scope.BLOCKER),
   CLUSTER_VOTERS(
       Type.GAUGE,
       "quorate_cluster_voters",
@@ -101,6 +109,12 @@ public enum Metric {
       Type.GAUGE,
       "quorate_cluster_certificate_expiry_timestamp_seconds",
       "Expiry time of the members' TLS certificates, as a Unix timestamp. Absent without TLS.",
+      Scope.CLUSTER),
+  CLUSTER_CERTIFICATE_ALERT(
+      Type.GAUGE,
+      "quorate_cluster_certificate_alert_timestamp_seconds",
+      "Time from which a TLS certificate in use is about to expire, as a Unix timestamp: three days"
+          + " before its expiry, or when its renewal is due if that is later.",
       Scope.CLUSTER),
   CLUSTER_BLOCKED(
       Type.GAUGE,

@@ -110,7 +110,14 @@ class DiagnosisTest {
   void resultIsUnknownWhileNoServerResponds() {
     var driver =
         new DiagnosisDriver()
-            .addSamples(40, () -> EnsembleSampleBuilder.healthy().withState(s -> s.unreachable()));
+            .addSamples(
+                40,
+                () ->
+                    EnsembleSampleBuilder.healthy()
+                        .withState(s ->
+                            s.readyButUnreachable(1)
+                                .readyButUnreachable(2)
+                                .readyButUnreachable(3)));
     assertThat(driver.diagnosis().isClear()).isInstanceOf(Probed.Unknown.class);
   }
 

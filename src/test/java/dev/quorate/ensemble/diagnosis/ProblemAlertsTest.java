@@ -33,6 +33,9 @@ class ProblemAlertsTest {
    * on it.
    */
   private static Stream<String> alerts(DiagnosticRule rule) {
+    if (RuleDocumentation.alertsOnlyAsWarning(rule)) {
+      return Stream.of(alert(rule, "> 0", Severity.WARNING));
+    }
     return rule.severity() == Severity.WARNING && becomesCritical(rule)
         ? Stream.of(alert(rule, "== 1", Severity.WARNING), alert(rule, "== 2", Severity.CRITICAL))
         : Stream.of(alert(rule, "> 0", rule.severity()));
@@ -45,14 +48,21 @@ class ProblemAlertsTest {
 
   /**
    * The alert has no {@code for} clause, because the rule has already waited for consecutive
-   * samples.
+   * samples. The alert for an outage must not depend on the operator, so it uses records.yaml.
    */
+  private static String condition(DiagnosticRule rule, String value) {
+    return rule.name().equals("NoQuorum")
+        ? "expr: quorate:writes_fail\n  for: 30s"
+        : "expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"%s\"}[2m])) %s"
+            .formatted(rule.name(), value);
+  }
+
   private static String alert(DiagnosticRule rule, String value, Severity severity) {
     var advice =
         rule.advice().withNames("{{ $labels.namespace }}", "{{ $labels.cluster }}", "<pod>");
     return """
     - alert: Zookeeper%s
-      expr: max by (namespace, cluster) (quorate_cluster_problem{rule="%s"}) %s
+      %s
       labels:
         severity: %s
       annotations:
@@ -62,8 +72,7 @@ class ProblemAlertsTest {
     """
         .formatted(
             rule.name(),
-            rule.name(),
-            value,
+            condition(rule, value),
             severity.text().toLowerCase(Locale.ROOT),
             rule.name(),
             RuleDocumentation.symptomSentence(rule),

@@ -59,7 +59,7 @@ class RulesWithoutThresholdTest {
         ofEnsemble(
             "NoQuorum",
             EnsembleSampleBuilder.healthy()
-                .withState(s -> s.electing(2).electing(3).unreachable(1)));
+                .withState(s -> s.electing(2).electing(3).readyButUnreachable(1)));
     assertThat(RuleEvaluations.severityOf(evaluation)).contains(Severity.CRITICAL);
     assertThat(evidence(evaluation)).isEqualTo("zk-1: MemberElecting, zk-2: MemberElecting");
   }
@@ -79,12 +79,14 @@ class RulesWithoutThresholdTest {
     assertThat(
             ofEnsemble(
                 "NoQuorum",
-                EnsembleSampleBuilder.healthy().withState(s -> s.unreachable(2).unreachable(3))))
+                EnsembleSampleBuilder.healthy()
+                    .withState(s -> s.readyButUnreachable(2).readyButUnreachable(3))))
         .isEqualTo(Evaluation.unknown());
     assertThat(
             ofEnsemble(
                 "NoQuorum",
-                EnsembleSampleBuilder.healthy().withState(s -> s.electing(3).unreachable(2))))
+                EnsembleSampleBuilder.healthy()
+                    .withState(s -> s.electing(3).readyButUnreachable(2))))
         .isEqualTo(Evaluation.unknown());
   }
 

@@ -34,6 +34,7 @@ class RunbooksTest {
           "ZookeeperBlocked.md",
           "ZookeeperCertificateExpiring.md",
           "ZookeeperLogNotStored.md",
+          "ZookeeperQuorumUnknown.md",
           "ZookeeperRestoreCheckFailing.md");
 
   /**

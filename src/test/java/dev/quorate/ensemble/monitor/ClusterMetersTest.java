@@ -7,21 +7,33 @@ import dev.quorate.ensemble.diagnosis.rule.DiagnosticRule;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.ExecutionResult;
+import dev.quorate.ensemble.state.CertificateFacts;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.ServerFacts.Load;
+import dev.quorate.ensemble.status.StatusMetrics;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import dev.quorate.model.TlsStage;
+import dev.quorate.runtime.metrics.Metric;
+import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Plans;
+import dev.quorate.testing.TlsFactsBuilder;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterMetersTest {
   private static final Load LOAD =
@@ -31,7 +43,8 @@ class ClusterMetersTest {
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-  private final ClusterMeters meters = new ClusterMeters();
+  private Instant now = ObservedStates.NOW;
+  private final ClusterMeters meters = new ClusterMeters(() -> now);
 
   ClusterMetersTest() {
     registry.getPrometheusRegistry().register(meters);
@@ -161,7 +174,56 @@ class ClusterMetersTest {
   }
 
   @Test
-  void deletedClusterLeavesNoSeries() {
+  void stoppedEnsembleDoesNotCountAsUnavailable() {
+    var summary =
+        Plans.reconciliation(
+            Ensembles.three(), ObservedStates.healthy(3).unreachable(), Reason.STOPPED);
+    meters.record("orders", "zk", summary.state(), summary.plan());
+    meters.recordOutage(
+        "orders",
+        "zk",
+        summary,
+        new StatusMetrics(List.of(), new TreeMap<>(), Optional.of("Stopped"), false));
+
+    assertThat(scraped())
+        .anyMatch(line -> line.matches("quorate_cluster_outage.*Stopped.*"))
+        .noneMatch(line -> line.contains("quorum_available"));
+  }
+
+  @Test
+  void deletionIsReportedForTenMinutes() {
+    meters.recordElection("orders", "zk", true);
+    meters.recordDeletion("orders", "zk");
+    assertThat(scraped())
+        .containsExactlyInAnyOrder(
+            "quorate_clusters 0.0",
+            "quorate_cluster_outage{cluster=\"zk\",namespace=\"orders\",reason=\"Deleted\"} 1.0");
+
+    now = now.plus(Duration.ofMinutes(11));
+    assertThat(scraped()).containsExactly("quorate_clusters 0.0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"P20D, P30D, P27D", "PT16H, PT24H, PT16H"})
+  void certificateAlertDependsOnlyOnTheDatesOfACertificateInUse(
+      Duration renewal, Duration expiry, Duration alert) {
+    var server =
+        new CertificateFacts("id", "ca", new TreeSet<>(), now, now.plus(renewal), now.plus(expiry));
+    var states =
+        ObservedStates.healthy(3)
+            .certificates(TlsFactsBuilder.of(Ensembles.three()).server(server).build());
+    var names = Ensembles.three().names();
+    var expected =
+        new SeriesValue(Metric.CLUSTER_CERTIFICATE_ALERT, "", now.plus(alert).getEpochSecond());
+    assertThat(ClusterSeries.ofInvalidSpec(names, states.build())).doesNotContain(expected);
+
+    var state = states.tls(TlsStage.REQUIRED).build();
+    assertThat(ClusterSeries.ofInvalidSpec(names, state)).contains(expected);
+    assertThat(ClusterSeries.of(names, state, Plans.of(Reason.PAUSED))).contains(expected);
+  }
+
+  @Test
+  void removedClusterLeavesNoSeries() {
     meters.record(
         "orders", "zk", ObservedStates.healthy(3).build(), Plans.of(Reason.ENSEMBLE_READY));
     meters.recordActions("orders", "zk", new ExecutionResult(List.of(DELETION), Optional.empty()));

@@ -167,6 +167,15 @@ class StatusEventsTest {
   }
 
   @Test
+  void staleFollowerCountDoesNotRestoreTheQuorum() {
+    var onlyLeader =
+        healthy(3).leader(1).readyButUnreachable(2).readyButUnreachable(3).externalSynced(2);
+
+    assertThat(serving().reconcile(healthy(3).electing()).reconcile(onlyLeader).headlines())
+        .doesNotContain("Normal QuorumRestored");
+  }
+
+  @Test
   void imagePullFailureIsReportedOnceWithItsCause() {
     var sequence =
         ReconcileSequence.startingAfter(ReconcileSummaries.threeVoters(starting(3)))

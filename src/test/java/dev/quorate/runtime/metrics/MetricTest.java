@@ -10,6 +10,7 @@ import dev.quorate.ensemble.plan.ExecutionResult;
 import dev.quorate.ensemble.state.ServerFacts.Load;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import dev.quorate.model.TlsStage;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Plans;
@@ -77,11 +78,14 @@ class MetricTest {
         "orders",
         "zk",
         ObservedStates.healthy(3)
+            .tls(TlsStage.REQUIRED)
             .certificates(TlsFactsBuilder.of(Ensembles.three()).build())
             .load(1, new Load(1, 2, 3, OptionalLong.empty(), 4, 5, 6, 7, OptionalLong.empty()))
             .build(),
         Plans.of(Reason.HEALING, Blocker.of(Reason.VOTER_NOT_SYNCED, "zk-1")));
     clusters.recordElection("orders", "zk", true);
+    clusters.recordElection("orders", "old", true);
+    clusters.recordDeletion("orders", "old");
     clusters.recordProblems("orders", "zk", Map.of("SlowLogDisk", 1));
     clusters.recordAdvisories("orders", "zk", Map.of("CVE-2026-79993", true));
     clusters

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,6 +36,15 @@ final class RuleDocumentation {
     return rule.severity() == Severity.INFO
         ? Optional.empty()
         : Optional.of("Zookeeper" + rule.name());
+  }
+
+  /**
+   * Whether the rule counts past failures. Its problem outlasts the repair by ten minutes, so it
+   * must not page.
+   */
+  static boolean alertsOnlyAsWarning(DiagnosticRule rule) {
+    return Set.of("ContainerRestarted", "LeaderFlapping", "SlowElection", "UnrecoverableError")
+        .contains(rule.name());
   }
 
   /** Returns the symptom as a sentence without a final period. */
@@ -112,8 +122,13 @@ final class RuleDocumentation {
   }
 
   private static String firingConditions(DiagnosticRule rule) {
+    if (rule.name().equals("NoQuorum")) {
+      return "`ZookeeperNoQuorum`: critical. Delay: 30 s. See [which outages page](../how-to/monitoring.md#alerts).";
+    }
     return alertName(rule)
-            .map(alert -> "`%s`: %s.".formatted(alert, severity(rule)))
+            .map(alert ->
+                "`%s`: %s."
+                    .formatted(alert, alertsOnlyAsWarning(rule) ? "warning" : severity(rule)))
             .orElse("This rule is informational and has no alert.")
         + threshold(rule).map(" Threshold: %s."::formatted).orElse("")
         + delay(rule).map(" Delay: %s."::formatted).orElse("");

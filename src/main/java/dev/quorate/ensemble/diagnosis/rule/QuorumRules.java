@@ -7,6 +7,7 @@ import dev.quorate.ensemble.diagnosis.rule.RuleCheck.PerMember;
 import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.diagnosis.sample.EnsembleSample;
 import dev.quorate.ensemble.diagnosis.sample.MemberSample;
+import dev.quorate.ensemble.diagnosis.sample.MetricValues;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
  */
 public final class QuorumRules {
   private static final Duration WINDOW = Duration.ofMinutes(10);
+  private static final Duration LONGEST_ELECTION = Duration.ofSeconds(20);
   private static final double ZXID_COUNTER_RANGE = 0x1p32;
   private static final long ZXID_COUNTER_MASK = 0xffffffffL;
   private static final int MIN_SAFE_VOTERS = 3;
@@ -203,13 +205,20 @@ public final class QuorumRules {
 
   /**
    * Whether the member is known not to take part in a quorum. A missing response alone is not
-   * enough.
+   * enough: the pod must be unready too. On a dead node, the container keeps its last state, and
+   * only the pod's condition changes.
    */
   private static boolean isDown(MemberSample member) {
     return switch (member.observed().server()) {
       case Probed.Known<ServerFacts>(Serving serving) -> serving.mode() == ServerMode.READ_ONLY;
       case Probed.Known<ServerFacts> _ -> true;
-      case Probed.Unknown<ServerFacts> _ -> !member.mayBeRunning() || member.isStarting();
+      case Probed.Unknown<ServerFacts> _ ->
+          !member.mayBeRunning()
+              || member
+                  .observed()
+                  .pod()
+                  .filter(pod -> pod.ready() && pod.readiness().unreadySince().isEmpty())
+                  .isEmpty();
     };
   }
 
@@ -334,8 +343,31 @@ public final class QuorumRules {
    * never set.
    */
   private static OptionalDouble averageElectionTime(RecentSamples samples, MemberSample member) {
-    return samples.averageOfSequential(
-        member, DiagnosticMetric.ELECTION_TIME, DiagnosticMetric.ELECTION_COUNT, WINDOW);
+    return sinceLastOutage(samples, member)
+        .averageOfSequential(
+            member, DiagnosticMetric.ELECTION_TIME, DiagnosticMetric.ELECTION_COUNT, WINDOW);
+  }
+
+  /**
+   * ZooKeeper counts the whole wait for a majority as election time. NoQuorum or MemberMissing has
+   * reported such a wait, so the samples before its end are dropped.
+   */
+  private static RecentSamples sinceLastOutage(RecentSamples samples, MemberSample member) {
+    var past = samples.past();
+    var later = member.metrics();
+    for (int i = past.size() - 1; i >= 0; i--) {
+      var earlier = past.get(i).members().get(member.id());
+      if (earlier == null || earlier.metrics().equals(MetricValues.NONE)) {
+        continue;
+      }
+      double millis = later.increaseOf(DiagnosticMetric.ELECTION_TIME, earlier.metrics()).orElse(0);
+      double count = later.increaseOf(DiagnosticMetric.ELECTION_COUNT, earlier.metrics()).orElse(0);
+      if (millis > count * LONGEST_ELECTION.toMillis()) {
+        return new RecentSamples(samples.latest(), past.subList(i + 1, past.size()));
+      }
+      later = earlier.metrics();
+    }
+    return samples;
   }
 
   private static OptionalDouble zxidPercentUsed(RecentSamples samples, MemberSample member) {
