@@ -147,6 +147,11 @@ public final class ClientLoad implements AutoCloseable {
     return acknowledgedWrites.gaps().longest(since);
   }
 
+  /** Returns all pauses between writes since the given time. The last one ends now. */
+  public List<WritePause> writePauses(Instant since) {
+    return acknowledgedWrites.gaps().pausesUntilNow(since);
+  }
+
   /** Formats the time elapsed since the given instant and the longest write gap in that period. */
   public String formatTimings(Instant since) {
     return "%d ms, longest write gap %d ms"

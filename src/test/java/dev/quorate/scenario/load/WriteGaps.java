@@ -3,6 +3,7 @@ package dev.quorate.scenario.load;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Gatherers;
@@ -37,6 +38,10 @@ public final class WriteGaps {
         .reduce(Duration.ZERO, Duration::plus);
   }
 
+  List<WritePause> pausesUntilNow(Instant since) {
+    return pauses(since, Stream.concat(times.stream(), Stream.of(Instant.now()))).toList();
+  }
+
   public boolean hasWriteAfter(Instant time) {
     return times.stream().anyMatch(time::isBefore);
   }
@@ -46,9 +51,13 @@ public final class WriteGaps {
   }
 
   private static Stream<Duration> gaps(Instant since, Stream<Instant> ends) {
+    return pauses(since, ends).map(WritePause::duration);
+  }
+
+  private static Stream<WritePause> pauses(Instant since, Stream<Instant> ends) {
     return Stream.concat(Stream.of(since), ends.filter(since::isBefore))
         .sorted()
         .gather(Gatherers.windowSliding(2))
-        .map(pair -> Duration.between(pair.getFirst(), pair.getLast()));
+        .map(pair -> new WritePause(pair.getFirst(), pair.getLast()));
   }
 }
