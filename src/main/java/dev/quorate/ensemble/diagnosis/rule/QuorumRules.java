@@ -303,6 +303,11 @@ public final class QuorumRules {
   private static OptionalDouble transactionLag(RecentSamples samples, MemberSample member) {
     var leader = samples.latest().leader().flatMap(MemberSample::serving);
     var own = member.serving();
+    // A synced member shows a new epoch only after the first write in it.
+    if (member.health().isSynced()
+        && leader.filter(server -> (server.zxid() & ZXID_COUNTER_MASK) == 0).isPresent()) {
+      return OptionalDouble.of(0);
+    }
     // The zxid counter restarts in each epoch, so the lag is unknown if the epochs differ.
     return leader.isPresent() && own.isPresent() && leader.get().epoch() == own.get().epoch()
         ? OptionalDouble.of((double) Math.max(0, leader.get().zxid() - own.get().zxid()))
