@@ -8,6 +8,8 @@ import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.PastSample;
 import dev.quorate.ensemble.state.ClientPod;
 import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.ServerFacts.Load;
 import dev.quorate.model.HostName;
 import dev.quorate.model.MemberId;
@@ -21,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -43,7 +46,8 @@ final class MissingClientTracker {
   private final Sampler.DataSources sources;
   private final Map<MemberId, CachedSessions> sessionsByMember = new HashMap<>();
   private final Map<String, CachedPod> pods = new HashMap<>();
-  private Optional<EnsembleSample> previous = Optional.empty();
+  private final Map<MemberId, MemberSample> lastServing = new HashMap<>();
+  private OptionalLong lastEpoch = OptionalLong.empty();
   private ClientTracker baseline = ClientTracker.EMPTY;
   private List<MissingClient> missing = List.of();
 
@@ -67,10 +71,9 @@ final class MissingClientTracker {
    * cannot be determined.
    */
   List<MissingClient> update(EnsembleSample sample) {
-    if (previous.filter(before -> wereClientsInterrupted(before, sample)).isPresent()) {
+    if (detectInterruption(sample)) {
       baseline = baseline.withInterruption(sample.at());
     }
-    previous = Optional.of(sample);
     takeSnapshot(sample)
         .ifPresent(snapshot -> {
           baseline = baseline.next(snapshot);
@@ -203,26 +206,31 @@ final class MissingClientTracker {
   }
 
   /**
-   * Returns whether clients were disconnected involuntarily between two consecutive samples: there
-   * was an election, a member stopped serving, or sessions expired, for example after a network
-   * failure.
+   * Returns whether the sample shows that clients were disconnected involuntarily: there was an
+   * election, a member stopped serving, or sessions expired. A query that times out shows none of
+   * these, so the sample is compared with each member's last answer, which this method records.
    */
-  private static boolean wereClientsInterrupted(EnsembleSample before, EnsembleSample now) {
-    return !now.quorum().canCommitWrites()
-        || !PastSample.leaderEpoch(before).equals(PastSample.leaderEpoch(now))
-        || before.members().values().stream()
-            .filter(earlier -> earlier.serving().isPresent())
-            .anyMatch(earlier -> hasLostClients(earlier, now.members().get(earlier.id())));
+  private boolean detectInterruption(EnsembleSample now) {
+    boolean interrupted =
+        lastServing
+            .values()
+            .removeIf(earlier -> hasLostClients(earlier, now.members().get(earlier.id())));
+    now.members().values().stream()
+        .filter(member -> member.serving().isPresent())
+        .forEach(member -> lastServing.put(member.id(), member));
+    var epoch = PastSample.leaderEpoch(now);
+    if (epoch.isPresent()) {
+      interrupted |= lastEpoch.isPresent() && !lastEpoch.equals(epoch);
+      lastEpoch = epoch;
+    }
+    return interrupted;
   }
 
   private static boolean hasLostClients(MemberSample earlier, MemberSample now) {
     return now == null
-        || now.serving().isEmpty()
-        || !earlier
-            .observed()
-            .pod()
-            .map(PodFacts::uid)
-            .equals(now.observed().pod().map(PodFacts::uid))
+        || !now.mayBeRunning()
+        || now.observed().server().equals(Probed.known(new ServerFacts.NotServing()))
+        || !earlier.podUid().equals(now.podUid())
         || earlier.restarts() != now.restarts()
         || now.metrics().increaseOf(DiagnosticMetric.SESSIONS_EXPIRED, earlier.metrics()).orElse(0)
             > 0;

@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * One client of zk-0, with an address in the members' /16 network, does not reconnect after an
@@ -67,6 +69,10 @@ class MissingClientTrackerTest {
               OptionalLong.empty(),
               localSessions ? connections : 0));
     }
+    return update(states);
+  }
+
+  private List<MissingClient> update(ObservedStates states) {
     var diagnosisContext =
         new DiagnosisContext(Ensembles.three().names(), Map.of(), Thresholds.defaults(), Map.of());
     return tracker.update(EnsembleSample.of(diagnosisContext, states.build(), Map.of()));
@@ -117,5 +123,36 @@ class MissingClientTrackerTest {
     givenPodAtTheAddress(-60, false);
 
     assertThat(missingAfterElection()).hasSize(1);
+  }
+
+  private void sampleWithoutAnswerFrom(int id) {
+    givenPodAtTheAddress(-60, false);
+    sample(0, 3, 1);
+    sample(15, 3, 1);
+    update(ObservedStates.healthy(3).readyButUnreachable(id).at(NOW.plusSeconds(30)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void clientThatLeavesWhileAQueryTimesOutIsNotMissing(int member) {
+    sampleWithoutAnswerFrom(member);
+
+    assertThat(sample(45, 3, 0)).isEmpty();
+    assertThat(sample(180, 3, 0)).isEmpty();
+  }
+
+  @Test
+  void electionWhileTheLeaderDidNotAnswerIsAnInterruption() {
+    sampleWithoutAnswerFrom(2);
+
+    assertThat(sample(300, 4, 0)).hasSize(1);
+  }
+
+  @Test
+  void lostPodOfASilentMemberIsAnInterruption() {
+    sampleWithoutAnswerFrom(1);
+    update(ObservedStates.healthy(3).podMissing(1).at(NOW.plusSeconds(45)));
+
+    assertThat(sample(60, 3, 0)).hasSize(1);
   }
 }
