@@ -105,10 +105,10 @@ spec:
         severity: "critical"
     - alert: "ZookeeperMemberMissing"
       annotations:
-        description: "While this voter is missing, the ensemble tolerates one failure\
-          \ fewer. Fix the cause that status.members shows for this member. The operator\
-          \ repairs a member automatically if that is safe. For the evidence and the\
-          \ next command, run kubectl describe zkc."
+        description: "The member serves no clients. If it is a voter, the ensemble\
+          \ tolerates one failure fewer. Fix the cause that status.members shows for\
+          \ this member. The operator repairs a member automatically if that is safe.\
+          \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/MemberMissing.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member is down\
           \ or not synced"
@@ -979,7 +979,7 @@ spec:
           \ describe zkc."
         runbook_url: "docs/runbooks/HeapFilling.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon\
-          \ have too little JVM heap for its znodes and watches"
+          \ have too little JVM heap for its znodes, watches and recent transactions"
       expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
         HeapFilling\"}[2m])) == 1"
       labels:
@@ -993,7 +993,7 @@ spec:
           \ describe zkc."
         runbook_url: "docs/runbooks/HeapFilling.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon\
-          \ have too little JVM heap for its znodes and watches"
+          \ have too little JVM heap for its znodes, watches and recent transactions"
       expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
         HeapFilling\"}[2m])) == 2"
       labels:
@@ -1023,6 +1023,19 @@ spec:
           \ limit that is too low for its JVM heap"
       expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
         MemoryLimit\"}[2m])) > 0"
+      labels:
+        severity: "warning"
+    - alert: "ZookeeperRulesNotEvaluated"
+      annotations:
+        description: "These rules and their alerts cannot report a problem. Check\
+          \ that the operator can reach every member, and that the members report\
+          \ all metrics. For the evidence and the next command, run kubectl describe\
+          \ zkc."
+        runbook_url: "docs/runbooks/RulesNotEvaluated.md"
+        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
+          \ provided no data for some diagnostic rules for 15 minutes"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        RulesNotEvaluated\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperQuorumUnknown"

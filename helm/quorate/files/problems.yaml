@@ -39,7 +39,7 @@
   annotations:
     runbook_url: MemberMissing.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member is down or not synced"
-    description: "While this voter is missing, the ensemble tolerates one failure fewer. Fix the cause that status.members shows for this member. The operator repairs a member automatically if that is safe. For the evidence and the next command, run kubectl describe zkc."
+    description: "The member serves no clients. If it is a voter, the ensemble tolerates one failure fewer. Fix the cause that status.members shows for this member. The operator repairs a member automatically if that is safe. For the evidence and the next command, run kubectl describe zkc."
 - alert: ZookeeperLaggingMember
   expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule="LaggingMember"}[2m])) == 1
   labels:
@@ -558,7 +558,7 @@
     severity: warning
   annotations:
     runbook_url: HeapFilling.md
-    summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon have too little JVM heap for its znodes and watches"
+    summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon have too little JVM heap for its znodes, watches and recent transactions"
     description: "All members hold the same znodes, so they run out of memory at about the same time, and the ensemble stops. Set the recommended memory request and limit in spec.pod.resources. If you have set spec.jvm.heap, remove or increase it. For the evidence and the next command, run kubectl describe zkc."
 - alert: ZookeeperHeapFilling
   expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule="HeapFilling"}[2m])) == 2
@@ -566,7 +566,7 @@
     severity: critical
   annotations:
     runbook_url: HeapFilling.md
-    summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon have too little JVM heap for its znodes and watches"
+    summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon have too little JVM heap for its znodes, watches and recent transactions"
     description: "All members hold the same znodes, so they run out of memory at about the same time, and the ensemble stops. Set the recommended memory request and limit in spec.pod.resources. If you have set spec.jvm.heap, remove or increase it. For the evidence and the next command, run kubectl describe zkc."
 - alert: ZookeeperSaslLoginFailures
   expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule="SaslLoginFailures"}[2m])) > 0
@@ -584,3 +584,11 @@
     runbook_url: MemoryLimit.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a memory limit that is too low for its JVM heap"
     description: "The kernel kills the member (OOMKilled) when the JVM uses its heap. Raise the pod's memory limit. If a Vertical Pod Autoscaler (VPA) has lowered it, set controlledValues: RequestsOnly in the VPA. For the evidence and the next command, run kubectl describe zkc."
+- alert: ZookeeperRulesNotEvaluated
+  expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule="RulesNotEvaluated"}[2m])) > 0
+  labels:
+    severity: warning
+  annotations:
+    runbook_url: RulesNotEvaluated.md
+    summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has provided no data for some diagnostic rules for 15 minutes"
+    description: "These rules and their alerts cannot report a problem. Check that the operator can reach every member, and that the members report all metrics. For the evidence and the next command, run kubectl describe zkc."

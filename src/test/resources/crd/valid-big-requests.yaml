@@ -1,6 +1,6 @@
 # api server: accepted
 # operator: accepted
-# warning: SpecWarning spec.config.jute.maxbuffer: clients need the same value, so start them with -Djute.maxbuffer; do not lower the value later
+# warning: SpecWarning spec.config.jute.maxbuffer: clients need the same value, so start them with -Djute.maxbuffer; do not lower the value later; members keep their last 500 writes in the heap, so check the memory with kubectl zk sizing
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster
 metadata:

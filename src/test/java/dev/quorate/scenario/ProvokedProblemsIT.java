@@ -236,10 +236,17 @@ class ProvokedProblemsIT extends EnsembleTestBase {
 
   @Test
   @Order(6)
-  void settingThatAwaitsRestartIsReportedAsConfigDrift() {
+  void settingThatAwaitsRestartIsConfigDriftOnlyIfTheRolloutIsStuck() {
+    assertThat(ensembleProblems.rules())
+        .as("while the rollout is paused")
+        .doesNotContain("ConfigDrift");
+    var victim = liveMembers.followers().getFirst();
+    memberFaultInjector.suspendDns(victim);
+    user.apply(manifest(", syncLimit: \"9\"", false));
     awaitReported(ensembleProblems, "ConfigDrift");
     assertThat(ensembleProblems.firstReport("ConfigDrift").orElseThrow().message())
         .contains("syncLimit is ", " instead of 9");
+    memberFaultInjector.resumeDns(victim);
     applyAndAwaitReady(manifest("", false));
     awaitProblemCleared("ConfigDrift");
   }

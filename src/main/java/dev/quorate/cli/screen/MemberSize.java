@@ -1,5 +1,6 @@
 package dev.quorate.cli.screen;
 
+import dev.quorate.ensemble.diagnosis.sample.MetricValues;
 import dev.quorate.ensemble.observe.ServerFactsReader;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
@@ -17,7 +18,11 @@ import java.util.Optional;
  * @param initLimit the effective value, in ticks
  */
 public record MemberSize(
-    DataSize data, ServerFacts.Serving server, long initLimit, long tickMillis) {
+    DataSize data,
+    ServerFacts.Serving server,
+    long initLimit,
+    long tickMillis,
+    MetricValues metrics) {
 
   /** Returns empty unless the member serves and has answered all three commands. */
   public static Optional<MemberSize> of(MemberReports reports) {
@@ -31,7 +36,8 @@ public record MemberSize(
               mntr.count(MntrGauge.APPROXIMATE_DATA_SIZE).orElse(0),
               mntr.count(MntrGauge.WATCH_COUNT).orElse(0));
       long initLimit = (long) ConfReport.number(conf.settings(), "initLimit").orElse(0);
-      return Optional.of(new MemberSize(data, serving, initLimit, conf.tickTime()));
+      return Optional.of(
+          new MemberSize(data, serving, initLimit, conf.tickTime(), MetricValues.of(mntr)));
     }
     return Optional.empty();
   }

@@ -8,10 +8,14 @@ import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.LiveMember;
 import dev.quorate.cli.cluster.VolumeSizes;
 import dev.quorate.cli.text.CommandHints;
+import dev.quorate.ensemble.diagnosis.sample.CommitLog;
+import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.state.DataTimes;
 import dev.quorate.model.DataSize;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -22,6 +26,10 @@ import java.util.function.ToLongFunction;
  *
  * @param watches the watches of all members, because clients may all move to one member
  * @param heapBytes the heap that the znodes and watches occupy
+ * @param commitLogHeapBytes the heap that the recent transactions occupy, if they have the average
+ *     size since the members started
+ * @param largestCommitLogHeapBytes the heap that they would occupy if all were as large as the
+ *     current leader's largest transaction
  */
 public record SizingReport(
     String namespace,
@@ -30,6 +38,8 @@ public record SizingReport(
     long dataBytes,
     long watches,
     long heapBytes,
+    long commitLogHeapBytes,
+    long largestCommitLogHeapBytes,
     List<Recommendation> recommendations) {
   private static final long GIBIBYTE = 1 << 30;
 
@@ -64,8 +74,22 @@ public record SizingReport(
             largest(members, member -> member.data().znodes()),
             largest(members, member -> member.data().bytes()),
             members.stream().mapToLong(member -> member.data().watches()).sum());
+    long capacity = commitLogCapacity(facts);
+    long largestWrite =
+        largest(
+            members,
+            member ->
+                (long)
+                    Math.max(0, member.metrics().get(DiagnosticMetric.LARGEST_PROPOSAL).orElse(0)));
+    var log =
+        CommitLog.estimate(
+                metric ->
+                    members.stream().mapToDouble(member -> member.metrics().get(metric).orElse(0)),
+                (double) largestWrite)
+            .retained(1, capacity);
     List<Recommendation> recommendations = new ArrayList<>();
-    recommendations.add(memory(facts, data, heapMebibytes));
+    recommendations.add(
+        memory(facts, data.recommendedHeapBytes() + log.recommendedHeapBytes(), heapMebibytes));
     recommendations.addAll(volumes(facts, data));
     recommendations.add(initLimit(members));
     return new SizingReport(
@@ -75,7 +99,14 @@ public record SizingReport(
         data.bytes(),
         data.watches(),
         data.heapBytes(),
+        log.heapBytes(),
+        new CommitLog(capacity, largestWrite).heapBytes(),
         List.copyOf(recommendations));
+  }
+
+  private static long commitLogCapacity(ClusterFacts facts) {
+    return CommitLog.capacity(
+        Objects.requireNonNullElse(facts.resource().getSpec().config(), Map.of()));
   }
 
   private static long largest(List<MemberSize> members, ToLongFunction<MemberSize> value) {
@@ -83,8 +114,7 @@ public record SizingReport(
   }
 
   /** Names the field from which the heap size comes. */
-  private static Recommendation memory(ClusterFacts facts, DataSize data, long heapMebibytes) {
-    long needed = data.recommendedHeapBytes();
+  private static Recommendation memory(ClusterFacts facts, long needed, long heapMebibytes) {
     boolean isEnough = heapMebibytes * MEBIBYTE >= needed;
     long memory = DataSize.memoryGibibytesForHeap((double) needed);
     var jvm = facts.resource().getSpec().jvm();

@@ -30,13 +30,16 @@ public final class SizingScreen {
             String.format(
                 Locale.ROOT,
                 "%s in %s holds %,d znodes with %s of data, and %,d watches. They occupy about %s"
-                    + " of each member's heap.",
+                    + " of each member's heap. Recent transactions add about %s, or up to %s if clients keep"
+                    + " repeating their largest write.",
                 report.name(),
                 report.namespace(),
                 report.znodes(),
                 HumanFormat.bytes((double) report.dataBytes()),
                 report.watches(),
-                HumanFormat.bytes((double) report.heapBytes())))
+                HumanFormat.bytes((double) report.heapBytes()),
+                HumanFormat.bytes((double) report.commitLogHeapBytes()),
+                HumanFormat.bytes((double) report.largestCommitLogHeapBytes())))
         .blankLine()
         .lines(table.lines(colorMode))
         .toLines();

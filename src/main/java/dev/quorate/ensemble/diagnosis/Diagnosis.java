@@ -5,12 +5,16 @@ import dev.quorate.ensemble.diagnosis.rule.DiagnosticRule;
 import dev.quorate.ensemble.diagnosis.rule.Evaluation;
 import dev.quorate.ensemble.diagnosis.rule.RuleCheck;
 import dev.quorate.ensemble.diagnosis.rule.Severity;
+import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.diagnosis.sample.EnsembleSample;
+import dev.quorate.ensemble.diagnosis.sample.EvaluationGap;
 import dev.quorate.ensemble.diagnosis.sample.LogEvidence;
 import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
+import dev.quorate.ensemble.diagnosis.sample.RejectedRequest;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.MemberId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +47,9 @@ public record Diagnosis(
   /** The message for an unknown result before there are {@link #MIN_SAMPLES} samples. */
   public static final String TOO_EARLY = "the operator has not collected enough samples";
 
+  /** Longer than the time between two reads of a log, so that no disconnect is missed. */
+  private static final Duration DISCONNECT_WINDOW = Duration.ofMinutes(2);
+
   private static final Diagnosis EMPTY = new Diagnosis(Optional.empty(), 0, Map.of());
 
   public Diagnosis {
@@ -70,6 +77,7 @@ public record Diagnosis(
     var recent = samples.map(r -> r.next(sample)).orElseGet(() -> RecentSamples.first(sample));
     var thresholds = sample.context().thresholds();
     Map<Subject, RuleState> next = new LinkedHashMap<>();
+    List<Subject> unknown = new ArrayList<>();
     for (DiagnosticRule rule : DiagnosticRules.all()) {
       for (RuleCheck.Result result :
           rule.check().evaluate(recent, rule.severityLimits(thresholds))) {
@@ -78,9 +86,27 @@ public record Diagnosis(
         if (!state.isInactive()) {
           next.put(subject, state);
         }
+        if (result.evaluation() instanceof Evaluation.Unknown) {
+          unknown.add(subject);
+        }
       }
     }
-    return new Diagnosis(Optional.of(recent), sampleCount + 1, next);
+    return new Diagnosis(
+        Optional.of(recent.withGaps(unexplainedGaps(unknown, sample))), sampleCount + 1, next);
+  }
+
+  /** No data is expected from a member or an ensemble that is already reported as down. */
+  private List<EvaluationGap> unexplainedGaps(List<Subject> unknown, EnsembleSample sample) {
+    if (!sample.formed() || firingRules().stream().anyMatch(FiringRule::isOutage)) {
+      return List.of();
+    }
+    return unknown.stream()
+        .filter(subject ->
+            subject.member().stream().allMatch(id -> sample.members().get(id).health().isSynced()))
+        .map(subject ->
+            new EvaluationGap(
+                subject.rule(), subject.member().map(sample.context().resourceNames()::pod)))
+        .toList();
   }
 
   private RuleState nextState(
@@ -107,7 +133,7 @@ public record Diagnosis(
 
   private List<Problem> problems(RecentSamples recent) {
     var resourceNames = recent.latest().context().resourceNames();
-    var analysis = new RootCauseAnalysis(firingRules(), recent.latest().quorum().knownLeader());
+    var analysis = new RootCauseAnalysis(firingRules(), recent.latest());
     return analysis.sortCausesFirst().stream()
         .limit(MAX_PROBLEMS)
         .map(firing ->
@@ -126,7 +152,8 @@ public record Diagnosis(
   /**
    * Returns the members whose logs may hold more evidence, each with the names of the rules
    * concerned. These are members that have a problem, and members that are not synced while the
-   * ensemble has a problem. Members without a pod have no log and are left out.
+   * ensemble has a problem. After clients have lost connections, any serving member may have
+   * rejected a request. Members without a pod have no log and are left out.
    */
   public SortedMap<MemberId, Set<String>> membersNeedingLogs() {
     SortedMap<MemberId, Set<String>> rulesByMember = new TreeMap<>();
@@ -139,7 +166,29 @@ public record Diagnosis(
                     rulesByMember
                         .computeIfAbsent(member.id(), _ -> new TreeSet<>())
                         .add(firing.rule().name())));
+    samples.stream()
+        .filter(Diagnosis::haveClientsLostConnections)
+        .flatMap(recent -> recent.latest().members().values().stream())
+        .filter(member -> member.serving().isPresent())
+        .forEach(member ->
+            rulesByMember
+                .computeIfAbsent(member.id(), _ -> new TreeSet<>())
+                .add(RejectedRequest.RULE));
     return rulesByMember;
+  }
+
+  /** A disconnected client either resumes its session on any member, or lets it expire. */
+  private static boolean haveClientsLostConnections(RecentSamples recent) {
+    return recent.latest().members().values().stream()
+        .anyMatch(member ->
+            recent
+                    .totalIncrease(
+                        member,
+                        DISCONNECT_WINDOW,
+                        DiagnosticMetric.SESSIONS_RESUMED,
+                        DiagnosticMetric.SESSIONS_EXPIRED)
+                    .orElse(0)
+                > 0);
   }
 
   private Stream<MemberSample> affectedMembers(FiringRule firing) {

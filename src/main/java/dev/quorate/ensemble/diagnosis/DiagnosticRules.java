@@ -9,6 +9,7 @@ import dev.quorate.ensemble.diagnosis.rule.PodProblemRules;
 import dev.quorate.ensemble.diagnosis.rule.ProcessRules;
 import dev.quorate.ensemble.diagnosis.rule.QuorumRules;
 import dev.quorate.ensemble.diagnosis.rule.SessionRules;
+import dev.quorate.ensemble.diagnosis.rule.UnevaluatedRules;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
 
 /** The registry of all diagnostic rules, sorted by id. */
 public final class DiagnosticRules {
+  /** The name of the rule that reports an outage. */
+  public static final String NO_QUORUM = "NoQuorum";
+
   private static final List<DiagnosticRule> ALL =
       Stream.of(
               QuorumRules.ALL,
@@ -28,7 +32,8 @@ public final class DiagnosticRules {
               NetworkRules.ALL,
               LoadRules.ALL,
               SessionRules.ALL,
-              PerformanceProbeRules.ALL)
+              PerformanceProbeRules.ALL,
+              List.of(UnevaluatedRules.RULE))
           .flatMap(List::stream)
           .sorted(Comparator.comparing(DiagnosticRule::id))
           .toList();

@@ -18,6 +18,10 @@ import java.util.Optional;
  */
 record FiringRule(DiagnosticRule rule, Optional<MemberId> member, Instant since, Match match) {
 
+  boolean isOutage() {
+    return rule.name().equals(DiagnosticRules.NO_QUORUM);
+  }
+
   Severity severity() {
     return match.severity().mostSevere(rule.severity());
   }

@@ -1,19 +1,29 @@
 package dev.quorate.ensemble.diagnosis;
 
+import dev.quorate.ensemble.diagnosis.sample.EnsembleSample;
 import dev.quorate.model.MemberId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Determines which firing rules are root causes and which are their consequences. Each rule
- * declares its possible consequences. Root causes are sorted by severity and then by area: quorum
- * and configuration, pod, disk, process, network, clients.
+ * declares its possible consequences. The cause of an outage comes first. Other root causes are
+ * sorted by severity and then by area: quorum and configuration, pod, disk, process, network,
+ * clients.
  *
  * @param firings all firing rules
- * @param leader the current leader, whose problems can explain those of any member
+ * @param now the newest sample
  */
-record RootCauseAnalysis(List<FiringRule> firings, Optional<MemberId> leader) {
+record RootCauseAnalysis(List<FiringRule> firings, EnsembleSample now) {
+  private static final Set<String> ABOUT_VOTERS =
+      Set.of(DiagnosticRules.NO_QUORUM, "OneFailureFromOutage");
+
+  /** These rules keep firing for minutes after the member has recovered. */
+  private static final Set<String> PAST_EXITS = Set.of("ContainerRestarted", "KilledForMemory");
+
   private static final Comparator<FiringRule> ORDER =
       Comparator.comparing(FiringRule::severity)
           .thenComparing(firing -> firing.rule().problemArea())
@@ -22,11 +32,17 @@ record RootCauseAnalysis(List<FiringRule> firings, Optional<MemberId> leader) {
 
   /** Returns the root causes, followed by their consequences. */
   List<FiringRule> sortCausesFirst() {
+    var outage = firings.stream().filter(FiringRule::isOutage).flatMap(this::withCauses).toList();
     return firings.stream()
         .sorted(
             Comparator.comparing((FiringRule firing) -> findCause(firing).isPresent())
+                .thenComparing(firing -> !outage.contains(firing))
                 .thenComparing(ORDER))
         .toList();
+  }
+
+  private Stream<FiringRule> withCauses(FiringRule firing) {
+    return Stream.concat(Stream.of(firing), findCause(firing).stream().flatMap(this::withCauses));
   }
 
   /**
@@ -37,7 +53,19 @@ record RootCauseAnalysis(List<FiringRule> firings, Optional<MemberId> leader) {
   }
 
   private boolean explains(FiringRule cause, FiringRule other) {
-    return cause.rule().consequences().contains(other.rule().name()) && canAffect(cause, other);
+    return cause.rule().consequences().contains(other.rule().name())
+        && canAffect(cause, other)
+        && (!ABOUT_VOTERS.contains(other.rule().name()) || canCostAVote(cause));
+  }
+
+  /** Neither an observer nor an exit from which the member has recovered endangers the quorum. */
+  private boolean canCostAVote(FiringRule cause) {
+    if (cause.member().isEmpty()) {
+      return true;
+    }
+    var member = now.members().get(cause.member().get());
+    return now.voters().contains(member.id())
+        && (!PAST_EXITS.contains(cause.rule().name()) || member.crash().isPresent());
   }
 
   /** A problem of one follower does not explain a problem of another member. */
@@ -45,6 +73,6 @@ record RootCauseAnalysis(List<FiringRule> firings, Optional<MemberId> leader) {
     return cause.member().isEmpty()
         || other.member().isEmpty()
         || cause.member().equals(other.member())
-        || cause.member().equals(leader);
+        || cause.member().equals(now.quorum().knownLeader());
   }
 }

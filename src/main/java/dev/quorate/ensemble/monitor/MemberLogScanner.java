@@ -2,10 +2,12 @@ package dev.quorate.ensemble.monitor;
 
 import dev.quorate.ensemble.diagnosis.Diagnosis;
 import dev.quorate.ensemble.diagnosis.sample.LogEvidence;
+import dev.quorate.ensemble.diagnosis.sample.RejectedRequest;
 import dev.quorate.ensemble.observe.MemberLogs;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.ResourceNames;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
@@ -15,14 +17,16 @@ import java.util.TreeMap;
 
 /**
  * Decides which members' logs are read for the diagnosis, and keeps the results. Logs of healthy
- * members are never read, because each read is a request to the API server and a kubelet. The log
- * of a member with a problem is read when its problems change, and again when the result is old or
- * may describe a condition that is over.
+ * members are read only after clients have lost connections, because each read is a request to the
+ * API server and a kubelet. The log of a member with a problem is read when its problems change,
+ * and again when the result is old or may describe a condition that is over.
  *
  * @param scans the latest scan of each member that has a problem
  */
 record MemberLogScanner(SortedMap<MemberId, LogScan> scans) {
   static final MemberLogScanner INITIAL = new MemberLogScanner(Collections.emptySortedMap());
+
+  private static final Duration REJECTED_REQUEST_INTERVAL = Duration.ofMinutes(1);
 
   MemberLogScanner {
     scans = Collections.unmodifiableSortedMap(new TreeMap<>(scans));
@@ -35,8 +39,12 @@ record MemberLogScanner(SortedMap<MemberId, LogScan> scans) {
    */
   record LogScan(Instant scannedAt, Set<String> problems, LogEvidence signs) {
     private boolean isFresh(Set<String> currentProblems, Instant now) {
+      var maxAge =
+          problems.contains(RejectedRequest.RULE)
+              ? REJECTED_REQUEST_INTERVAL
+              : MemberLogs.TAIL_MAX_AGE;
       return problems.equals(currentProblems)
-          && now.isBefore(scannedAt.plus(MemberLogs.TAIL_MAX_AGE))
+          && now.isBefore(scannedAt.plus(maxAge))
           && !signs.canBeCleared();
     }
   }
@@ -74,6 +82,10 @@ record MemberLogScanner(SortedMap<MemberId, LogScan> scans) {
           case Probed.Known<String>(String tail) -> LogEvidence.of(tail);
           case Probed.Unknown<String> _ -> LogEvidence.NONE;
         };
+    if (problems.equals(Set.of(RejectedRequest.RULE))) {
+      // A healthy member also logs errors, for example while a peer restarts.
+      return new LogScan(now, problems, signs.onlyRejectedRequest());
+    }
     return new LogScan(now, problems, last == null ? signs : signs.keepingExcerptsOf(last.signs()));
   }
 }

@@ -14,6 +14,7 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.status.DiagnosisResult;
 import dev.quorate.ensemble.status.PlannedOutage;
 import dev.quorate.ensemble.status.ReconcileSummary;
+import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
@@ -43,6 +44,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class Sampler implements AutoCloseable {
   private static final Duration TICK = Duration.ofSeconds(1);
+  private static final Set<String> REQUESTED_WAITS =
+      Set.of(
+          Reason.WAITING_FOR_WINDOW.text(),
+          Reason.WAITING_FOR_APPROVAL.text(),
+          Reason.WAITING_FOR_TURN.text(),
+          Reason.ROLLOUT_PAUSED.text(),
+          Reason.CANARY_SOAKING.text());
   private static final Logger log = LoggerFactory.getLogger(Sampler.class);
 
   private final DataSources sources;
@@ -166,7 +174,7 @@ public final class Sampler implements AutoCloseable {
         schedule == null ? Set.<Long>of() : schedule.cluster.lastReconcile().plannedEpochs();
     var lastReconcile =
         new SampledCluster.LastReconcile(
-            setupFactory.apply(reconcileSummary),
+            setupFactory.apply(reconcileSummary).withRolloutOnHold(waitsAsRequested(status)),
             reconcileSummary.state(),
             PlannedEpochs.merge(plannedEpochs, status),
             DiagnosisResult.reportedRules(status),
@@ -178,6 +186,13 @@ public final class Sampler implements AutoCloseable {
     } else {
       schedule.cluster.onReconciled(lastReconcile);
     }
+  }
+
+  private static boolean waitsAsRequested(ZookeeperClusterStatus status) {
+    return status != null
+        && status.blocked() != null
+        && status.blocked().stream()
+            .anyMatch(blocked -> REQUESTED_WAITS.contains(blocked.reason()));
   }
 
   /** A restore or recovery skips epochs and replaces the data, so earlier samples do not apply. */

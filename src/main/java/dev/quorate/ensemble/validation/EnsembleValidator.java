@@ -84,6 +84,7 @@ public final class EnsembleValidator {
           ConfigValueRules::checkSessionTimeouts,
           ConfigValueRules::checkAutopurge,
           ConfigValueRules::checkMaxBuffer,
+          ConfigValueRules::checkCommitLogCount,
           ConfigValueRules::checkConnectionLimits,
           ConfigValueRules::checkConnectionThrottle,
           ConfigValueRules::checkObserverMasterPort,

@@ -2,11 +2,13 @@ package dev.quorate.ensemble.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.ensemble.diagnosis.rule.Evaluation;
 import dev.quorate.ensemble.diagnosis.rule.Severity;
 import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.diagnosis.sample.Thresholds;
 import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.Probed;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -46,11 +48,9 @@ class DiagnosisTest {
   }
 
   @Test
-  void healthyEnsembleHasNoProblems() {
-    var driver =
-        new DiagnosisDriver()
-            .addSamplesForMinutes(
-                61, () -> EnsembleSampleBuilder.healthy().withMetric(DiagnosticMetric.ZNODES, 5));
+  void healthyEnsembleHasNoProblems() throws IOException {
+    var sample = UnevaluatedRulesTest.idle(3, "3.9.5", "-prometheus");
+    var driver = new DiagnosisDriver().addSamplesForMinutes(61, () -> sample);
     assertThat(driver.problems()).isEmpty();
     assertThat(driver.diagnosis().isClear()).isEqualTo(Probed.known(true));
     assertThat(driver.rootCause()).isEmpty();
@@ -281,5 +281,18 @@ class DiagnosisTest {
     var past = driver.diagnosis().samples().orElseThrow().past();
     assertThat(past).hasSizeBetween(10, 12);
     assertThat(past.getFirst().at()).isAfterOrEqualTo(driver.time().minusSeconds(11 * 60));
+  }
+
+  @Test
+  void configDriftIsSilentWhileTheRolloutIsOnHold() {
+    var drifted =
+        EnsembleSampleBuilder.healthy()
+            .withEffectiveSetting("tickTime", "2000")
+            .withDesiredSetting("tickTime", "3000");
+
+    assertThat(RuleEvaluations.evaluate("ConfigDrift", drifted, 1))
+        .isInstanceOf(Evaluation.Match.class);
+    assertThat(RuleEvaluations.evaluate("ConfigDrift", drifted.withRolloutOnHold(), 1))
+        .isEqualTo(Evaluation.noMatch());
   }
 }

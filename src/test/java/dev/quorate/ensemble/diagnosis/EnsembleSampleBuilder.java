@@ -16,6 +16,9 @@ import dev.quorate.model.ZooKeeperVersion;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedMemberBuilder;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.zookeeper.FourLetterResponse;
+import dev.quorate.zookeeper.MntrReport;
+import dev.quorate.zookeeper.ParsedResponse;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -46,6 +49,7 @@ final class EnsembleSampleBuilder {
   private final Map<MemberId, LogEvidence> logs = new HashMap<>();
   private final Map<String, PerformanceProbeSummary> rounds = new HashMap<>();
   private DataComparison comparison = DataComparison.EMPTY;
+  private boolean rolloutOnHold;
   private Thresholds thresholds = Thresholds.defaults();
   private final Set<Long> planned = new HashSet<>();
   private final Set<MemberId> restarted = new HashSet<>();
@@ -91,6 +95,17 @@ final class EnsembleSampleBuilder {
     return this;
   }
 
+  /** Makes the member report the metrics of a response to {@code mntr}. */
+  EnsembleSampleBuilder withMntr(int id, String response) {
+    var report =
+        (ParsedResponse.Report<MntrReport>) MntrReport.read(new FourLetterResponse.Text(response));
+    var values = MetricValues.of(report.value());
+    for (var metric : DiagnosticMetric.values()) {
+      values.get(metric).ifPresent(value -> withMetric(id, metric, value));
+    }
+    return this;
+  }
+
   /** Makes every member report the setting in {@code conf}. */
   EnsembleSampleBuilder withEffectiveSetting(String key, String value) {
     settings.put(key, value);
@@ -99,6 +114,11 @@ final class EnsembleSampleBuilder {
 
   EnsembleSampleBuilder withDesiredSetting(String key, String value) {
     desiredConfig.put(key, value);
+    return this;
+  }
+
+  EnsembleSampleBuilder withRolloutOnHold() {
+    rolloutOnHold = true;
     return this;
   }
 
@@ -173,7 +193,11 @@ final class EnsembleSampleBuilder {
     }
     var context =
         new DiagnosisContext(
-            Ensembles.of(voters).build().names(), desiredConfig, thresholds, defects);
+            Ensembles.of(voters).build().names(),
+            desiredConfig,
+            thresholds,
+            defects,
+            rolloutOnHold);
     return comparison.applyTo(
         EnsembleSample.of(context, finalChange.apply(states.at(time).build()), reports, volumeUse)
             .withPlannedEpochs(planned)

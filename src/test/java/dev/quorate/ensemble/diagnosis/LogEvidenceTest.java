@@ -41,7 +41,7 @@ class LogEvidenceTest {
         "LOST_THREAD | ERROR [FollowerRequestProcessor:1] ZooKeeperCriticalThread - Severe unrecoverable error, from thread : F",
         "NAME_UNKNOWN | java.net.UnknownHostException: zk-2.zk-members.default.svc.cluster.local",
         "TOO_MANY_CONNECTIONS | ERROR [NIOServerCxnFactory.AcceptThread] ServerCnxnFactory - Too many connections 10 - max is 10",
-        "OVERSIZE | java.io.IOException: Len error. A message from /127.0.0.1:39440 with advertised length of 1048586 is either",
+        "OVERSIZE | java.io.IOException: Unreasonable length = 1048586",
         "AUTH_REFUSED | ERROR [epollEventLoopGroup-4-1] NettyServerCnxnFactory - Unsuccessful handshake with session 0x0",
         "AUTH_REFUSED | ERROR [epollEventLoopGroup-4-1] NettyServerCnxnFactory - Authentication failed for session 0x0",
         "AUTH_REFUSED | WARN  [NIOWorkerThread-1] EnsembleAuthenticationProvider - Unexpected ensemble name: ensemble name: a",

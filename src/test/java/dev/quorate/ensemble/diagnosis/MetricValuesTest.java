@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the metrics from recorded responses of real servers. */
 class MetricValuesTest {
@@ -145,5 +146,28 @@ class MetricValuesTest {
                     unreadable,
                     new ParsedResponse.NotServing<>())))
         .isEqualTo(ServerReport.EMPTY);
+  }
+
+  /** The files have the heap metrics of servers with a heap of 614 MiB, on Java 17 and 25. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "g1",
+        "serial",
+        "parallel",
+        "zgc",
+        "zgc-generational",
+        "shenandoah",
+        "shenandoah-generational",
+        "epsilon"
+      })
+  void heapIsKnownWithEveryCollector(String collector) throws IOException {
+    var text = Files.readString(RECORDED.resolveSibling("collectors").resolve(collector + ".txt"));
+    var report =
+        (ParsedResponse.Report<MntrReport>) MntrReport.read(new FourLetterResponse.Text(text));
+    var values = MetricValues.of(report.value());
+
+    assertThat(values.get(DiagnosticMetric.OLD_HEAP_USED).orElseThrow()).isBetween(7e7, 4e8);
+    assertThat(values.get(DiagnosticMetric.OLD_HEAP_LARGEST).orElseThrow()).isBetween(4e8, 6.5e8);
   }
 }

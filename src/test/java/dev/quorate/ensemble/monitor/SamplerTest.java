@@ -2,6 +2,7 @@ package dev.quorate.ensemble.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.diagnosis.sample.DiagnosisContext;
 import dev.quorate.ensemble.diagnosis.sample.PerformanceProbeSummary;
@@ -15,6 +16,7 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.ServerFacts.Load;
+import dev.quorate.ensemble.status.ComputedStatuses;
 import dev.quorate.ensemble.status.DiagnosisResult;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.ensemble.validation.ValidationResult;
@@ -39,6 +41,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The test controls the sampler's clock. */
 class SamplerTest implements ServerProbes {
@@ -244,7 +248,8 @@ class SamplerTest implements ServerProbes {
   @Test
   void unchangedClusterTriggersNoReconcile() {
     reconcile();
-    advanceSeconds(90);
+    // These members report no metrics, which becomes a problem after 15 minutes.
+    advanceSeconds(1000);
     sampler.setChangeListener(triggered::add);
     advanceSeconds(3600);
     assertThat(triggered).isEmpty();
@@ -407,5 +412,27 @@ class SamplerTest implements ServerProbes {
     advanceSeconds(45);
 
     assertThat(problems()).contains("NoQuorum");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "waiting-for-window, false",
+    "waiting-for-approval, false",
+    "waiting-for-turn, false",
+    "canary-soaks, false",
+    "canary-regressed, true"
+  })
+  void mixedVersionsAreNoRiskWhileTheRolloutWaitsAsRequested(String situation, boolean isRisk) {
+    memberStates = ObservedStates.healthy(3).version(3, "3.8.6");
+    var status =
+        new ObjectMapper()
+            .convertValue(ComputedStatuses.of(situation), ZookeeperClusterStatus.class);
+    sampler.onReconciled(ZK, reconcileResult(memberStates), status);
+
+    advanceSeconds(3700);
+
+    assertThat(sampler.diagnosisResult(ZK).problems())
+        .filteredOn(problem -> problem.reason().equals("VersionRisk"))
+        .hasSize(isRisk ? 1 : 0);
   }
 }

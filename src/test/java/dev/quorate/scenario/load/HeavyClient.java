@@ -41,9 +41,14 @@ public final class HeavyClient implements AutoCloseable {
 
   /** Writes the given number of times, each time in a separate transaction. */
   public void writeRepeatedly(int count) throws KeeperException, InterruptedException {
+    writeRepeatedly(count, 0);
+  }
+
+  /** Sets one znode to a value of the given size, the given number of times. */
+  public void writeRepeatedly(int count, int bytes) throws KeeperException, InterruptedException {
     znodes(1, CreateMode.PERSISTENT);
     for (int i = 0; i < count; i++) {
-      client.setData(prefix + created, new byte[0], -1);
+      client.setData(prefix + created, new byte[bytes], -1);
     }
   }
 

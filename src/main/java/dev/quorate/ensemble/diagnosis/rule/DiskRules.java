@@ -75,7 +75,7 @@ public final class DiskRules {
                   ThresholdMeasure.perMember(
                           "space used on the fullest volume",
                           "%",
-                          (_, member) -> member.volumeUsagePercent())
+                          (_, member) -> volumeUsagePercent(member))
                       .asPercentage()
                       .above(75)
                       .criticalAbove(90)),
@@ -166,6 +166,11 @@ public final class DiskRules {
                       .above(10_000)));
 
   private DiskRules() {}
+
+  /** The rule does not apply to ephemeral storage, which has no PVC to expand. */
+  private static OptionalDouble volumeUsagePercent(MemberSample member) {
+    return member.observed().pvc().isEmpty() ? OptionalDouble.of(0) : member.volumeUsagePercent();
+  }
 
   private static OptionalDouble averageSinceStart(
       MemberSample member, DiagnosticMetric sum, DiagnosticMetric count) {

@@ -1,17 +1,21 @@
 package dev.quorate.ensemble.diagnosis.rule;
 
+import dev.quorate.ensemble.diagnosis.sample.CommitLog;
 import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
 import dev.quorate.model.DataSize;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
- * Predicts the heap that a member's znodes and watches will need in 30 minutes. Unlike the JVM's
- * own heap usage, the result does not include garbage, so it can warn much earlier.
+ * Predicts the heap that a member's znodes, watches and recent transactions will need in 30
+ * minutes. Unlike the JVM's own heap usage, the result does not include garbage, so it can warn
+ * much earlier.
  */
 final class HeapForecast {
   private static final Duration GROWTH_WINDOW = Duration.ofMinutes(10);
@@ -32,7 +36,27 @@ final class HeapForecast {
     }
     var forecast =
         dataSize(metric -> member.metric(metric).orElse(0) + growth(samples, member, metric));
-    return OptionalDouble.of(100 * forecast.heapBytes() / heap);
+    return OptionalDouble.of(100 * (forecast.heapBytes() + commitLog(samples).heapBytes()) / heap);
+  }
+
+  /** Also looks at the last minute alone, because earlier small writes lower the average size. */
+  private static CommitLog commitLog(RecentSamples samples) {
+    return Stream.of(GROWTH_WINDOW, Duration.ofMinutes(1))
+        .map(window -> commitLog(samples, window))
+        .max(Comparator.comparingLong(CommitLog::heapBytes))
+        .orElseThrow();
+  }
+
+  private static CommitLog commitLog(RecentSamples samples, Duration window) {
+    var members = samples.latest().members().values();
+    return CommitLog.estimate(
+            metric ->
+                members.stream().mapToDouble(m -> samples.increase(m, metric, window).orElse(0)),
+            members.stream()
+                .mapToDouble(m -> m.metric(DiagnosticMetric.LARGEST_PROPOSAL).orElse(0))
+                .max()
+                .orElse(0))
+        .retained(1 + WINDOWS_AHEAD, CommitLog.capacity(samples.latest().context().config()));
   }
 
   /** Watches move between members when clients reconnect, so their growth is no trend. */
@@ -44,12 +68,24 @@ final class HeapForecast {
   }
 
   /** Recommends at least twice the current heap, because the data may be growing fast. */
-  static Optional<String> recommendMemory(MemberSample member) {
+  static Optional<String> recommendMemory(RecentSamples samples, MemberSample member) {
+    var data = dataSize(metric -> member.metric(metric).orElse(0));
+    var log = commitLog(samples);
+    String cause = "";
+    if (log.heapBytes() > data.heapBytes()) {
+      log =
+          new CommitLog(
+              CommitLog.capacity(samples.latest().context().config()), log.averageBytes());
+      cause =
+          "ZooKeeper keeps its last %d transactions in the heap, and recent ones average %d KiB; "
+              .formatted(log.transactions(), Math.ceilDiv(log.averageBytes(), 1024));
+    }
     double heap =
         Math.max(
-            (double) dataSize(metric -> member.metric(metric).orElse(0)).recommendedHeapBytes(),
+            (double) (data.recommendedHeapBytes() + log.recommendedHeapBytes()),
             2 * member.metric(DiagnosticMetric.OLD_HEAP_LARGEST).orElse(0));
-    return Optional.of("recommended memory: %dGi".formatted(DataSize.memoryGibibytesForHeap(heap)));
+    return Optional.of(
+        "%srecommended memory: %dGi".formatted(cause, DataSize.memoryGibibytesForHeap(heap)));
   }
 
   private static DataSize dataSize(ToDoubleFunction<DiagnosticMetric> value) {

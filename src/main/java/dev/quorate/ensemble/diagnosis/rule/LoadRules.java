@@ -8,6 +8,7 @@ import dev.quorate.ensemble.diagnosis.rule.RuleCheck.PerMember;
 import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
+import dev.quorate.ensemble.diagnosis.sample.RejectedRequest;
 import dev.quorate.ensemble.state.health.OversizedRecord;
 import dev.quorate.model.RecordLimit;
 import java.time.Duration;
@@ -137,7 +138,8 @@ public final class LoadRules {
                           "%",
                           LoadRules::percentOfMaxBuffer)
                       .above(70)
-                      .criticalAbove(100),
+                      .criticalAbove(100)
+                      .withDetail(m -> m.log().rejected().map(RejectedRequest::describe)),
                   "SlowReads",
                   "SlowWrites"),
           rule("D57", "RecordTooLarge", ProblemArea.POD, Severity.CRITICAL)
@@ -242,8 +244,10 @@ public final class LoadRules {
 
   private static OptionalDouble percentOfMaxBuffer(RecentSamples samples, MemberSample member) {
     var buffer = RecordLimit.ofServer(samples.latest().context().config()).request();
-    return Stream.of(DiagnosticMetric.LARGEST_RESPONSE, DiagnosticMetric.LARGEST_PROPOSAL)
-        .map(diagnosticMetric -> recentMaximum(samples, member, diagnosticMetric))
+    return Stream.of(
+            recentMaximum(samples, member, DiagnosticMetric.LARGEST_RESPONSE),
+            recentMaximum(samples, member, DiagnosticMetric.LARGEST_PROPOSAL),
+            member.log().rejected().stream().mapToDouble(request -> (double) request.bytes()).max())
         .flatMapToDouble(OptionalDouble::stream)
         .map(bytes -> 100 * bytes / Math.max(1, buffer))
         .max();

@@ -40,13 +40,13 @@ public final class PodProblemRules {
           rule("D04", "MemberMissing", ProblemArea.POD, Severity.WARNING)
               .withAdvice(
                   "is down or not synced",
-                  "While this voter is missing, the ensemble tolerates one failure fewer",
+                  "The member serves no clients. If it is a voter, the ensemble tolerates one failure fewer",
                   "Fix the cause that status.members shows for this member. The operator repairs"
                       + " a member automatically if that is safe",
                   SuggestedCommands.EVENTS)
               .firesWhen(
                   ConsecutiveSamples.of(8).clearingImmediately(),
-                  new PerMember(PodProblemRules::checkMissingVoter),
+                  new PerMember(PodProblemRules::checkMissingMember),
                   "OneFailureFromOutage"),
           rule("D18", "ContainerRestarted", ProblemArea.POD, Severity.WARNING)
               .withAdvice(
@@ -166,15 +166,15 @@ public final class PodProblemRules {
 
   private PodProblemRules() {}
 
-  private static Evaluation checkMissingVoter(RecentSamples samples, MemberSample member) {
-    return samples
-        .latest()
-        .quorum()
+  private static Evaluation checkMissingMember(RecentSamples samples, MemberSample member) {
+    var quorum = samples.latest().quorum();
+    return quorum
         .config()
         .ifKnown()
         .map(config ->
-            config.voters().contains(member.id())
-                    && !samples.latest().quorum().synced().contains(member.id())
+            config.server(member.id()).isPresent()
+                    && !quorum.synced().contains(member.id())
+                    && !quorum.observing().contains(member.id())
                 ? Evaluation.match(
                     Severity.WARNING, member.health().reason().text(), healthMessage(member))
                 : Evaluation.noMatch())
@@ -276,6 +276,9 @@ public final class PodProblemRules {
 
   /** Compares only the settings that the server prints in response to {@code conf}. */
   private static Evaluation checkConfigDrift(RecentSamples samples, MemberSample member) {
+    if (samples.latest().context().rolloutOnHold()) {
+      return Evaluation.noMatch();
+    }
     if (member.settings().isEmpty()) {
       return Evaluation.unknown();
     }
@@ -303,7 +306,7 @@ public final class PodProblemRules {
     if (versions.isEmpty()) {
       return Evaluation.unknown();
     }
-    if (versions.size() > 1) {
+    if (versions.size() > 1 && !samples.latest().context().rolloutOnHold()) {
       return Evaluation.match(
           Severity.WARNING,
           "versions "

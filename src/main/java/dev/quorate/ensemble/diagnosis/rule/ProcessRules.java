@@ -75,7 +75,7 @@ public final class ProcessRules {
                   "RequestQueue"),
           rule("D58", "HeapFilling", ProblemArea.PROCESS, Severity.WARNING)
               .withAdvice(
-                  "will soon have too little JVM heap for its znodes and watches",
+                  "will soon have too little JVM heap for its znodes, watches and recent transactions",
                   "All members hold the same znodes, so they run out of memory at about the same"
                       + " time, and the ensemble stops",
                   "Set the recommended memory request and limit in spec.pod.resources. If you have"

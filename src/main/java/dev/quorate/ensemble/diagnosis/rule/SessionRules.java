@@ -245,7 +245,7 @@ public final class SessionRules {
 
   /**
    * Compares only voters that report a count, because clients connect to observers by choice. At
-   * least two such voters are needed.
+   * least two such voters are needed, unless the ensemble has only one.
    */
   private static OptionalDouble connectionImbalance(RecentSamples samples) {
     var connections =
@@ -254,7 +254,7 @@ public final class SessionRules {
             .map(m -> m.metric(DiagnosticMetric.CONNECTIONS))
             .flatMapToDouble(OptionalDouble::stream)
             .summaryStatistics();
-    if (connections.getCount() < 2) {
+    if (connections.getCount() < 2 && samples.latest().voters().size() != 1) {
       return OptionalDouble.empty();
     }
     return connections.getSum() <= MIN_CONNECTIONS

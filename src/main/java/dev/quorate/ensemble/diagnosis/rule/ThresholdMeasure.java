@@ -27,7 +27,7 @@ public record ThresholdMeasure(
     OptionalDouble critical,
     double maximum,
     ValueSource source,
-    Function<MemberSample, Optional<String>> detail)
+    BiFunction<RecentSamples, MemberSample, Optional<String>> detail)
     implements RuleCheck {
   private static final double PERCENT = 100;
 
@@ -80,7 +80,7 @@ public record ThresholdMeasure(
         OptionalDouble.empty(),
         Double.POSITIVE_INFINITY,
         source,
-        _ -> Optional.empty());
+        (_, _) -> Optional.empty());
   }
 
   ThresholdMeasure above(double limit) {
@@ -98,6 +98,10 @@ public record ThresholdMeasure(
   }
 
   ThresholdMeasure withDetail(Function<MemberSample, Optional<String>> newDetail) {
+    return withDetail((_, member) -> newDetail.apply(member));
+  }
+
+  ThresholdMeasure withDetail(BiFunction<RecentSamples, MemberSample, Optional<String>> newDetail) {
     return new ThresholdMeasure(
         this.description, unit, threshold, critical, maximum, source, newDetail);
   }
@@ -132,7 +136,7 @@ public record ThresholdMeasure(
                   Optional.empty(), compareWithLimits(measurement.apply(samples), severityLimits)));
       case ValueSource.PerMember(var measurement) ->
           samples.latest().members().values().stream()
-              .map(m -> evaluateMember(m, measurement.apply(samples, m), severityLimits))
+              .map(m -> evaluateMember(samples, m, measurement.apply(samples, m), severityLimits))
               .toList();
     };
   }
@@ -142,7 +146,10 @@ public record ThresholdMeasure(
    * unknown.
    */
   private Result evaluateMember(
-      MemberSample member, OptionalDouble measurement, SeverityLimits severityLimits) {
+      RecentSamples samples,
+      MemberSample member,
+      OptionalDouble measurement,
+      SeverityLimits severityLimits) {
     var evaluation =
         measurement.isEmpty() && !member.mayBeRunning()
             ? Evaluation.noMatch()
@@ -150,7 +157,7 @@ public record ThresholdMeasure(
     return new Result(
         Optional.of(member.id()),
         evaluation instanceof Evaluation.Match match
-            ? match.withEvidence(detail.apply(member))
+            ? match.withEvidence(detail.apply(samples, member))
             : evaluation);
   }
 

@@ -13,15 +13,31 @@ import java.util.Map;
  * @param config the desired zoo.cfg entries
  * @param thresholds the effective threshold overrides
  * @param defects the known bugs by ZooKeeper release; a release without an entry has none
+ * @param rolloutOnHold whether a change waits as the user asked, for example for a maintenance
+ *     window
  */
 public record DiagnosisContext(
     ResourceNames resourceNames,
     Map<String, String> config,
     Thresholds thresholds,
-    Map<ZooKeeperVersion, List<String>> defects) {
+    Map<ZooKeeperVersion, List<String>> defects,
+    boolean rolloutOnHold) {
   public DiagnosisContext {
     config = Map.copyOf(config);
     defects = Map.copyOf(defects);
+  }
+
+  /** Creates a context in which no rollout is on hold. */
+  public DiagnosisContext(
+      ResourceNames resourceNames,
+      Map<String, String> config,
+      Thresholds thresholds,
+      Map<ZooKeeperVersion, List<String>> defects) {
+    this(resourceNames, config, thresholds, defects, false);
+  }
+
+  public DiagnosisContext withRolloutOnHold(boolean onHold) {
+    return new DiagnosisContext(resourceNames, config, thresholds, defects, onHold);
   }
 
   /**

@@ -43,6 +43,7 @@ public enum DiagnosticMetric {
               .orElse(0))),
   CONNECTIONS_REJECTED("connection_rejected"),
   CONNECTION_REQUESTS("connection_request_count"),
+  SESSIONS_RESUMED("connection_revalidate_count"),
   SESSIONS_EXPIRED("stale_sessions_expired"),
   THROTTLED_OPERATIONS("throttled_ops"),
   THROTTLE_WAITS("request_throttle_wait_count"),
@@ -55,6 +56,9 @@ public enum DiagnosticMetric {
   FSYNC_TIME("sum_fsynctime", "fsynctime_sum"),
   LOG_FLUSHES("cnt_sync_processor_queue_flush_time_ms", "sync_processor_queue_flush_time_ms_count"),
   APPLIED_WRITES("cnt_write_final_proc_time_ms", "write_final_proc_time_ms_count"),
+  /** Includes the pings of clients. */
+  ANSWERED_READS("cnt_read_final_proc_time_ms", "read_final_proc_time_ms_count"),
+  BYTES_RECEIVED("bytes_received_count"),
   SNAPSHOT_COUNT("cnt_snapshottime", "snapshottime_count"),
   SNAPSHOT_TIME("sum_snapshottime", "snapshottime_sum"),
   SYNC_COUNT("cnt_follower_sync_time", "follower_sync_time_count"),
@@ -69,16 +73,22 @@ public enum DiagnosticMetric {
   UPDATE_P99("p99_updatelatency", "updatelatency{quantile=\"0.99\"}"),
   /**
    * The old generation, under its name in each garbage collector. The young generation does not
-   * indicate heap pressure.
+   * indicate heap pressure. With any other collector, the whole heap counts.
    */
   OLD_HEAP_USED(
       "jvm_memory_pool_bytes_used{pool=\"G1 Old Gen\"}",
       "jvm_memory_pool_bytes_used{pool=\"Tenured Gen\"}",
-      "jvm_memory_pool_bytes_used{pool=\"PS Old Gen\"}"),
+      "jvm_memory_pool_bytes_used{pool=\"PS Old Gen\"}",
+      "jvm_memory_pool_bytes_used{pool=\"ZGC Old Generation\"}",
+      "jvm_memory_pool_bytes_used{pool=\"Shenandoah Old Gen\"}",
+      "jvm_memory_bytes_used{area=\"heap\"}"),
   OLD_HEAP_LARGEST(
       "jvm_memory_pool_bytes_max{pool=\"G1 Old Gen\"}",
       "jvm_memory_pool_bytes_max{pool=\"Tenured Gen\"}",
-      "jvm_memory_pool_bytes_max{pool=\"PS Old Gen\"}"),
+      "jvm_memory_pool_bytes_max{pool=\"PS Old Gen\"}",
+      "jvm_memory_pool_bytes_max{pool=\"ZGC Old Generation\"}",
+      "jvm_memory_pool_bytes_max{pool=\"Shenandoah Old Gen\"}",
+      "jvm_memory_bytes_max{area=\"heap\"}"),
   /** The usage of the quota that is closest to its limit, in percent. */
   QUOTA_USED(mntr -> OptionalDouble.of(highestQuotaPercent(mntr)));
 

@@ -16,10 +16,15 @@ import java.util.TreeSet;
  * else from the log is kept.
  *
  * @param oversized the record that the server has failed to read since it last synced
+ * @param rejected the largest client request that exceeded the size limit
  */
-public record LogEvidence(Map<LogSignature, Matches> matches, Optional<OversizedRecord> oversized) {
+public record LogEvidence(
+    Map<LogSignature, Matches> matches,
+    Optional<OversizedRecord> oversized,
+    Optional<RejectedRequest> rejected) {
   /** The log was not read, or has no matching line. */
-  public static final LogEvidence NONE = new LogEvidence(Map.of(), Optional.empty());
+  public static final LogEvidence NONE =
+      new LogEvidence(Map.of(), Optional.empty(), Optional.empty());
 
   private static final int MANY_LINES = 10;
 
@@ -69,7 +74,13 @@ public record LogEvidence(Map<LogSignature, Matches> matches, Optional<Oversized
                       new Matches(1, LogExcerpt.of(line), evidenceFor(hit)),
                       Matches::merge));
         });
-    return new LogEvidence(found, OversizedRecord.findInLog(tail));
+    return new LogEvidence(
+        found, OversizedRecord.findInLog(tail), RejectedRequest.findLargest(tail));
+  }
+
+  /** Returns a copy without any evidence other than the rejected request. */
+  public LogEvidence onlyRejectedRequest() {
+    return new LogEvidence(Map.of(), Optional.empty(), rejected);
   }
 
   private static SortedSet<Integer> evidenceFor(LogSignature.Hit hit) {
@@ -113,6 +124,6 @@ public record LogEvidence(Map<LogSignature, Matches> matches, Optional<Oversized
                     new Matches(
                         Math.max(old.lineCount, current.lineCount), old.excerpt, current.numbers))
                 .orElse(current)));
-    return new LogEvidence(kept, oversized);
+    return new LogEvidence(kept, oversized, rejected);
   }
 }

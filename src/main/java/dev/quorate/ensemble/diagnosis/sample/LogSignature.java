@@ -22,7 +22,7 @@ public enum LogSignature {
   PAUSED("LongPauses", "Detected pause in JVM"),
   SESSION_EXPIRED("SessionsExpiring", "Expiring session 0x"),
   TOO_MANY_CONNECTIONS("ConnectionLimit", "Too many connections"),
-  OVERSIZE("OversizeData", "Len error", "Unreasonable length "),
+  OVERSIZE("OversizeData", "Unreasonable length "),
   AUTH_REFUSED(
       "AuthFailures",
       "Unsuccessful handshake with session",

@@ -3,7 +3,9 @@ package dev.quorate.ensemble.diagnosis.sample;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
@@ -16,8 +18,10 @@ import java.util.stream.Stream;
  * a few kilobytes.
  *
  * @param past the older samples, oldest first
+ * @param gaps the rules whose last result was unknown, each with the time since which it has been
  */
-public record RecentSamples(EnsembleSample latest, List<PastSample> past) {
+public record RecentSamples(
+    EnsembleSample latest, List<PastSample> past, Map<EvaluationGap, Instant> gaps) {
   private static final Duration KEEP_INTERVAL = Duration.ofMinutes(1);
   private static final Duration RETENTION = Duration.ofMinutes(11);
 
@@ -26,6 +30,12 @@ public record RecentSamples(EnsembleSample latest, List<PastSample> past) {
 
   public RecentSamples {
     past = List.copyOf(past);
+    gaps = Map.copyOf(gaps);
+  }
+
+  /** Creates a history without gaps. */
+  public RecentSamples(EnsembleSample latest, List<PastSample> past) {
+    this(latest, past, Map.of());
   }
 
   /** Starts a history that has no older samples yet. */
@@ -46,7 +56,14 @@ public record RecentSamples(EnsembleSample latest, List<PastSample> past) {
       kept.add(pastSample);
     }
     kept.removeIf(earlier -> earlier.at().plus(RETENTION).isBefore(sample.at()));
-    return new RecentSamples(sample, kept);
+    return new RecentSamples(sample, kept, gaps);
+  }
+
+  /** Records which rules could not be evaluated on the newest sample. */
+  public RecentSamples withGaps(List<EvaluationGap> current) {
+    Map<EvaluationGap, Instant> since = new HashMap<>();
+    current.forEach(gap -> since.put(gap, gaps.getOrDefault(gap, latest.at())));
+    return new RecentSamples(latest, past, since);
   }
 
   private boolean isDue(PastSample last) {

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.validation.rule;
 
+import dev.quorate.ensemble.diagnosis.sample.CommitLog;
 import dev.quorate.ensemble.validation.context.ConfigIntegers;
 import dev.quorate.ensemble.validation.context.ConfigKeys;
 import dev.quorate.ensemble.validation.context.ConfigKeys.ForbiddenValue;
@@ -229,7 +230,16 @@ public final class ConfigValueRules {
       report.warn(
           field,
           "clients need the same value, so start them with -Djute.maxbuffer; do not lower"
-              + " the value later");
+              + " the value later; members keep their last 500 writes in the heap, so check"
+              + " the memory with kubectl zk sizing");
+    }
+  }
+
+  public static void checkCommitLogCount(ValidationInput input, ValidationReport report) {
+    if (numberOrDefault(input, "commitLogCount", CommitLog.MIN_CAPACITY) < CommitLog.MIN_CAPACITY) {
+      report.warn(
+          "spec.config.commitLogCount",
+          "has no effect, because ZooKeeper keeps at least 500 transactions in the heap; remove the key");
     }
   }
 
