@@ -16,6 +16,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the conclusions of the {@code doctor} command about problems and the operator's health. */
 class ClusterCheckupTest {
@@ -31,6 +33,7 @@ class ClusterCheckupTest {
         "ns",
         "zk",
         HEALTHY_OPERATOR,
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         List.of(problems),
@@ -59,6 +62,7 @@ class ClusterCheckupTest {
             "ns",
             "zk",
             HEALTHY_OPERATOR,
+            Optional.empty(),
             Optional.empty(),
             Optional.of(notReady),
             List.of(),
@@ -174,5 +178,57 @@ class ClusterCheckupTest {
         OperatorHealth.of(ClusterFactsFixture.of("ready").facts(), Probed.known(Optional.empty()));
     assertThat(health.problems()).isEmpty();
     assertThat(health.notes()).isNotEmpty();
+  }
+
+  private static String doctor(ClusterFactsFixture cluster) {
+    return String.join(
+        "\n",
+        DoctorScreen.of(ClusterCheckup.of(cluster.facts(), HEALTHY_OPERATOR), ColorMode.PLAIN));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "two-voters-down, Outage: QuorumLost",
+    "invalid-while-down, Outage: ",
+    "paused-while-down, Outage: ",
+    "no-leader, Outage: NoLeader",
+    "nobody-can-be-asked, Possible outage: QuorumUnknown"
+  })
+  void outageComesFirstAndOlderProblemsAreNotItsCause(String situation, String title) {
+    var text =
+        doctor(
+            ClusterFactsFixture.of(situation)
+                .withProblem("{rule: LongPauses, level: Critical, member: zk-0}")
+                .withProblem("{rule: LongPauses, level: Warning, member: zk-1}"));
+
+    assertThat(text.lines().toList().get(2)).startsWith(title);
+    assertThat(text)
+        .doesNotContain("root cause")
+        .containsSubsequence("not known to cause the outage", "Critical LongPauses");
+  }
+
+  @Test
+  void causesOfAnOutagePrecedeOtherProblems() {
+    var text =
+        doctor(
+            ClusterFactsFixture.of("two-voters-down")
+                .withProblem("{rule: LongPauses, level: Critical, member: zk-0}")
+                .withProblem("{rule: DiskFull, level: Critical, member: zk-1}")
+                .withProblem("{rule: DiskFull, level: Critical, member: zk-2}")
+                .withProblem("{rule: NoQuorum, level: Critical, causedBy: DiskFull}"));
+
+    assertThat(text)
+        .containsSubsequence(
+            "Outage",
+            "DiskFull (zk-1)",
+            "Critical NoQuorum",
+            "DiskFull (zk-2)",
+            "Other problems",
+            "LongPauses");
+  }
+
+  @Test
+  void formingEnsembleHasNoOutage() {
+    assertThat(doctor(ClusterFactsFixture.of("forming"))).doesNotContainIgnoringCase("outage");
   }
 }

@@ -48,6 +48,12 @@ class ConsoleTest {
                 "default",
                 "zk",
                 ClusterFactsFixture.of("one-pod-missing").healthy().withZk2Missing())
+            .withCluster(
+                "default",
+                "down",
+                ClusterFactsFixture.of("two-voters-down")
+                    .withProblem("{rule: LongPauses, level: Critical, member: zk-0}")
+                    .withProblem("{rule: NoQuorum, level: Critical}"))
             .withCluster("default", "alone", ClusterFactsFixture.of("ready-alone"));
     var options = new ClusterOptions();
     var context =
@@ -136,5 +142,15 @@ class ConsoleTest {
         .contains("&lt;b&gt; is not a valid znode path");
     assertThat(get("zk/znodes").body()).contains("Cannot connect to any member of zk");
     assertThat(get("zk/other").statusCode()).isEqualTo(404);
+  }
+
+  @Test
+  void outagePrecedesUnrelatedProblems() throws Exception {
+    assertThat(get("down").body())
+        .containsSubsequence(
+            "Outage: QuorumLost",
+            "Critical NoQuorum",
+            "not known to cause the outage",
+            "Critical LongPauses");
   }
 }

@@ -23,6 +23,7 @@ import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.screen.ClusterCheckup;
 import dev.quorate.cli.screen.ClusterScreen;
 import dev.quorate.cli.screen.MemberTable;
+import dev.quorate.cli.screen.Outage;
 import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.ConditionTone;
 import dev.quorate.cli.text.HumanFormat;
@@ -121,10 +122,17 @@ record ClusterPage(ClusterFacts facts, ClusterCheckup examination, RequestHistor
         h2("Problems"),
         iff(examination.isClear() && examination.problems().isEmpty(), p("None.")),
         each(
+            examination.outage().stream().toList(),
+            outage -> p(Html.withTone(Tone.BAD, outage.title(facts.now())))),
+        each(
             examination.notReady().stream().toList(),
             notReady -> p(Html.withTone(readyCell().tone(), "Not ready: " + notReady.reason()))),
         each(operatorProblems, operatorProblem -> p(Html.withTone(Tone.BAD, operatorProblem))),
-        each(examination.rootCauses(), this::problem));
+        each(examination.outageCauses(), this::problem),
+        iff(
+            examination.outage().isPresent() && !examination.otherCauses().isEmpty(),
+            p(Outage.OTHER_PROBLEMS)),
+        each(examination.otherCauses(), this::problem));
   }
 
   private DomContent problem(ProblemStatus problem) {

@@ -29,6 +29,7 @@ public record ClusterCheckup(
     String cluster,
     OperatorHealth operator,
     Optional<String> missingDiagnosisReason,
+    Optional<Outage> outage,
     Optional<NotReady> notReady,
     List<ProblemStatus> problems,
     List<AdvisoryStatus> advisories,
@@ -47,6 +48,7 @@ public record ClusterCheckup(
         operator,
         OperatorHealth.missingDiagnosisReason(facts),
         // An outdated status does not show whether the cluster is ready.
+        operator.problems().isEmpty() ? Outage.of(facts) : Optional.empty(),
         operator.problems().isEmpty() ? NotReady.of(facts) : Optional.empty(),
         facts.problems(),
         facts.advisories(),
@@ -61,6 +63,7 @@ public record ClusterCheckup(
         cluster,
         operator,
         missingDiagnosisReason,
+        outage,
         notReady.map(notReadyState -> notReadyState.withLastChange(change)),
         problems,
         advisories,
@@ -75,6 +78,7 @@ public record ClusterCheckup(
         cluster,
         operator,
         missingDiagnosisReason,
+        outage,
         notReady,
         problems,
         advisories,
@@ -86,6 +90,7 @@ public record ClusterCheckup(
   public boolean isClear() {
     return operator.problems().isEmpty()
         && missingDiagnosisReason.isEmpty()
+        && outage.isEmpty()
         && notReady.isEmpty()
         && problems.stream().noneMatch(SeverityTone::isSerious);
   }
@@ -93,6 +98,30 @@ public record ClusterCheckup(
   /** Returns the problems that no other listed problem causes, in their original order. */
   public List<ProblemStatus> rootCauses() {
     return problems.stream().filter(this::isRootCause).toList();
+  }
+
+  /** Returns the root causes of the outage; none if there is no outage. */
+  public List<ProblemStatus> outageCauses() {
+    if (outage.isEmpty()) {
+      return List.of();
+    }
+    return rootCauses().stream()
+        .filter(cause ->
+            problems.stream()
+                .anyMatch(p ->
+                    Objects.equals(p.rule(), cause.rule()) && isRootCause(p) && leadsToOutage(p)))
+        .toList();
+  }
+
+  private boolean leadsToOutage(ProblemStatus problem) {
+    return DiagnosticRules.NO_QUORUM.equals(problem.rule())
+        || consequencesOf(problem).stream().anyMatch(this::leadsToOutage);
+  }
+
+  /** Returns the root causes that are not among the {@link #outageCauses}. */
+  public List<ProblemStatus> otherCauses() {
+    var ofOutage = outageCauses();
+    return rootCauses().stream().filter(cause -> !ofOutage.contains(cause)).toList();
   }
 
   private boolean isRootCause(ProblemStatus problem) {

@@ -10,6 +10,7 @@ import java.util.List;
  *
  * @param notReady null if the ZookeeperCluster is ready
  * @param requests omitted if there is no pending or ignored destructive request
+ * @param outage omitted if there is none
  */
 public record DoctorReport(
     String namespace,
@@ -21,7 +22,8 @@ public record DoctorReport(
     List<ProblemStatus> problems,
     List<AdvisoryStatus> advisories,
     NotReady notReady,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> requests) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> requests,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Outage outage) {
 
   public static DoctorReport of(ClusterCheckup examination) {
     return new DoctorReport(
@@ -34,6 +36,7 @@ public record DoctorReport(
         examination.problems(),
         examination.advisories(),
         examination.notReady().orElse(null),
-        examination.requests());
+        examination.requests(),
+        examination.outage().orElse(null));
   }
 }

@@ -2,13 +2,16 @@ package dev.quorate.cli.screen;
 
 import dev.quorate.api.ProblemStatus;
 import dev.quorate.cli.text.ColorMode;
+import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.SeverityTone;
 import dev.quorate.cli.text.TextPage;
 import dev.quorate.cli.text.Tone;
 import dev.quorate.ensemble.diagnosis.Diagnosis;
+import dev.quorate.ensemble.diagnosis.DiagnosticRules;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Renders the output of the {@code doctor} command: each root cause, the problems that follow from
@@ -40,7 +43,8 @@ public final class DoctorScreen {
           .problems()
           .forEach(operatorProblem -> textPage.paragraph(INDENT, operatorProblem));
     }
-    examination.notReady().ifPresent(this::addSection);
+    examination.outage().ifPresent(this::addOutage);
+    examination.notReady().filter(n -> !repeatsOutage(n)).ifPresent(this::addSection);
     if (!examination.requests().isEmpty()) {
       textPage.blankLine().line("Requests that discard data:");
       examination.requests().forEach(request -> textPage.paragraph(INDENT, request));
@@ -57,7 +61,11 @@ public final class DoctorScreen {
                             reason,
                             reason.equals(Diagnosis.TOO_EARLY) ? " Try again in a minute." : "")));
     List<ProblemStatus> shown = new ArrayList<>();
-    examination.rootCauses().forEach(cause -> addSection(cause, "", shown));
+    examination.outageCauses().forEach(cause -> addSection(cause, "", shown));
+    if (examination.outage().isPresent() && !examination.otherCauses().isEmpty()) {
+      textPage.blankLine().line(Outage.OTHER_PROBLEMS);
+    }
+    examination.otherCauses().forEach(cause -> addSection(cause, "", shown));
     // Two problems that name each other as cause have no root cause, but must still be shown.
     examination.problems().stream()
         .filter(p -> !shown.contains(p))
@@ -68,6 +76,21 @@ public final class DoctorScreen {
       examination.operator().notes().forEach(note -> textPage.paragraph("", note));
     }
     return textPage.toLines();
+  }
+
+  private void addOutage(Outage outage) {
+    textPage
+        .blankLine()
+        .line(textPage.colorMode().style(Tone.BAD, outage.title(examination.now())));
+    textPage.paragraph(INDENT, ClusterCheckup.toSentence(outage.message()));
+    textPage.line(
+        INDENT + "more: " + CommandHints.PROGRAM + " explain " + DiagnosticRules.NO_QUORUM);
+  }
+
+  private boolean repeatsOutage(NotReady notReady) {
+    return notReady.lastChange() == null
+        && examination.outage().stream()
+            .anyMatch(outage -> Objects.equals(outage.message(), notReady.message()));
   }
 
   private void addAdvisories() {
@@ -96,7 +119,8 @@ public final class DoctorScreen {
     if (problems == 0) {
       return prefix + ready.orElse(textPage.colorMode().style(Tone.WARNING, "unknown"));
     }
-    int causes = examination.rootCauses().size();
+    // During an outage, a count would suggest that every listed problem causes it.
+    int causes = examination.outage().isPresent() ? 0 : examination.rootCauses().size();
     return prefix
         + ready.map(text -> text + ", ").orElse("")
         + textPage.colorMode().style(Tone.BAD, problems == 1 ? "1 problem" : problems + " problems")
@@ -116,7 +140,7 @@ public final class DoctorScreen {
 
   /**
    * Shows why the Ready condition is false, and the last spec change with a command to undo it.
-   * This comes first, because deployment tools wait for that condition.
+   * This precedes the problems, because deployment tools wait for that condition.
    */
   private void addSection(NotReady notReady) {
     var since =
