@@ -28,6 +28,7 @@ rollout.paused: {from: true, to: false}
 rollout.canarySoakSeconds: {from: 60, to: 0}
 rollout.progressDeadlineSeconds: {from: 600, to: 1200}
 rollout.windows: {from: [{schedule: "0 2 * * 6", duration: 4h}], to: [{schedule: "* * * * *", duration: 1h, timeZone: Europe/Berlin}]}
+rollout.spreadVoters: {from: false, to: true}
 rollout.approval: {from: Manual, to: Automatic}
 diagnosis.performanceProbe.enabled: {from: true, to: false}
 diagnosis.performanceProbe.intervalSeconds: {from: 5, to: 60, given: {diagnosis: {performanceProbe: {enabled: true}}}}

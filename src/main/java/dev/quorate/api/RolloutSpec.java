@@ -52,4 +52,19 @@ public record RolloutSpec(
                 + " approve the plan in status.plan. Automatic repairs never wait. Default:"
                 + " Automatic.")
         @Change(Cost.NOTHING)
-        ApprovalMode approval) {}
+        ApprovalMode approval,
+    @JsonPropertyDescription(
+            "If true, the operator restarts a follower when voters that were spread over"
+                + " nodes share one, for example after node drains. Default: true.")
+        @Change(Cost.NOTHING)
+        Boolean spreadVoters) {
+  /** Creates the section with the default of {@code spreadVoters}. */
+  public RolloutSpec(
+      Boolean paused,
+      Integer canarySoakSeconds,
+      Integer progressDeadlineSeconds,
+      List<MaintenanceWindowSpec> windows,
+      ApprovalMode approval) {
+    this(paused, canarySoakSeconds, progressDeadlineSeconds, windows, approval, null);
+  }
+}

@@ -91,7 +91,8 @@ public record Ensemble(
       boolean paused,
       int canarySoakSeconds,
       int progressDeadlineSeconds,
-      MaintenanceWindows windows) {}
+      MaintenanceWindows windows,
+      boolean spreadVoters) {}
 
   /**
    * Returns how many voter ordinals get a Service with a stable address. The count covers the next
@@ -197,7 +198,12 @@ public record Ensemble(
         tls.map(TlsSettings::withoutDelays),
         requests,
         pod,
-        new Rollout(false, 0, rollout.progressDeadlineSeconds(), MaintenanceWindows.ALWAYS),
+        new Rollout(
+            false,
+            0,
+            rollout.progressDeadlineSeconds(),
+            MaintenanceWindows.ALWAYS,
+            rollout.spreadVoters()),
         diagnosis,
         false,
         ApprovalSettings.NOT_REQUIRED,

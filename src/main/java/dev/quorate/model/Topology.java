@@ -72,9 +72,10 @@ public record Topology(
       Optional<String> history,
       boolean restoring,
       Optional<ZooKeeperVersion> lastRunningVersion,
-      boolean needsEmptyConfirmation) {
+      boolean needsEmptyConfirmation,
+      MemberRecords memberRecords) {
     public static final StoredData UNKNOWN =
-        new StoredData(Optional.empty(), false, Optional.empty(), false);
+        new StoredData(Optional.empty(), false, Optional.empty(), false, MemberRecords.NONE);
   }
 
   /** Returns a copy whose PDB allows no eviction of a voter. */

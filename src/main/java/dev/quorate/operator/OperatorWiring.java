@@ -106,6 +106,7 @@ public final class OperatorWiring {
                 executor,
                 validationTables,
                 config));
+    ensembles.setDataVerdicts(id -> parts.sampler().comparisonResult(id).verdict());
     var image =
         new BackupImageResolver(config, dependencies.namespace(), client, Clock.systemUTC());
     var defaults = defaults(dependencies);

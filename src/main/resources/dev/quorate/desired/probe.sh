@@ -58,6 +58,7 @@ case $check in
     [[ $answer == imok* ]] || fail "not alive: the response to ruok was '${answer%$'\n'}'"
     ;;
   ready)
+    [[ ! -e ${QUORATE_RUN_DIR:-}/quorate-quarantined ]] || fail "not ready: the member is quarantined because of divergent data"
     [[ ! -e ${QUORATE_RUN_DIR:-}/quorate-tls-alone ]] || { check_ready_over_http; exit; }
     send_four_letter_word srvr
     [[ $answer != *"Mode: read-only"* ]] || fail "not ready: the member has no quorum and is in read-only mode"

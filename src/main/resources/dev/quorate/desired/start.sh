@@ -59,6 +59,7 @@ read_environment() {
   membership=$QUORATE_MEMBERSHIP_DIR/servers
   bootstrapped_marker=$QUORATE_RUN_DIR/quorate-bootstrapped
   wipe_reported_marker=$QUORATE_RUN_DIR/quorate-wipe-told
+  quarantine_marker=$QUORATE_RUN_DIR/quorate-quarantined
   set_aside_time=$(date -u +%Y%m%dT%H%M%SZ)
   volumes=("$data")
   [[ $log == "$data" ]] || volumes+=("$log")
@@ -390,6 +391,14 @@ joiner_dynamic_config() {
 
 # ---- configuration and start -----------------------------------------------------------------------------------------
 
+# The operator lists the members whose data differs from that of the majority. A joining member has new data.
+check_quarantine() {
+  rm -f "$quarantine_marker"
+  [[ $(recorded_state) != joiner ]] && grep -qs "^$id=" "$QUORATE_MEMBERSHIP_DIR/quarantine" || return 0
+  : >"$quarantine_marker"
+  say "server.$id is quarantined and rejects all clients, because its data differs from that of the majority"
+}
+
 # The superuser's digest is written only to the file. In arguments or the environment, other processes could read it.
 write_configuration() {
   [[ ! -O $conf ]] || chmod 700 "$conf"
@@ -397,13 +406,19 @@ write_configuration() {
   (
     umask 077
     {
-      cat "$QUORATE_CONFIG_DIR/zoo.cfg"
+      if [[ -e $quarantine_marker ]]; then
+        grep -v '^observerMasterPort=' "$QUORATE_CONFIG_DIR/zoo.cfg" # no observer may sync from this member
+      else
+        cat "$QUORATE_CONFIG_DIR/zoo.cfg"
+      fi
       printf '\n%s\n' "dataDir=$data"
       [[ $log == "$data" ]] || printf '%s\n' "dataLogDir=$log"
       [[ -z $address ]] || printf '%s\n' "admin.serverAddress=$address" "metricsProvider.httpHost=$address"
       [[ -z ${QUORATE_ADMIN_ADDRESS:-} ]] || printf '%s\n' "admin.serverAddress=$QUORATE_ADMIN_ADDRESS"
       ! speaks_tls || tls_configuration
       client_port_configuration
+      # With a negative number of tokens, the server rejects every session, but still votes and answers four-letter words.
+      [[ ! -e $quarantine_marker ]] || printf '%s\n' connection_throttle_tokens=-1
       printf '%s\n' "DigestAuthenticationProvider.superDigest=$digest"
       printf '%s\n' "dynamicConfigFile=$list" # last line: the previous operator expects it there if an adoption is rolled back
     } | write_atomically "$conf/zoo.cfg"
@@ -446,6 +461,7 @@ main() {
   choose_dynamic_config
   write_identity
   prune_dynamic_configs
+  check_quarantine
   ! speaks_tls || prepare_certificates
   prepare_authentication
   write_configuration

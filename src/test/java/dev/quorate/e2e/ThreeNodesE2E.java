@@ -3,6 +3,7 @@ package dev.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.model.Labels;
+import dev.quorate.testing.Eventually;
 import dev.quorate.testing.MemberModes;
 import dev.quorate.testing.StatusHistory;
 import java.util.List;
@@ -48,11 +49,22 @@ class ThreeNodesE2E extends WorkersTestBase {
 
   @Test
   @Order(2)
-  void nodesAreDrainedInTurn(TestReporter reporter) throws Exception {
+  void votersAreSpreadAgainAfterNodesAreDrainedInTurn(TestReporter reporter) throws Exception {
     assertOneMemberAtATime(reporter, () -> WORKERS.forEach(node -> drain(List.of(node))));
 
-    // No member moves back to the last node.
     assertThat(zk.nodes()).hasSize(2);
+
+    var leader = zk.leader();
+    var before = zk.uids();
+    underLoad(
+        reporter,
+        _ ->
+            Eventually.holdsAfterDiagnosisWindow(
+                "each worker has a voter",
+                () -> zk.nodes().containsAll(WORKERS),
+                () -> zk.message("Ready")));
+    assertThat(zk.leader()).isEqualTo(leader);
+    assertThat(zk.uids()).filteredOn(before::contains).hasSize(2);
   }
 
   @Test

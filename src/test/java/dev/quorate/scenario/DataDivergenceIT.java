@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.api.ProblemStatus;
 import dev.quorate.model.Labels;
 import dev.quorate.testing.Manifests;
+import dev.quorate.testing.SessionProbe;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /**
  * One member has data that no client wrote. The diagnosis must report that member, even when it is
  * the leader and the others find that they differ from it: replacing the others would lose the real
- * data.
+ * data. The operator must keep clients away from it, without risking the quorum.
  */
 @Tag("diagnosis")
 class DataDivergenceIT extends EnsembleTestBase {
@@ -54,24 +55,52 @@ class DataDivergenceIT extends EnsembleTestBase {
         .toList();
   }
 
+  private void awaitQuarantineOf(String pod) {
+    cluster.await(() -> {
+      assertThat(liveMembers.followers()).contains(pod);
+      assertThat(SessionProbe.isRejected(liveMembers.addresses().get(pod)))
+          .as("rejects sessions")
+          .isTrue();
+      assertThat(user.condition(ZK, "Ready")).isEqualTo("False DataDiverged");
+      assertThat(reportedMembers()).containsExactly(pod);
+    });
+  }
+
+  @Test
+  @Order(0)
+  void followerWithDivergentDataIsReportedAndGetsNoClients() throws Exception {
+    memberFaultInjector.replaceOnDivergentData(victim);
+    awaitQuarantineOf(victim);
+    write();
+    assertThat(user.message(ZK, "Ready")).contains(victim, Labels.REPLACE);
+  }
+
   @Test
   @Order(1)
-  void followerWithDivergentDataIsReported() throws Exception {
-    memberFaultInjector.replaceOnDivergentData(victim);
-    user.awaitReady(ZK);
-    write();
-    cluster.await("it is named", () -> reportedMembers().equals(List.of(victim)));
+  void quarantineSurvivesAnOperatorRestart() {
+    var before = liveMembers.uids();
+    cluster.operator().close();
+    cluster.startOperator(RunningCluster.FAST_DIAGNOSIS);
+    cluster.awaitThroughout(
+        RECONCILES, "no pod is replaced", () -> liveMembers.uids().equals(before));
+    awaitQuarantineOf(victim);
   }
 
   @Test
   @Order(2)
-  void divergentMemberIsStillReportedWhenItLeads() throws Exception {
-    memberFaultInjector.deletePod(liveMembers.awaitLeader());
+  void quarantinedVoterKeepsTheQuorumButDoesNotStayTheLeader() throws Exception {
+    var leader = liveMembers.awaitLeader();
+    memberFaultInjector.suspendDns(leader);
+    memberFaultInjector.deletePod(leader);
     cluster.await("it leads", () -> liveMembers.leader().filter(victim::equals).isPresent());
-    user.awaitReady(ZK);
-    write();
     cluster.awaitThroughout(
-        RECONCILES, "the others are not", () -> reportedMembers().equals(List.of(victim)));
+        RECONCILES,
+        "it is not restarted",
+        () -> liveMembers.leader().filter(victim::equals).isPresent());
+    write();
+
+    memberFaultInjector.resumeDns(leader);
+    awaitQuarantineOf(victim);
   }
 
   @Test

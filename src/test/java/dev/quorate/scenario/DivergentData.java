@@ -16,7 +16,7 @@ import org.apache.zookeeper.txn.TxnHeader;
  * Modifies a member's database so that the same last zxid has different data than on the other
  * members.
  */
-final class DivergentData {
+public final class DivergentData {
   private static final String NEVER_WRITTEN = "/never-written";
 
   private DivergentData() {}
@@ -25,7 +25,7 @@ final class DivergentData {
    * Adds a znode. ZooKeeper loads the result normally, because the database is consistent in
    * itself.
    */
-  static void addZnode(Path disk) throws IOException {
+  public static void addZnode(Path disk) throws IOException {
     apply(
         disk,
         OpCode.create,

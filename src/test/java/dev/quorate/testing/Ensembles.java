@@ -63,7 +63,8 @@ public final class Ensembles {
   private SortedSet<String> allowedNamespaces = new TreeSet<>();
   private PodSettings pod = PodSettingsBuilder.plain().build();
   private int observers;
-  private Ensemble.Rollout rollout = new Ensemble.Rollout(false, 0, 900, MaintenanceWindows.ALWAYS);
+  private Ensemble.Rollout rollout =
+      new Ensemble.Rollout(false, 0, 900, MaintenanceWindows.ALWAYS, true);
   private final SortedMap<String, Double> thresholds = new TreeMap<>();
   private Optional<Duration> probeInterval = Optional.empty();
   private boolean paused;
@@ -214,17 +215,22 @@ public final class Ensembles {
 
   /** Restricts changes to the given maintenance windows. */
   public Ensembles windows(MaintenanceWindow... windows) {
-    rollout = new Ensemble.Rollout(false, 0, 900, new MaintenanceWindows(List.of(windows)));
+    rollout = new Ensemble.Rollout(false, 0, 900, new MaintenanceWindows(List.of(windows)), true);
+    return this;
+  }
+
+  public Ensembles withoutSpreading() {
+    rollout = new Ensemble.Rollout(false, 0, 900, MaintenanceWindows.ALWAYS, false);
     return this;
   }
 
   public Ensembles rolloutPaused() {
-    rollout = new Ensemble.Rollout(true, 0, 900, MaintenanceWindows.ALWAYS);
+    rollout = new Ensemble.Rollout(true, 0, 900, MaintenanceWindows.ALWAYS, true);
     return this;
   }
 
   public Ensembles canary(int soakSeconds) {
-    rollout = new Ensemble.Rollout(false, soakSeconds, 900, MaintenanceWindows.ALWAYS);
+    rollout = new Ensemble.Rollout(false, soakSeconds, 900, MaintenanceWindows.ALWAYS, true);
     return this;
   }
 

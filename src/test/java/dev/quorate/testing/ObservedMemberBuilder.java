@@ -99,6 +99,7 @@ public final class ObservedMemberBuilder {
   public Optional<String> ip;
   long lag;
   public String node;
+  public String podUidSuffix = "";
   public Optional<String> zone = Optional.empty();
   public OptionalDouble cpuLimit = OptionalDouble.empty();
   public Optional<PodFacts.Memory> memory = Optional.empty();
@@ -253,7 +254,7 @@ public final class ObservedMemberBuilder {
         ? Optional.of(
             new PodFacts(
                 name,
-                "uid-of-" + name,
+                "uid-of-" + name + podUidSuffix,
                 "100",
                 created,
                 new PodFacts.StartDelay(startAwaited, injectedInitContainer, problem),

@@ -13,6 +13,7 @@ import dev.quorate.ensemble.state.SuperuserFacts;
 import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.MemberRecords;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Revisions;
@@ -245,6 +246,22 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
   public ObservedStates membership(Probed<Optional<RecordedMembership>> recorded) {
     membership = recorded;
     return this;
+  }
+
+  /** Stores the records in the membership ConfigMap of a formed ensemble. */
+  public ObservedStates memberRecords(MemberRecords records) {
+    return membership(
+        Probed.known(
+            Optional.of(
+                new RecordedMembership(
+                    config.servers(),
+                    true,
+                    Optional.empty(),
+                    false,
+                    RecordedMembership.FALLBACK_VERSION,
+                    Optional.empty(),
+                    false,
+                    MemberRecords.parse(records.toData())))));
   }
 
   public ObservedStates object(LiveObject object) {

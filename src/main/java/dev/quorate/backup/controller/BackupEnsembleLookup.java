@@ -4,7 +4,9 @@ import dev.quorate.api.ClusterReferenceSpec;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.lookup.EnsembleLookup.Result;
+import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 
@@ -38,5 +40,21 @@ record BackupEnsembleLookup(EnsembleLookup ensembles) {
 
   boolean isStopping(HasMetadata resource, ClusterReferenceSpec reference) {
     return ensembles.findCached(resource, reference).filter(CachedEnsemble::isStopping).isPresent();
+  }
+
+  Verdict dataVerdict(HasMetadata resource, ClusterReferenceSpec reference) {
+    return ensembles.findCached(resource, reference).isPresent()
+        ? ensembles.ensembles().dataVerdict(EnsembleLookup.clusterId(resource, reference))
+        : Verdict.PENDING;
+  }
+
+  /** Returns why no pod may copy the leader's data now (invariant I16). */
+  Optional<ConditionValue> findDataBlocker(HasMetadata resource, ClusterReferenceSpec reference) {
+    return dataVerdict(resource, reference).distrustsLeader()
+        ? Optional.of(
+            ConditionValue.ofFalse(
+                Reason.WAITING_FOR_CLUSTER,
+                "the leader's data differs from that of other members, so no copy is taken; check the status of the ZookeeperCluster"))
+        : Optional.empty();
   }
 }

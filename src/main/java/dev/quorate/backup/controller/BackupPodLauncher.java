@@ -1,5 +1,6 @@
 package dev.quorate.backup.controller;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.ensemble.desired.pod.BackupPod;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
@@ -9,6 +10,7 @@ import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.job.BackupEnvVar;
 import dev.quorate.model.job.BackupTask;
 import dev.quorate.runtime.resource.BackupImageProvider;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
@@ -17,6 +19,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
@@ -99,6 +102,20 @@ record BackupPodLauncher(
                 "the operator cannot read its own pod to determine the backup image, and keeps trying: %s; if this persists, set QUORATE_BACKUP_IMAGE for the operator"
                     .formatted(cause)))
         .or(() -> Optional.of(IMAGE_UNKNOWN));
+  }
+
+  /** Returns a launcher whose pods delete no older backup. */
+  BackupPodLauncher withoutRetention() {
+    return new BackupPodLauncher(writer, image, _ -> Optional.empty());
+  }
+
+  /** Whether the task of the pod has retention limits. */
+  static boolean appliesRetention(Pod pod) {
+    return pod.getSpec().getContainers().stream()
+        .flatMap(container -> container.getEnv().stream())
+        .filter(variable -> variable.getName().equals(BackupEnvVar.TASK.variableName()))
+        .anyMatch(
+            task -> Serialization.unmarshal(task.getValue(), JsonNode.class).hasNonNull("keep"));
   }
 
   ConditionValue create(ZookeeperBackup backup, CachedEnsemble cached, OwnedPods pods) {

@@ -7,6 +7,7 @@ import dev.quorate.backup.job.BackupResult;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.observe.JobPodStatus;
+import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
@@ -83,6 +84,7 @@ final class BackupReconciler implements Reconciler<ZookeeperBackup> {
       }
       return UpdateControl.noUpdate();
     }
+    stopPodsIfDataDiffers(backup, ownedPods);
     var condition =
         BackupSpecValidator.validate(backup.getSpec().unreadable(), backup.getSpec().storage())
             .or(() -> checkRunningPods(ownedPods));
@@ -94,6 +96,24 @@ final class BackupReconciler implements Reconciler<ZookeeperBackup> {
         .findFirst()
         .map(pod -> finish(backup, pod, BackupPodResults.read(pod).orElseThrow(), context))
         .orElseGet(() -> start(backup, ownedPods, context));
+  }
+
+  /** A pod may have started before the difference was found. A new pod takes its place later. */
+  private void stopPodsIfDataDiffers(ZookeeperBackup backup, OwnedPods ownedPods) {
+    var verdict = ensembles.dataVerdict(backup, backup.getSpec().clusterRef());
+    ownedPods.unfinished().stream()
+        .filter(pod -> !OwnedPods.isTerminating(pod))
+        .filter(pod ->
+            verdict.distrustsLeader()
+                || (verdict == Verdict.MEMBER_DIVERGED && BackupPodLauncher.appliesRetention(pod)))
+        .forEach(pods::delete);
+  }
+
+  private ConditionValue createPod(
+      ZookeeperBackup backup, CachedEnsemble ensemble, OwnedPods ownedPods) {
+    boolean isConsistent =
+        ensembles.dataVerdict(backup, backup.getSpec().clusterRef()) == Verdict.CONSISTENT;
+    return (isConsistent ? pods : pods.withoutRetention()).create(backup, ensemble, ownedPods);
   }
 
   private static String readyMessage(ZookeeperBackup backup) {
@@ -142,7 +162,8 @@ final class BackupReconciler implements Reconciler<ZookeeperBackup> {
               backup,
               findStartBlocker(backup, ensemble)
                   .or(() -> BackupPodLauncher.findRetryBlocker(ownedPods))
-                  .orElseGet(() -> pods.create(backup, ensemble, ownedPods)),
+                  .or(() -> ensembles.findDataBlocker(backup, backup.getSpec().clusterRef()))
+                  .orElseGet(() -> createPod(backup, ensemble, ownedPods)),
               context);
       case EnsembleLookup.Result.Paused(ConditionValue condition) ->
           report(backup, condition, context);

@@ -4,6 +4,7 @@ import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.ensemble.desired.pod.BackupPod;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
+import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Labels;
@@ -68,6 +69,15 @@ record LogArchivePods(
         deleteAll(ownedPods);
       }
       return Optional.empty();
+    }
+    var dataBlocker = ensembles.findDataBlocker(schedule, schedule.getSpec().clusterRef());
+    if (dataBlocker.isPresent()) {
+      // A running pod would take a new base backup from this leader.
+      if (ensembles.dataVerdict(schedule, schedule.getSpec().clusterRef())
+          == Verdict.LEADER_DIVERGED) {
+        deleteAll(ownedPods);
+      }
+      return dataBlocker;
     }
     return switch (ensembles.find(schedule, schedule.getSpec().clusterRef())) {
       case EnsembleLookup.Result.Found(CachedEnsemble cached) ->

@@ -20,7 +20,7 @@ final class MembershipConfigMap {
   private MembershipConfigMap() {}
 
   static ConfigMap of(Ensemble ensemble, Topology topology) {
-    var data = new TreeMap<String, String>();
+    var data = new TreeMap<>(topology.data().memberRecords().toData());
     data.put(ResourceKeys.CLUSTER_UID, ensemble.owner().uid());
     data.put(ResourceKeys.FORMED, Boolean.toString(topology.formed()));
     data.put(ResourceKeys.SERVERS, new QuorumConfig(0, topology.servers()).renderForJoiners());

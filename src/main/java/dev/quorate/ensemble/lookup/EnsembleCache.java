@@ -3,6 +3,7 @@ package dev.quorate.ensemble.lookup;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.planner.membership.ContactPoints;
 import dev.quorate.ensemble.planner.membership.TopologyResolver;
+import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.model.Ensemble;
@@ -16,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Caches the result of the last reconciliation of each ensemble for the controllers of {@code
@@ -29,6 +31,8 @@ public final class EnsembleCache {
 
   private final List<BiConsumer<ResourceID, String>> restoreListeners =
       new CopyOnWriteArrayList<>();
+
+  private volatile Function<ResourceID, Verdict> dataVerdicts = _ -> Verdict.CONSISTENT;
 
   /** The values that are compared to skip a reconciliation that has found nothing new. */
   private record Fingerprint(Plan plan, Ensemble ensemble, boolean hasPods, SaslState sasl) {}
@@ -126,5 +130,15 @@ public final class EnsembleCache {
     if (ensembles.remove(id) != null) {
       notifyListeners(id);
     }
+  }
+
+  /** Sets the source of {@link #dataVerdict}, which is also current while an ensemble is paused. */
+  public void setDataVerdicts(Function<ResourceID, Verdict> source) {
+    dataVerdicts = source;
+  }
+
+  /** Returns whether the members of the ensemble have the same data. */
+  public Verdict dataVerdict(ResourceID cluster) {
+    return dataVerdicts.apply(cluster);
   }
 }

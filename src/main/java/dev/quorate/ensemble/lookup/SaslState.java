@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.lookup;
 
+import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.AuthSettings;
@@ -30,6 +31,7 @@ public record SaslState(
     var serving = new TreeMap<String, String>();
     state.members().values().stream()
         .filter(member -> member.serving().isPresent())
+        .filter(member -> !rejectsSessions(state, member))
         .flatMap(member -> member.pod().stream())
         .filter(pod -> pod.settings().auth().servesSasl() && !pod.terminating())
         .forEach(pod -> pod.clientAddress().ifPresent(address -> serving.put(pod.name(), address)));
@@ -50,5 +52,10 @@ public record SaslState(
 
   boolean hasSameLoginsAs(SaslState other) {
     return isAccepted == other.isAccepted && loginOwners.equals(other.loginOwners);
+  }
+
+  private static boolean rejectsSessions(ObservedState state, ObservedMember member) {
+    return state.memberRecords().quarantine().mayRejectSessions(member.id())
+        && member.pod().filter(PodFacts::ready).isEmpty();
   }
 }

@@ -39,7 +39,11 @@ record DigestCheckScheduler(
   DigestCheckScheduler next(
       EnsembleSample sample, Supplier<Map<MemberId, HashReport>> digests, Runnable transaction) {
     var updated = comparison.next(sample);
-    int remainingCooldown = updated.hasOpenMismatch() ? Math.max(0, cooldownSamples - 1) : 0;
+    // A restarted member needs a new comparison before the operator releases or rebuilds it.
+    int remainingCooldown =
+        updated.hasOpenMismatch() && updated.hasSameProcessesAs(comparison)
+            ? Math.max(0, cooldownSamples - 1)
+            : 0;
     if (remainingCooldown == 0 && updated.needsTransaction()) {
       transaction.run();
       remainingCooldown = COOLDOWN_SAMPLES;

@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.monitor;
 
 import dev.quorate.ensemble.diagnosis.Diagnosis;
+import dev.quorate.ensemble.diagnosis.comparison.DataComparison;
 import dev.quorate.ensemble.diagnosis.sample.DiagnosisContext;
 import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.diagnosis.sample.EnsembleSample;
@@ -15,6 +16,7 @@ import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.status.DiagnosisResult;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.ServerLine;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +92,13 @@ final class SampledCluster {
   }
 
   DataComparisonResult comparisonResult() {
-    return digestCheck.comparison().toResult();
+    return digestCheck.comparison().toResult(latestState.quorum().knownLeader());
+  }
+
+  /** Keeps the quarantined members divergent until a new comparison clears them. */
+  void resumeComparison() {
+    digestCheck =
+        new DigestCheckScheduler(Instant.EPOCH, DataComparison.fromQuarantine(latestState), 0);
   }
 
   /**
@@ -141,7 +149,9 @@ final class SampledCluster {
             .withVolumeForecast(volumeForecast);
     return stateChanged
         || !diagnosisResult.equals(previousFindings)
-        || hasNewlyClearedMember(previousComparison, reports);
+        || hasNewlyClearedMember(previousComparison, reports)
+        || comparisonResult().verdict().distrustsLeader()
+            != previousComparison.verdict().distrustsLeader();
   }
 
   /**

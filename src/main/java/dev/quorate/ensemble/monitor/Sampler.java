@@ -182,6 +182,9 @@ public final class Sampler implements AutoCloseable {
             PerformanceProbeTargets.mayWrite(reconcileSummary));
     if (schedule == null || startsNewHistory(reconcileSummary)) {
       var cluster = new SampledCluster(sources, timing.clock(), lastReconcile);
+      if (!startsNewHistory(reconcileSummary)) {
+        cluster.resumeComparison();
+      }
       schedules.put(id, new Schedule(cluster, timing.nanoTime().getAsLong()));
     } else {
       schedule.cluster.onReconciled(lastReconcile);

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.observe;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.model.AdminServerAddress;
+import dev.quorate.model.MemberRecords;
 import dev.quorate.model.PodSecurityDefaults;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ServerLine;
@@ -46,7 +47,7 @@ final class MembershipReader {
                 ZooKeeperVersion.parse(data.getOrDefault(ResourceKeys.VERSION, ""))
                     .orElse(RecordedMembership.FALLBACK_VERSION),
                 ZooKeeperVersion.parse(data.getOrDefault(ResourceKeys.LAST_RUNNING_VERSION, "")),
-                PodSecurityDefaults.ASSIGNED.equals(
-                    data.get(PodSecurityDefaults.MEMBERSHIP_KEY)))));
+                PodSecurityDefaults.ASSIGNED.equals(data.get(PodSecurityDefaults.MEMBERSHIP_KEY)),
+                MemberRecords.parse(data))));
   }
 }

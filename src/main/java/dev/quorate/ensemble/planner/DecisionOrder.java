@@ -31,6 +31,8 @@ import dev.quorate.ensemble.planner.quorum.NoQuorumRule;
 import dev.quorate.ensemble.planner.quorum.OrphanedPodRule;
 import dev.quorate.ensemble.planner.quorum.RestoreConflictCheck;
 import dev.quorate.ensemble.planner.repair.DataRepairRule;
+import dev.quorate.ensemble.planner.repair.DivergenceGate;
+import dev.quorate.ensemble.planner.repair.QuarantineRule;
 import dev.quorate.ensemble.planner.repair.ReplaceMemberRule;
 import dev.quorate.ensemble.planner.restart.CanaryCheck;
 import dev.quorate.ensemble.planner.restart.ClientReconnectCheck;
@@ -38,6 +40,7 @@ import dev.quorate.ensemble.planner.restart.DnsCacheGuard;
 import dev.quorate.ensemble.planner.restart.MemberAvailability;
 import dev.quorate.ensemble.planner.restart.RestartGate;
 import dev.quorate.ensemble.planner.restart.RollingRestartRule;
+import dev.quorate.ensemble.planner.restart.SpreadVotersRule;
 import dev.quorate.ensemble.planner.tls.CertificateRule;
 import dev.quorate.ensemble.planner.tls.PlaintextClientCheck;
 import dev.quorate.ensemble.planner.volume.PvcTemplates;
@@ -109,6 +112,7 @@ final class DecisionOrder {
               new BootstrapRule(),
               new RecoveryRule(),
               new NoQuorumRule(),
+              new QuarantineRule(new HealRule()),
               new TemplateStorageClassRule(),
               new PasswordRotationRule(ROLLING_RESTART),
               new ReplaceMemberRule(),
@@ -122,6 +126,8 @@ final class DecisionOrder {
               new AddMemberRule(),
               new AddressDriftRule(),
               new VolumeExpansionRule(),
+              DivergenceGate::waitForRepair,
+              new SpreadVotersRule(new RestartGate(RESTART_GATES)),
               new SuperuserSecretRule(),
               new CertificateRule(),
               new AuthRule(),
@@ -138,11 +144,13 @@ final class DecisionOrder {
   static final PlanPreview PREVIEW = new PlanPreview(RULES);
 
   /**
-   * Step 4: credentials, timeouts, approval, maintenance window, pod admission, concurrency limit.
+   * Step 4: equal data, credentials, timeouts, approval, maintenance window, pod admission,
+   * concurrency limit.
    */
   static final DisruptionPolicy DISRUPTION_POLICY =
       new DisruptionPolicy(
           List.of(
+              DivergenceGate::findDisruptionBlocker,
               SuperuserSecretRule::findDisruptionBlocker,
               CertificateRule::findDisruptionBlocker,
               TimeoutGate::findBlocker,

@@ -10,6 +10,7 @@ import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.planner.adoption.AdoptionPlanner;
 import dev.quorate.ensemble.planner.membership.RestoreTrialRule;
+import dev.quorate.ensemble.planner.repair.DivergenceGate;
 import dev.quorate.ensemble.planner.repair.PodStartRetry;
 import dev.quorate.ensemble.planner.tls.CertificateRule;
 import dev.quorate.ensemble.state.LiveObject;
@@ -117,7 +118,10 @@ record PlanBuilder(
       }
       case RuleResult.Wait(Stage stage, List<Blocker> blockers) -> {
         List<Blocker> all = new ArrayList<>(blockers);
-        Stream.of(SuperuserSecretRule.findBlocker(input), RestoreTrialRule.findBlocker(input))
+        Stream.of(
+                SuperuserSecretRule.findBlocker(input),
+                RestoreTrialRule.findBlocker(input),
+                DivergenceGate.findBlocker(input))
             .flatMap(Optional::stream)
             .filter(b -> !all.contains(b))
             .forEach(all::add);

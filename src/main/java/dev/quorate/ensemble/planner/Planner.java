@@ -8,11 +8,14 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.planner.membership.TopologyResolver;
+import dev.quorate.ensemble.planner.repair.NextQuarantine;
 import dev.quorate.ensemble.planner.restart.EvictionPause;
+import dev.quorate.ensemble.planner.restart.NextSpread;
 import dev.quorate.ensemble.planner.volume.AutomaticExpansion;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.MemberRecords;
 import dev.quorate.model.Topology;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +93,11 @@ public final class Planner {
       RecentObservations recentObservations) {
     var ensemble = withTemporaryThirdVoter(requested, state);
     var formationState = FormationState.of(ensemble, state);
-    var topology = TopologyResolver.resolve(ensemble, state, formationState);
+    var records =
+        new MemberRecords(
+            NextQuarantine.of(ensemble, state, recentObservations.dataComparison()),
+            NextSpread.of(ensemble, state));
+    var topology = TopologyResolver.resolve(ensemble, state, formationState, records);
     var builder = new PlanBuilder(ensemble, state, formationState, topology, intervals);
     var earlyPlan = DecisionOrder.earlyExit(ensemble, state, topology.isPresent(), builder);
     if (earlyPlan.isPresent()) {

@@ -114,7 +114,7 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
       case RuleResult.Act act -> act;
       case RuleResult.Wait(Stage stage, List<Blocker> blockers) -> {
         List<Blocker> all = new ArrayList<>(blockers);
-        all.addAll(held.blockers());
+        held.blockers().stream().filter(blocker -> !blockers.contains(blocker)).forEach(all::add);
         yield new RuleResult.Wait(stage, all);
       }
       case RuleResult.NotApplicable _,

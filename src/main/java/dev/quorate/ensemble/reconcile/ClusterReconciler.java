@@ -208,6 +208,7 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
     return idleClusters
         .findReusable(cluster, diagnosis)
         .filter(_ -> !slots.holdsOrIsNearFront(id))
+        .filter(_ -> components.sampler().comparisonResult(id).showsNoDifference())
         .filter(idle ->
             components
                 .stateCollector()

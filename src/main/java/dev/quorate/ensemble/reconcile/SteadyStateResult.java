@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.health.MemberHealth;
 import dev.quorate.ensemble.state.health.PodReadiness;
+import dev.quorate.ensemble.state.health.VoterPlacement;
 import dev.quorate.ensemble.status.DiagnosisResult;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.model.Reason;
@@ -81,11 +82,12 @@ record SteadyStateResult(
   }
 
   /**
-   * No event signals that a restarted container has run for long enough, or that members have
-   * loaded their certificates.
+   * No event signals that a restarted container has run for long enough, that moved voters have
+   * settled, or that members have loaded their certificates.
    */
   private static boolean dependsOnElapsedTime(ObservedState state) {
     return (!state.tls().outdatedMembers().isEmpty() && !state.tls().isReloadOverdue(state.now()))
+        || VoterPlacement.hasWorsened(state)
         || state.members().values().stream()
             .flatMap(member -> member.pod().stream())
             .anyMatch(pod -> PodReadiness.isUnreadyDespiteServer(pod, state.now()));

@@ -77,4 +77,12 @@ public record ObservedMember(
         .ifKnown()
         .flatMap(f -> f instanceof ServerFacts.Serving s ? Optional.of(s) : Optional.empty());
   }
+
+  /**
+   * Identifies the data volume: the UID of the PVC, or of the pod with ephemeral storage. Empty
+   * without both.
+   */
+  public String volumeUid() {
+    return pvc.map(DataPvcFacts::uid).or(() -> pod.map(PodFacts::uid)).orElse("");
+  }
 }

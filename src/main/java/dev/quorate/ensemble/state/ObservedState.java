@@ -2,6 +2,7 @@ package dev.quorate.ensemble.state;
 
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.MemberRecords;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerIdMapping;
@@ -318,5 +319,14 @@ public record ObservedState(
    */
   public OptionalLong maxJuteMaxBuffer() {
     return pods().flatMapToLong(pod -> pod.limits().juteMaxBuffer().stream()).max();
+  }
+
+  /** What the membership ConfigMap records about single members. */
+  public MemberRecords memberRecords() {
+    return membership
+        .ifKnown()
+        .flatMap(recorded -> recorded)
+        .map(RecordedMembership::memberRecords)
+        .orElse(MemberRecords.NONE);
   }
 }

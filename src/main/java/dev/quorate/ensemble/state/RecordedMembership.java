@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.state;
 
+import dev.quorate.model.MemberRecords;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ZooKeeperVersion;
 import java.util.List;
@@ -26,7 +27,8 @@ public record RecordedMembership(
     boolean adminOnLoopback,
     ZooKeeperVersion version,
     Optional<ZooKeeperVersion> lastRunningVersion,
-    boolean assignedUsers) {
+    boolean assignedUsers,
+    MemberRecords memberRecords) {
 
   /** The version of an ensemble whose spec names no version and whose ConfigMap records none. */
   public static final ZooKeeperVersion FALLBACK_VERSION = new ZooKeeperVersion(3, 9, 5);
@@ -38,7 +40,15 @@ public record RecordedMembership(
   /** Creates the record of an ensemble without a recorded version. */
   public RecordedMembership(
       List<ServerLine> servers, boolean formed, Optional<String> history, boolean adminOnLoopback) {
-    this(servers, formed, history, adminOnLoopback, FALLBACK_VERSION, Optional.empty(), false);
+    this(
+        servers,
+        formed,
+        history,
+        adminOnLoopback,
+        FALLBACK_VERSION,
+        Optional.empty(),
+        false,
+        MemberRecords.NONE);
   }
 
   /** Creates the record of an ensemble that has never lost its majority. */

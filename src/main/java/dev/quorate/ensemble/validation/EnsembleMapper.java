@@ -91,7 +91,8 @@ final class EnsembleMapper {
             spec.rollout().paused(),
             spec.rollout().canarySoakSeconds(),
             spec.rollout().progressDeadlineSeconds(),
-            MaintenanceWindowRules.toMaintenanceWindows(spec.rollout().windows())),
+            MaintenanceWindowRules.toMaintenanceWindows(spec.rollout().windows()),
+            spec.rollout().spreadVoters()),
         new Ensemble.Diagnosis(
             new TreeMap<>(spec.diagnosis().thresholds()),
             probeInterval(spec.diagnosis().performanceProbe())),

@@ -134,7 +134,8 @@ final class SpecDefaulter {
         orDefault(spec.canarySoakSeconds(), 0),
         orDefault(spec.progressDeadlineSeconds(), 900),
         windows(listOrEmpty(spec.windows())),
-        orDefault(spec.approval(), ApprovalMode.AUTOMATIC));
+        orDefault(spec.approval(), ApprovalMode.AUTOMATIC),
+        orDefault(spec.spreadVoters(), true));
   }
 
   private static DiagnosisSpec diagnosis(DiagnosisSpec spec) {

@@ -12,6 +12,7 @@ import dev.quorate.api.ZookeeperBackupScheduleStatus;
 import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.monitor.ClusterMeters;
+import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.local.api.ApiServer;
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.JobImage;
@@ -236,6 +237,22 @@ class BackupControllersTest {
     // Sidecars would otherwise keep running for hours, and the pod's log is still needed.
     Eventually.passes(() ->
         assertThat(kubelet.pod("never-backup").getSpec().getActiveDeadlineSeconds()).isEqualTo(1));
+  }
+
+  @Test
+  void divergentDataStopsRetentionAndADivergentLeaderStopsTheBackup() {
+    EnsembleCacheFixture.reconcile(ensembles, Ensembles.three(), ObservedStates.healthy(3));
+    clockOffset = Duration.ofDays(1);
+    create("ZookeeperBackupSchedule", "nightly", ", schedule: '0 1 * * *'");
+    Eventually.passes(() -> assertThat(kubelet.retentionOfPods()).containsExactly(true));
+
+    ensembles.setDataVerdicts(_ -> Verdict.MEMBER_DIVERGED);
+    Eventually.passes(() -> assertThat(kubelet.retentionOfPods()).containsExactly(false));
+
+    ensembles.setDataVerdicts(_ -> Verdict.LEADER_DIVERGED);
+    create("ZookeeperBackup", "now", "");
+    awaitReady(ZookeeperBackup.class, "now", "False WaitingForCluster", Kstatus.IN_PROGRESS);
+    Eventually.passes(() -> assertThat(kubelet.retentionOfPods()).isEmpty());
   }
 
   private Map<String, Quantity> requests(String pod) {

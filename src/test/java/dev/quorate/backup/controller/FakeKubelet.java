@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
 import java.util.Map;
 
 /** Schedules the job pods in the namespace {@code ns}, and sets their status. */
@@ -55,5 +56,12 @@ record FakeKubelet(KubernetesClient client) {
         name,
         "phase: Running, containerStatuses: [{name: backup, state: {terminated: {exitCode: %d, message: %s}}}]"
             .formatted(code, new ObjectMapper().writeValueAsString(message)));
+  }
+
+  /** Returns for each pod whether it deletes expired backups. */
+  List<Boolean> retentionOfPods() {
+    return client.pods().inNamespace(NAMESPACE).list().getItems().stream()
+        .map(BackupPodLauncher::appliesRetention)
+        .toList();
   }
 }

@@ -7,6 +7,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.desired.pod.RestoreTrialPod;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
+import dev.quorate.ensemble.state.DataComparisonResult;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.model.ConditionValue;
@@ -354,5 +355,18 @@ class LogArchivePodsTest {
         .endHostAlias()
         .endSpec()
         .build();
+  }
+
+  @Test
+  void podDoesNotFollowADivergentLeader() {
+    var pods = List.of(createFirstPod());
+    var schedule = schedule("claimName: backups");
+    var ensembles = EnsembleCacheFixture.of(Ensembles.three(), ObservedStates.healthy(3));
+    ensembles.setDataVerdicts(_ -> DataComparisonResult.Verdict.LEADER_DIVERGED);
+    assertThat(
+            newManager("quorate:1", ensembles)
+                .reconcile(schedule, OwnedPods.of(schedule, pods, NOW)))
+        .isPresent();
+    assertThat(client.pods().inNamespace("ns").list().getItems()).isEmpty();
   }
 }

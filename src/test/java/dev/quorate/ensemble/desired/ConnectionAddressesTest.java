@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.MemberRecords;
 import dev.quorate.model.PodDnsMode;
 import dev.quorate.model.Topology;
 import dev.quorate.testing.Ensembles;
@@ -54,7 +55,11 @@ class ConnectionAddressesTest {
             topology.security().usesTrustStore(),
             topology.security().adminOnLoopback()),
         new Topology.StoredData(
-            Optional.empty(), false, topology.data().lastRunningVersion(), false),
+            Optional.empty(),
+            false,
+            topology.data().lastRunningVersion(),
+            false,
+            MemberRecords.NONE),
         PodDnsMode.POD_ADDRESS);
   }
 }

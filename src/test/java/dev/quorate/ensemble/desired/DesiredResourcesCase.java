@@ -14,6 +14,7 @@ import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.MemberRecords;
 import dev.quorate.model.PodDnsMode;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.TlsSettings;
@@ -138,7 +139,8 @@ public record DesiredResourcesCase(Path folder) {
             ensemble().tls().flatMap(TlsSettings::certificate).isPresent(),
             formed.security().usesTrustStore(),
             Optional.ofNullable(read.adminOnLoopback()).orElse(false)),
-        new Topology.StoredData(Optional.empty(), false, formed.data().lastRunningVersion(), false),
+        new Topology.StoredData(
+            Optional.empty(), false, formed.data().lastRunningVersion(), false, MemberRecords.NONE),
         PodDnsMode.POD_ADDRESS);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.diagnosis.comparison.DataComparison;
 import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.diagnosis.sample.EnsembleSample;
+import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts.Totals;
 import dev.quorate.model.MemberId;
@@ -13,6 +14,7 @@ import dev.quorate.zookeeper.HashReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -85,7 +87,7 @@ class DataComparisonTest {
   }
 
   private boolean isCleared(int id) {
-    return comparison.toResult().cleared().contains(new MemberId(id));
+    return comparison.toResult(Optional.empty()).cleared().contains(new MemberId(id));
   }
 
   @Test
@@ -238,5 +240,32 @@ class DataComparisonTest {
     assertThat(divergentMembers()).containsExactly(3);
     assertThat(comparison.needsTransaction()).isTrue();
     assertThat(write(1).takeSample().divergentMembers()).isEmpty();
+  }
+
+  private Verdict verdict() {
+    return comparison.toResult(Optional.of(new MemberId(2))).verdict();
+  }
+
+  @Test
+  void differenceWithoutAMajorityIsDisputedUntilTheThirdVoterReturns() {
+    withChange(states -> states.unreachable(3)).takeSample();
+    assertThat(write(2, 1).takeSample().takeSample().verdict()).isEqualTo(Verdict.DISPUTED);
+    changes.clear();
+    assertThat(takeSample().write(2, 1).takeSample().verdict()).isEqualTo(Verdict.MEMBER_DIVERGED);
+  }
+
+  @Test
+  void threeDifferentDigestsAreDisputed() {
+    assertThat(takeSample().write(128, 1, 3).recordDigests(5, 6, 7).takeSample().verdict())
+        .isEqualTo(Verdict.DISPUTED);
+  }
+
+  @Test
+  void copyOfADivergentLeaderDoesNotOutvoteTheCorrectMember() {
+    assertThat(takeSample().write(128, 1, 3).recordDigests(5, 6, 5).takeSample().verdict())
+        .isEqualTo(Verdict.LEADER_DIVERGED);
+    takeSample().write(128, 1).recordDigests(7, 8, 8).takeSample();
+    assertThat(divergentMembers()).containsExactly(2);
+    assertThat(verdict()).isEqualTo(Verdict.DISPUTED);
   }
 }

@@ -7,11 +7,13 @@ import dev.quorate.ensemble.diagnosis.rule.Severity;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.MemberRecords;
 import dev.quorate.model.PerformanceProbeResult;
 import dev.quorate.model.Role;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.VolumeStateBuilder;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -490,5 +492,17 @@ class RulesWithoutThresholdTest {
             RuleEvaluations.severityOf(RuleEvaluations.evaluate("DiskFilling", sample, 1))
                 .isPresent())
         .isEqualTo(expectedMatch);
+  }
+
+  @Test
+  void majorityOnOneNodeIsAWarningOnlyAfterTheVotersWereSpread() {
+    var sample = EnsembleSampleBuilder.healthy().withMember(1, m -> m.node = "node-2");
+    assertThat(ofEnsemble("VotersNotSpread", sample)).isEqualTo(Evaluation.noMatch());
+    sample.withState(states ->
+        states.memberRecords(MemberRecords.parse(Map.of("spread-nodes", "1=a\n2=b\n3=c\n"))));
+    assertThat(evidence(ofEnsemble("VotersNotSpread", sample)))
+        .isEqualTo("2 of 3 voters are on node node-2");
+    assertThat(ofEnsemble("VotersNotSpread", sample.withMember(1, m -> m.node = "a")))
+        .isEqualTo(Evaluation.noMatch());
   }
 }

@@ -80,7 +80,7 @@ class DigestCheckSchedulerTest {
     mismatches = 7;
     takeSamples(41);
     assertThat(transactions).isEqualTo(1);
-    assertThat(scheduler.comparison().toResult().cleared()).hasSize(3);
+    assertThat(scheduler.comparison().toResult(Optional.empty()).cleared()).hasSize(3);
   }
 
   @Test

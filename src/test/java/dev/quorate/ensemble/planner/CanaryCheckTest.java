@@ -263,9 +263,18 @@ class CanaryCheckTest {
   @Test
   void dataComparisonDecidesAfterDigestMismatches() {
     var canary = Set.of(new MemberId(1));
-    assertThat(planWithComparison(new DataComparisonResult(canary, Set.of())).actions())
+    assertThat(
+            planWithComparison(
+                    new DataComparisonResult(
+                        canary, Map.of(), DataComparisonResult.Verdict.CONSISTENT))
+                .actions())
         .hasAtLeastOneElementOfType(Action.EvictPod.class);
-    assertThat(planWithComparison(new DataComparisonResult(Set.of(), canary)).blockers())
+    var evidence = Map.of(new MemberId(1), new DataComparisonResult.Evidence("volume", "pod"));
+    assertThat(
+            planWithComparison(
+                    new DataComparisonResult(
+                        Set.of(), evidence, DataComparisonResult.Verdict.MEMBER_DIVERGED))
+                .blockers())
         .extracting(Blocker::reason)
         .containsExactly(Reason.CANARY_REGRESSED);
   }

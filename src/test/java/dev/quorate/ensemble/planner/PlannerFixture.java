@@ -93,6 +93,15 @@ public final class PlannerFixture {
     return describeSteps(plan(ensemble, state, recent));
   }
 
+  /** Like {@link #nextSteps}, after a first reconciliation has stored its member records. */
+  List<String> nextStepsAfterRecording(
+      Ensemble ensemble, ObservedStates states, RecentObservations recent) {
+    plan(ensemble, states);
+    plan(ensemble, states.build(), recent);
+    return nextSteps(
+        ensemble, states.memberRecords(lastTopology().data().memberRecords()).build(), recent);
+  }
+
   private static List<String> describeSteps(Plan plan) {
     return Stream.concat(
             plan.actions().stream().filter(Action::isDisruptive).map(PlannerFixture::describe),

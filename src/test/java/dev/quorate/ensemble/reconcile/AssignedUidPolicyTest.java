@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.RecordedMembership;
+import dev.quorate.model.MemberRecords;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,8 @@ class AssignedUidPolicyTest {
                         true,
                         RecordedMembership.FALLBACK_VERSION,
                         Optional.empty(),
-                        assigned))));
+                        assigned,
+                        MemberRecords.NONE))));
   }
 
   @Test

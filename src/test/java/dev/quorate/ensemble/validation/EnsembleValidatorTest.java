@@ -108,13 +108,13 @@ class EnsembleValidatorTest {
   @Test
   void rolloutSettingsAreMappedFromTheSpec() {
     assertThat(validEnsemble(MINIMAL_SPEC).rollout())
-        .isEqualTo(new Rollout(false, 0, 900, MaintenanceWindows.ALWAYS));
+        .isEqualTo(new Rollout(false, 0, 900, MaintenanceWindows.ALWAYS, true));
     var written =
         "\nrollout: {paused: true, canarySoakSeconds: 60, progressDeadlineSeconds: 120, windows: ["
             + "{schedule: 0 2 * * 6, duration: 1h30m}]}";
     var saturdays = new MaintenanceWindow("0 2 * * 6", Duration.ofMinutes(90), ZoneId.of("UTC"));
     assertThat(validEnsemble(MINIMAL_SPEC + written).rollout())
-        .isEqualTo(new Rollout(true, 60, 120, new MaintenanceWindows(List.of(saturdays))));
+        .isEqualTo(new Rollout(true, 60, 120, new MaintenanceWindows(List.of(saturdays)), true));
     assertThat(warnings(MINIMAL_SPEC + written)).isEmpty();
   }
 

@@ -1,5 +1,6 @@
 package dev.quorate.cli.command.backup;
 
+import dev.quorate.api.ProblemStatus;
 import dev.quorate.backup.BackupFile;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFacts;
@@ -10,6 +11,7 @@ import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.command.DefaultFileName;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.model.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,9 +50,9 @@ public final class BackupCommand implements Callable<Integer> {
 
   @Option(
       names = "--from",
-      paramLabel = "POD/DIRECTORY",
+      paramLabel = "POD[/DIRECTORY]",
       description =
-          "Set-aside data to download, as 'kubectl zk recover' lists it (default: the current data of a ready member).")
+          "Member or set-aside data to download, as 'kubectl zk recover' lists it (default: the current data of a ready member).")
   private String from;
 
   @Mixin private ClusterOptions options;
@@ -103,12 +105,27 @@ public final class BackupCommand implements Callable<Integer> {
     return database;
   }
 
-  /** Chooses a ready member, preferably a follower, because the leader has the highest load. */
+  /**
+   * Chooses a ready member whose data is not divergent, preferably a follower, because the leader
+   * has the highest load.
+   */
   private String chooseSourcePod(ClusterFacts facts) {
+    if (facts.blocked().stream()
+        .anyMatch(blocked -> Reason.DATA_IN_DOUBT.text().equals(blocked.reason()))) {
+      throw new CommandException(
+          "The members of %s have different data, and no majority agrees. Choose a member with --from POD."
+              .formatted(name));
+    }
+    var divergent =
+        facts.problems().stream()
+            .filter(problem -> "DataDivergence".equals(problem.rule()))
+            .map(ProblemStatus::member)
+            .toList();
     var leader = facts.status().map(s -> s.quorum()).map(q -> q.leader()).orElse("");
     return facts.requirePods().stream()
         .filter(PodSummary::ready)
         .map(PodSummary::name)
+        .filter(pod -> !divergent.contains(pod))
         .min(
             Comparator.comparing((String pod) -> pod.equals(leader))
                 .thenComparing(Comparator.naturalOrder()))

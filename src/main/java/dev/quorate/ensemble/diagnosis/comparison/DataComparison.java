@@ -5,6 +5,9 @@ import dev.quorate.ensemble.diagnosis.comparison.MemberDigestProgress.Step;
 import dev.quorate.ensemble.diagnosis.sample.EnsembleSample;
 import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.state.DataComparisonResult;
+import dev.quorate.ensemble.state.DataComparisonResult.Evidence;
+import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
+import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.model.MemberId;
 import dev.quorate.zookeeper.HashReport;
@@ -27,10 +30,13 @@ import java.util.stream.Collectors;
  *
  * @param divergent the members that differ from the majority
  * @param progress the progress of each synced member
+ * @param disputedZxid a transaction after which members differed without a majority; 0 for none
  */
 public record DataComparison(
-    Map<MemberId, Difference> divergent, Map<MemberId, MemberDigestProgress> progress) {
-  public static final DataComparison EMPTY = new DataComparison(Map.of(), Map.of());
+    Map<MemberId, Difference> divergent,
+    Map<MemberId, MemberDigestProgress> progress,
+    long disputedZxid) {
+  public static final DataComparison EMPTY = new DataComparison(Map.of(), Map.of(), 0);
 
   public DataComparison {
     divergent = Map.copyOf(divergent);
@@ -42,22 +48,45 @@ public record DataComparison(
    *
    * @param transactions the number of observed transactions after which the member differed
    * @param zxid the newest of these transactions
-   * @param volume the UID of the volume with the data; the difference is dropped when the volume is
-   *     replaced
+   * @param evidence the pod and the volume; the difference is dropped when the volume is replaced
    * @param process the server process that had the data
    */
-  public record Difference(double transactions, long zxid, String volume, String process) {}
+  public record Difference(double transactions, long zxid, Evidence evidence, String process) {}
+
+  /** Continues with the differences that an earlier operator process has recorded. */
+  public static DataComparison fromQuarantine(ObservedState state) {
+    long zxid =
+        state.members().values().stream()
+            .flatMap(member -> member.serving().stream())
+            .mapToLong(Serving::zxid)
+            .max()
+            .orElse(0);
+    Map<MemberId, Difference> differences = new HashMap<>();
+    state
+        .memberRecords()
+        .quarantine()
+        .volumeUids()
+        .forEach((id, volume) ->
+            differences.put(id, new Difference(1, zxid, new Evidence(volume, ""), "")));
+    return new DataComparison(differences, Map.of(), 0);
+  }
+
+  private boolean isDisputed() {
+    return disputedZxid != 0;
+  }
 
   /** Whether a member differs, or has counted mismatches that no comparison has explained. */
   public boolean hasOpenMismatch() {
-    return !divergent.isEmpty() || progress.values().stream().anyMatch(p -> !p.explained());
+    return isDisputed()
+        || !divergent.isEmpty()
+        || progress.values().stream().anyMatch(p -> !p.explained());
   }
 
   /** Whether one more transaction would decide about a member, and clients send none. */
   public boolean needsTransaction() {
     return progress.values().stream().allMatch(p -> p.step() == Step.IDLE && p.isComparable())
         && progress.entrySet().stream()
-            .anyMatch(p -> !p.getValue().explained() || hasRestarted(p.getKey()));
+            .anyMatch(p -> isDisputed() || !p.getValue().explained() || hasRestarted(p.getKey()));
   }
 
   /**
@@ -68,13 +97,39 @@ public record DataComparison(
         && !divergent.get(id).process().equals(progress.get(id).reading().process());
   }
 
+  /** Whether the same server processes were synced in both comparisons. */
+  public boolean hasSameProcessesAs(DataComparison other) {
+    return processes().equals(other.processes());
+  }
+
+  private Set<String> processes() {
+    return progress.values().stream()
+        .map(member -> member.reading().process())
+        .collect(Collectors.toSet());
+  }
+
   /** Returns the result in the form that the planner uses. */
-  public DataComparisonResult toResult() {
+  public DataComparisonResult toResult(Optional<MemberId> leader) {
+    Map<MemberId, Evidence> evidence = new HashMap<>();
+    divergent.forEach((id, difference) -> evidence.put(id, difference.evidence()));
     return new DataComparisonResult(
         progress.keySet().stream()
             .filter(id -> progress.get(id).explained() && !divergent.containsKey(id))
             .collect(Collectors.toSet()),
-        divergent.keySet());
+        evidence,
+        verdict(leader));
+  }
+
+  private Verdict verdict(Optional<MemberId> leader) {
+    if (isDisputed()) {
+      return Verdict.DISPUTED;
+    }
+    if (divergent.isEmpty()) {
+      return progress.isEmpty() || hasOpenMismatch() ? Verdict.PENDING : Verdict.CONSISTENT;
+    }
+    return leader.filter(divergent::containsKey).isPresent()
+        ? Verdict.LEADER_DIVERGED
+        : Verdict.MEMBER_DIVERGED;
   }
 
   /**
@@ -84,14 +139,14 @@ public record DataComparison(
   public DataComparison next(EnsembleSample sample) {
     Map<MemberId, Difference> kept = new HashMap<>(divergent);
     kept.entrySet().removeIf(other -> !hasSameVolume(sample, other.getKey(), other.getValue()));
-    return new DataComparison(kept, nextProgress(sample))
+    return new DataComparison(kept, nextProgress(sample), disputedZxid)
         .compareByTransactions(sample, this)
         .compareByZnodeCount(sample);
   }
 
   private static boolean hasSameVolume(EnsembleSample sample, MemberId id, Difference difference) {
     var member = sample.members().get(id);
-    return member != null && member.volumeUid().equals(difference.volume());
+    return member != null && member.volumeUid().equals(difference.evidence().volumeUid());
   }
 
   private Map<MemberId, MemberDigestProgress> nextProgress(EnsembleSample sample) {
@@ -124,9 +179,14 @@ public record DataComparison(
     progress.forEach((id, member) -> steps.put(id, member.step()));
     steps.values().retainAll(Set.of(Step.MATCHES, Step.DIFFERS));
     var majorityValue = findMajorityValue(steps, sample);
-    if (majorityValue.isEmpty()
-        || sample.quorum().knownLeader().map(steps::get).orElse(null) != Step.MATCHES) {
+    var leader = sample.quorum().knownLeader();
+    if (leader.map(steps::get).orElse(null) != Step.MATCHES) {
       return this;
+    }
+    if (majorityValue.isEmpty()) {
+      return disagree(steps)
+          ? new DataComparison(divergent, progress, progress.get(leader.get()).reading().zxid())
+          : this;
     }
     Map<MemberId, Difference> differences = new HashMap<>(divergent);
     Map<MemberId, MemberDigestProgress> updatedProgress = new HashMap<>(progress);
@@ -143,7 +203,7 @@ public record DataComparison(
         differences.remove(id);
       }
     });
-    return new DataComparison(differences, updatedProgress);
+    return new DataComparison(differences, updatedProgress, 0);
   }
 
   /** Idle members at the same zxid must have the same number of znodes. */
@@ -165,7 +225,15 @@ public record DataComparison(
                 differences.put(id, createDifference(sample, id, 1, zxid));
               }
             }));
-    return new DataComparison(differences, progress);
+    long disputed =
+        byZxid.entrySet().stream()
+            .filter(counts ->
+                disagree(counts.getValue())
+                    && findMajorityValue(counts.getValue(), sample).isEmpty())
+            .mapToLong(Map.Entry::getKey)
+            .max()
+            .orElse(disputedZxid);
+    return new DataComparison(differences, progress, disputed);
   }
 
   /**
@@ -178,24 +246,53 @@ public record DataComparison(
   public DataComparison compareByDigests(EnsembleSample sample, Map<MemberId, HashReport> digests) {
     Map<MemberId, Difference> differences = new HashMap<>(divergent);
     Map<MemberId, Integer> mismatchCounts = new HashMap<>();
-    groupByZxid(digests)
-        .forEach((zxid, results) ->
-            compareWithMajority(results, sample)
-                .forEach((id, agrees) -> {
-                  if (divergent.containsKey(id) && zxid < divergent.get(id).zxid()) {
-                    return;
-                  }
-                  if (agrees) {
-                    differences.remove(id);
-                    mismatchCounts.remove(id);
-                  } else if (progress.containsKey(id) && zxid > progress.get(id).syncedAtZxid()) {
-                    differences.put(
-                        id,
-                        createDifference(
-                            sample, id, mismatchCounts.merge(id, 1, Integer::sum), zxid));
-                  }
-                }));
-    return new DataComparison(differences, progress);
+    var byZxid = groupByZxid(digests);
+    byZxid.forEach((zxid, results) ->
+        compareWithMajority(results, sample)
+            .forEach((id, agrees) -> {
+              if (divergent.containsKey(id) && zxid < divergent.get(id).zxid()) {
+                return;
+              }
+              if (agrees) {
+                differences.remove(id);
+                mismatchCounts.remove(id);
+              } else if (wasSyncedAt(id, zxid)) {
+                differences.put(
+                    id,
+                    createDifference(sample, id, mismatchCounts.merge(id, 1, Integer::sum), zxid));
+              }
+            }));
+    return new DataComparison(differences, progress, disputedZxid).withDisputeFrom(byZxid, sample);
+  }
+
+  private boolean wasSyncedAt(MemberId id, long zxid) {
+    return progress.containsKey(id) && zxid > progress.get(id).syncedAtZxid();
+  }
+
+  /** A dispute ends with a later digest on which a majority agrees. */
+  private DataComparison withDisputeFrom(
+      SortedMap<Long, Map<MemberId, Long>> byZxid, EnsembleSample sample) {
+    long disputed = disputedZxid;
+    for (var digests : byZxid.tailMap(disputedZxid).entrySet()) {
+      var afterSync = new HashMap<>(digests.getValue());
+      afterSync.keySet().removeIf(id -> !wasSyncedAt(id, digests.getKey()));
+      if (findMajorityValue(digests.getValue(), sample).isPresent()) {
+        disputed = 0;
+      } else if (disagree(afterSync)) {
+        disputed = digests.getKey();
+      }
+    }
+    return new DataComparison(divergent, progress, disputed);
+  }
+
+  /** Whether the members that are not known to be divergent have different values. */
+  private boolean disagree(Map<MemberId, ?> values) {
+    return values.keySet().stream()
+            .filter(id -> !divergent.containsKey(id))
+            .map(values::get)
+            .distinct()
+            .count()
+        > 1;
   }
 
   /** Skips the digest 0, which a server records when digests are disabled. */
@@ -217,7 +314,7 @@ public record DataComparison(
     return new Difference(
         Math.max(atLeast, divergentTransactions(id)),
         zxid,
-        sample.members().get(id).volumeUid(),
+        new Evidence(sample.members().get(id).volumeUid(), sample.members().get(id).podUid()),
         progress.get(id).reading().process());
   }
 
@@ -226,7 +323,7 @@ public record DataComparison(
   }
 
   /** Whether each member has the majority's value; empty when there is no majority. */
-  private static <T> Map<MemberId, Boolean> compareWithMajority(
+  private <T> Map<MemberId, Boolean> compareWithMajority(
       Map<MemberId, T> values, EnsembleSample sample) {
     Map<MemberId, Boolean> agrees = new HashMap<>();
     findMajorityValue(values, sample)
@@ -237,11 +334,11 @@ public record DataComparison(
 
   /**
    * Returns the value that more than half of all voters have. Observers only replicate, so they do
-   * not count.
+   * not count. Neither does a divergent voter, because another voter may have copied its data.
    */
-  private static <T> Optional<T> findMajorityValue(Map<MemberId, T> values, EnsembleSample sample) {
+  private <T> Optional<T> findMajorityValue(Map<MemberId, T> values, EnsembleSample sample) {
     return sample.voters().stream()
-        .filter(values::containsKey)
+        .filter(id -> values.containsKey(id) && !divergent.containsKey(id))
         .map(values::get)
         .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()))
         .entrySet()

@@ -6,6 +6,7 @@ import dev.quorate.ensemble.diagnosis.sample.EnsembleSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.QuorumConfig;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -36,6 +37,29 @@ final class FewVotersCheck {
         .ifKnown()
         .map(config -> evaluate(samples.latest(), config))
         .orElse(Evaluation.unknown());
+  }
+
+  /** The check of VotersNotSpread, which matches only if the ensemble was spread before. */
+  static Evaluation evaluateAfterSpread(RecentSamples samples) {
+    var now = samples.latest();
+    if (!now.wasSpread()) {
+      return Evaluation.noMatch();
+    }
+    var nodes =
+        now.members().values().stream()
+            .filter(member -> now.voters().contains(member.id()))
+            .flatMap(
+                member -> member.observed().pod().flatMap(pod -> pod.placement().node()).stream())
+            .toList();
+    for (String node : nodes) {
+      int count = Collections.frequency(nodes, node);
+      if (count > 1 && 2 * count > now.voters().size()) {
+        String evidence =
+            "%d of %d voters are on node %s".formatted(count, now.voters().size(), node);
+        return new Match(Severity.WARNING, evidence, evidence, Optional.empty());
+      }
+    }
+    return Evaluation.noMatch();
   }
 
   private static Evaluation evaluate(EnsembleSample now, QuorumConfig config) {

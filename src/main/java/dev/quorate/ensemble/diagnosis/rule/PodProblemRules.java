@@ -115,8 +115,8 @@ public final class PodProblemRules {
                   "has data that differs from the majority of the voters",
                   "Clients of this member may read data that was never written, or miss data that"
                       + " was written",
-                  "Save the member's log and any data that only this member has. Then replace the"
-                      + " member, which deletes its PVCs: kubectl annotate pod {pod} -n {namespace}"
+                  "The operator rebuilds an observer. For a voter, save its log and any data that only"
+                      + " it has. Then replace the member, which deletes its PVCs: kubectl annotate pod {pod} -n {namespace}"
                       + " --overwrite zookeeper.quorate.dev/replace=true",
                   SuggestedCommands.LOG)
               .firesWhen(
@@ -125,7 +125,9 @@ public final class PodProblemRules {
                           "transactions with a different result",
                           "",
                           (_, member) -> member.divergentTransactions())
-                      .above(0)),
+                      .above(0),
+                  "ConnectionLimit",
+                  "ProbeFails"),
           rule("D44", "UnrecoverableError", ProblemArea.POD, Severity.CRITICAL)
               .withAdvice(
                   "has repeated unrecoverable errors in critical ZooKeeper threads",

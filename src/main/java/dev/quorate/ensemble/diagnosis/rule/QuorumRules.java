@@ -166,7 +166,18 @@ public final class QuorumRules {
                   "Run three or five voters, each on a separate node, and spread them over three"
                       + " zones if possible",
                   SuggestedCommands.PODS)
-              .firesWhen(ConsecutiveSamples.of(20), new OfEnsemble(FewVotersCheck::evaluate)));
+              .firesWhen(ConsecutiveSamples.of(20), new OfEnsemble(FewVotersCheck::evaluate)),
+          rule("D61", "VotersNotSpread", ProblemArea.QUORUM, Severity.WARNING)
+              .withAdvice(
+                  "has a majority of its voters on one node, although they were spread before",
+                  "Clients are not affected yet, but the failure of that node would stop all writes",
+                  "Make another node schedulable, and restart a follower on the shared node with kubectl zk"
+                      + " restart --member. If its volume cannot move, replace the follower instead",
+                  SuggestedCommands.PODS)
+              .firesWhen(
+                  ConsecutiveSamples.of(40),
+                  new OfEnsemble(FewVotersCheck::evaluateAfterSpread),
+                  "FewVoters"));
 
   private QuorumRules() {}
 

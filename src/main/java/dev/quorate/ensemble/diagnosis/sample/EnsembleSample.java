@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
  * operator takes samples periodically and evaluates the diagnostic rules on them.
  *
  * @param formed whether a quorum has ever served
+ * @param wasSpread whether the voters have run without a majority on one node
  * @param voters the voters of the committed configuration or, if that is unknown, the recorded
  *     voters
  * @param members all members by id, including removed and non-voting ones
@@ -40,6 +41,7 @@ public record EnsembleSample(
     Instant at,
     DiagnosisContext context,
     boolean formed,
+    boolean wasSpread,
     SortedSet<MemberId> voters,
     QuorumView quorum,
     SortedMap<MemberId, MemberSample> members,
@@ -96,6 +98,7 @@ public record EnsembleSample(
         state.now(),
         context,
         FormationState.of(state).isFormed(),
+        !state.memberRecords().spread().nodes().isEmpty(),
         voters(state),
         state.quorum(),
         members,
@@ -107,19 +110,46 @@ public record EnsembleSample(
   /** Returns a copy with the epochs of the elections that the operator caused. */
   public EnsembleSample withPlannedEpochs(Set<Long> epochs) {
     return new EnsembleSample(
-        at, context, formed, voters, quorum, members, epochs, restartingMembers, missingClients);
+        at,
+        context,
+        formed,
+        wasSpread,
+        voters,
+        quorum,
+        members,
+        epochs,
+        restartingMembers,
+        missingClients);
   }
 
   /** Returns a copy with the members that the operator is restarting. */
   public EnsembleSample withRestartingMembers(Set<MemberId> ids) {
     return new EnsembleSample(
-        at, context, formed, voters, quorum, members, plannedEpochs, ids, missingClients);
+        at,
+        context,
+        formed,
+        wasSpread,
+        voters,
+        quorum,
+        members,
+        plannedEpochs,
+        ids,
+        missingClients);
   }
 
   /** Returns a copy with the clients that did not reconnect. */
   public EnsembleSample withMissingClients(List<MissingClient> clients) {
     return new EnsembleSample(
-        at, context, formed, voters, quorum, members, plannedEpochs, restartingMembers, clients);
+        at,
+        context,
+        formed,
+        wasSpread,
+        voters,
+        quorum,
+        members,
+        plannedEpochs,
+        restartingMembers,
+        clients);
   }
 
   /** Returns a copy with the evidence from the logs that were read. */
@@ -150,6 +180,7 @@ public record EnsembleSample(
         at,
         context,
         formed,
+        wasSpread,
         voters,
         quorum,
         changed,

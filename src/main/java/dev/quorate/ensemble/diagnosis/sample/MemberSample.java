@@ -1,6 +1,5 @@
 package dev.quorate.ensemble.diagnosis.sample;
 
-import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
@@ -114,7 +113,7 @@ public record MemberSample(
 
   /** Identifies the member's data by the UID of its PVC or, without a PVC, of its pod. */
   public String volumeUid() {
-    return observed.pvc().map(DataPvcFacts::uid).orElseGet(this::podUid);
+    return observed.volumeUid();
   }
 
   /** Returns the container's restart count, or 0 without a pod. */

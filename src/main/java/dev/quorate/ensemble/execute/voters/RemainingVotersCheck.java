@@ -10,6 +10,7 @@ import dev.quorate.model.ServerLine.ClientPort;
 import dev.quorate.model.TlsStage;
 import dev.quorate.zookeeper.Login;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -37,7 +38,7 @@ public record RemainingVotersCheck(RemainingVotersCheck.ServerCheck check) {
    */
   public List<String> findFailures(Action action, ObservedState state, Login.Anonymous login) {
     List<Callable<Optional<String>>> checks = new ArrayList<>();
-    for (MemberId voter : RemainingVoters.afterAction(action, state.quorum())) {
+    for (MemberId voter : votersToCheck(action, state)) {
       checks.add(() -> findFailure(voter, action, state, login));
     }
     List<String> failures = new ArrayList<>();
@@ -52,6 +53,17 @@ public record RemainingVotersCheck(RemainingVotersCheck.ServerCheck check) {
       throw new IllegalStateException("the write check failed", e.getCause());
     }
     return failures;
+  }
+
+  /**
+   * A quarantined voter rejects the check. It is left out if the others are a majority without it.
+   */
+  private static Collection<MemberId> votersToCheck(Action action, ObservedState state) {
+    var remaining = RemainingVoters.afterAction(action, state.quorum());
+    var quarantine = state.memberRecords().quarantine();
+    var checkable = remaining.stream().filter(id -> !quarantine.mayRejectSessions(id)).toList();
+    int voters = state.quorum().synced().size() + state.quorum().unsyncedVoters().size();
+    return 2 * checkable.size() > Math.max(voters, remaining.size()) ? checkable : remaining;
   }
 
   private Optional<String> findFailure(

@@ -14,6 +14,7 @@ import dev.quorate.ensemble.state.health.MembershipDiff;
 import dev.quorate.ensemble.state.health.PodReadiness;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.MemberRecords;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
@@ -44,15 +45,29 @@ public final class TopologyResolver {
    */
   public static Optional<Topology> resolve(
       Ensemble ensemble, ObservedState state, FormationState formationState) {
+    return resolve(ensemble, state, formationState, state.memberRecords());
+  }
+
+  /** Resolves the topology with updated records. A restore or recovery ends every quarantine. */
+  public static Optional<Topology> resolve(
+      Ensemble ensemble,
+      ObservedState state,
+      FormationState formationState,
+      MemberRecords updated) {
+    var records =
+        NewHistoryProgress.findReadyToStart(ensemble, state).isPresent()
+            ? new MemberRecords(MemberRecords.NONE.quarantine(), updated.spread())
+            : updated;
     return resolveServers(ensemble, state, formationState)
-        .map(servers -> buildTopology(servers, ensemble, state, formationState));
+        .map(servers -> buildTopology(servers, ensemble, state, formationState, records));
   }
 
   private static Topology buildTopology(
       List<ServerLine> servers,
       Ensemble ensemble,
       ObservedState state,
-      FormationState formationState) {
+      FormationState formationState,
+      MemberRecords records) {
     int voters = replicas(Role.VOTER, servers, ensemble, state);
     var addresses = VoterAddresses.of(ensemble, state);
     return new Topology(
@@ -74,7 +89,8 @@ public final class TopologyResolver {
             state.history().filter(_ -> formationState.isFormed()),
             NewHistoryProgress.isRestoring(ensemble, state),
             state.lastKnownVersion(),
-            needsEmptyConfirmation(ensemble, state, formationState)),
+            needsEmptyConfirmation(ensemble, state, formationState),
+            records),
         VoterAddresses.podDnsMode(ensemble, state, voters, addresses.keySet()));
   }
 

@@ -16,9 +16,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Repairs a member that cannot sync with its current data. The repair is recorded in an annotation
- * on the member's PVC, and the member leaves the configuration. In a new pod, it sets its data
- * aside (moves it to a separate directory on the volume), copies the leader's data and rejoins.
+ * Repairs a member that cannot sync with its current data, or an observer with divergent data. The
+ * repair is recorded in an annotation on the member's PVC, and the member leaves the configuration.
+ * In a new pod, it sets its data aside (moves it to a separate directory on the volume), copies the
+ * leader's data and rejoins.
  */
 public final class DataRepairRule implements PlanningRule {
   /** If a member breaks again within this time, its data is not the cause. */
@@ -26,6 +27,9 @@ public final class DataRepairRule implements PlanningRule {
 
   @Override
   public RuleResult evaluate(PlanInput input) {
+    if (DivergenceGate.isDisputed(input)) {
+      return RuleResult.notApplicable();
+    }
     return RejoinSteps.findFirstStep(
         input,
         member ->
@@ -62,6 +66,7 @@ public final class DataRepairRule implements PlanningRule {
                     .pod()
                     .flatMap(facts -> facts.readiness().readySince()));
     return DataDamageCheck.findDamage(member, leaderSince, input.state().now(), timeout)
+        .or(() -> findDivergence(input, member))
         .map(damage ->
             member
                 .pvc()
@@ -71,6 +76,14 @@ public final class DataRepairRule implements PlanningRule {
                         input,
                         member,
                         damage + "; recreating the pod discards its ephemeral data")));
+  }
+
+  /** The replacement of a divergent voter is the user's decision (decision 26). */
+  private static Optional<String> findDivergence(PlanInput input, ObservedMember member) {
+    return member.id().role() == Role.OBSERVER
+            && input.recent().dataComparison().provesDivergenceOf(member)
+        ? Optional.of("its data differs from that of the majority of the voters")
+        : Optional.empty();
   }
 
   /**

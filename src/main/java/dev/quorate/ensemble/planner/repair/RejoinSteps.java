@@ -28,13 +28,16 @@ final class RejoinSteps {
 
   /**
    * Returns the step for the first member that has one, whose pod is not terminating and that the
-   * ensemble can do without. The leader is last (invariant I6).
+   * ensemble can do without. Divergent members are first, and the leader is last (invariant I6).
    */
   static RuleResult findFirstStep(
       PlanInput input, Function<ObservedMember, Optional<RuleResult>> step) {
     var leader = input.state().quorum().knownLeader();
+    var quarantine = input.state().memberRecords().quarantine();
     return input.state().members().values().stream()
-        .sorted(Comparator.comparing(m -> leader.equals(Optional.of(m.id()))))
+        .sorted(
+            Comparator.comparing((ObservedMember m) -> leader.equals(Optional.of(m.id())))
+                .thenComparing(m -> !quarantine.isDivergent(m.id())))
         .filter(m -> input.ensemble().desiredIds(m.id().role()).contains(m.id()))
         .filter(m -> !input.state().quorum().external().contains(m.id()))
         .filter(m -> m.pod().filter(pod -> !pod.terminating()).isPresent())
