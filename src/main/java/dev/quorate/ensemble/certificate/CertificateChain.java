@@ -152,20 +152,19 @@ record CertificateChain(List<X509Certificate> certificates) {
 
   /** Returns whether the given CAs extend the chain to a self-signed root. */
   boolean reachesRootIn(List<X509Certificate> cas) {
-    var remaining = new ArrayList<>(cas);
-    var last = certificates.getLast();
-    while (!remaining.isEmpty()) {
-      if (isRoot(last)) {
-        return cas.contains(last);
+    return issuersIn(cas).stream().anyMatch(CertificateChain::isRoot);
+  }
+
+  /** Returns those of the given CAs that are on any path from this chain up to a root. */
+  List<X509Certificate> issuersIn(List<X509Certificate> cas) {
+    var path = new ArrayList<>(certificates);
+    for (int i = 0; i < path.size(); i++) {
+      for (var ca : cas) {
+        if (!path.contains(ca) && isSignedBy(path.get(i), ca)) {
+          path.add(ca);
+        }
       }
-      var signed = last;
-      var next = remaining.stream().filter(ca -> isSignedBy(signed, ca)).findFirst();
-      if (next.isEmpty()) {
-        return false;
-      }
-      last = next.get();
-      remaining.remove(last);
     }
-    return isRoot(last);
+    return cas.stream().filter(path::contains).toList();
   }
 }

@@ -5,6 +5,7 @@ import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.TlsSettings;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -41,10 +42,11 @@ public record ClientFacingCertificate(
             ? Optional.of(certificate.pem())
             : currentExternalPem(memberSecret, now);
     var path = CertificateChain.read(pem.orElse(""));
+    var bundle = updateTrustBundle(memberSecret, certificate, now);
     return new ClientFacingCertificate(
         pem,
         previousLeaf(memberSecret),
-        updateTrustBundle(memberSecret, certificate, now).sortedFirst(path::chainsTo));
+        bundle.sortedFirst(path.issuersIn(bundle.certificates())::contains));
   }
 
   /**
@@ -67,7 +69,7 @@ public record ClientFacingCertificate(
             new ClientFacingCertificate(
                 Optional.empty(),
                 previousLeaf(memberSecret),
-                trustBundle.filter(presentedChain(memberSecret)::chainsTo)))
+                trustBundle.neededFor(presentedChain(memberSecret))))
         : Optional.empty();
   }
 
@@ -108,7 +110,7 @@ public record ClientFacingCertificate(
     // The first clients of a new ensemble have never trusted any other CA.
     var since = memberSecret.isEmpty() ? Instant.EPOCH : now;
     return ClientTrustBundle.read(memberSecret)
-        .filter(presentedChain(memberSecret)::chainsTo)
+        .neededFor(presentedChain(memberSecret))
         .withAdded(Pem.parseCertificates(certificate.caPem()), since);
   }
 
@@ -146,5 +148,17 @@ public record ClientFacingCertificate(
   /** Returns the CAs that clients must trust in addition to the member CA, as PEM. */
   public String additionalCaPem() {
     return trustBundle.toPem();
+  }
+
+  /**
+   * Whether this replaces an external certificate with one of the same CA, and changes no trust.
+   */
+  public boolean isRenewalOf(Map<String, String> memberSecret) {
+    var next = CertificateChain.read(pem.orElse(""));
+    var presented = presentedChain(memberSecret);
+    var cas = trustBundle.certificates();
+    return !next.equals(presented)
+        && !Collections.disjoint(next.issuersIn(cas), presented.issuersIn(cas))
+        && cas.equals(ClientTrustBundle.read(memberSecret).certificates());
   }
 }

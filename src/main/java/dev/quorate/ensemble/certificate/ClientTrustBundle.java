@@ -69,6 +69,11 @@ record ClientTrustBundle(List<X509Certificate> certificates, Map<String, Instant
     return publishedAt.getOrDefault(CertificateReader.fingerprint(ca), Instant.EPOCH);
   }
 
+  /** Keeps the CAs that clients need for the chain, up to its root. */
+  ClientTrustBundle neededFor(CertificateChain chain) {
+    return new ClientTrustBundle(chain.issuersIn(certificates), publishedAt);
+  }
+
   ClientTrustBundle filter(Predicate<X509Certificate> predicate) {
     return new ClientTrustBundle(certificates.stream().filter(predicate).toList(), publishedAt);
   }

@@ -171,7 +171,7 @@ public record EnsembleCas(CaPair current, Optional<CaPair> next, Optional<CaPair
         .equals(CertificateReader.subject(current.clients().certificate()));
   }
 
-  private Stream<CaPair> trustedCas() {
+  Stream<CaPair> trustedCas() {
     return Stream.of(Optional.of(current), next, previous).flatMap(Optional::stream);
   }
 

@@ -6,6 +6,7 @@ import dev.quorate.model.ResourceKeys;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.Signature;
+import java.security.SignatureException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
@@ -42,6 +43,7 @@ public record ExternalServerCertificate(String pem, String caPem, CertificateFac
     var chain = readCertificates(secretData, ResourceKeys.TLS_CERTIFICATE);
     var key = readKey(secretData);
     var leaf = chain.getFirst();
+    checkChainOrder(chain);
     if (!keyMatches(key, leaf)) {
       throw rejection(
           "the private key in %s does not match the certificate; store the matching key"
@@ -49,15 +51,18 @@ public record ExternalServerCertificate(String pem, String caPem, CertificateFac
     }
     checkValidity(ValidityPeriod.of(leaf), now);
     checkKeyUsage(leaf);
-    checkChainOrder(chain);
     var cas = readCas(secretData, chain);
-    var facts = CertificateReader.toFacts(new CertificateChain(chain).validate(cas, now));
+    var path = new CertificateChain(chain).validate(cas, now);
+    var facts = CertificateReader.toFacts(path);
     if (!facts.isUsableAt(now)) {
       throw rejection(
           "the certificate expires at %s, too soon for the members to load it; renew it"
               .formatted(facts.expiresAt()));
     }
-    return new ExternalServerCertificate(Pem.encode(key) + toPem(chain), toPem(cas), facts);
+    // Running clients may have only the root, so members also present the intermediates of ca.crt.
+    var belowRoot = path.stream().filter(each -> !CertificateChain.isRoot(each)).toList();
+    var presented = belowRoot.size() > chain.size() ? belowRoot : chain;
+    return new ExternalServerCertificate(Pem.encode(key) + toPem(presented), toPem(cas), facts);
   }
 
   /**
@@ -125,7 +130,12 @@ public record ExternalServerCertificate(String pem, String caPem, CertificateFac
     var signed = signature.sign();
     signature.initVerify(certificate.getPublicKey());
     signature.update(TEST_PAYLOAD);
-    return signature.verify(signed);
+    try {
+      return signature.verify(signed);
+    } catch (SignatureException _) {
+      // RSA keys of different sizes have signatures of different lengths.
+      return false;
+    }
   }
 
   private static void checkValidity(ValidityPeriod validityPeriod, Instant now)

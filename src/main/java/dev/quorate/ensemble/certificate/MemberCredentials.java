@@ -8,6 +8,7 @@ import dev.quorate.model.KerberosSettings;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.SecretData;
+import dev.quorate.model.ZooKeeperVersion;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,6 +54,7 @@ public final class MemberCredentials {
    * @param stages the stages of all pods and pod templates; an entry stays while one of them needs
    *     it
    * @param revokeAt the value of the annotation that revokes replaced Kerberos keys, or empty
+   * @param running the oldest ZooKeeper release that members run, if it is known
    */
   public static AuthFacts.Credentials collect(
       ResourceNames names,
@@ -60,11 +62,13 @@ public final class MemberCredentials {
       Function<String, Optional<Map<String, String>>> secrets,
       List<AuthStage> stages,
       String revokeAt,
+      Optional<ZooKeeperVersion> running,
       Instant now) {
     var copy =
         new MemberCredentials(secrets, secrets.apply(names.credentialsSecret()).orElse(Map.of()));
     copy.data.keySet().removeIf(key -> !isNeeded(key, settings, stages));
     copy.addAll(settings, now);
+    running.ifPresent(copy::checkClientCas);
     copy.addAllMemberCas(secrets.apply(names.tlsSecret()).orElse(Map.of()));
     settings.kerberos().ifPresent(kerberos -> copy.revokeAndCheckKeys(kerberos, revokeAt));
     return new AuthFacts.Credentials(
@@ -100,6 +104,24 @@ public final class MemberCredentials {
     KerberosCredentials.findMissingType(kerberos.principal(), data)
         .filter(_ -> isUsable)
         .ifPresent(cause -> addProblem(KERBEROS_FIELD, kerberos.secret(), cause));
+  }
+
+  /** Members load the CAs of all Secrets as one file, so they are checked and kept together. */
+  private void checkClientCas(ZooKeeperVersion running) {
+    var keys =
+        data.keySet().stream()
+            .filter(key -> key.startsWith(ResourceKeys.CLIENT_CA_PREFIX))
+            .toList();
+    try {
+      LockoutCheck.checkClientCas(
+          keys.stream()
+              .flatMap(key -> SecretData.decode(data, key).stream())
+              .collect(Collectors.joining()),
+          running);
+    } catch (GeneralSecurityException e) {
+      problems.add("spec.tls.trustedCAs: " + e.getMessage());
+      keys.forEach(key -> data.compute(key, (_, _) -> current.get(key)));
+    }
   }
 
   private void addAll(AuthSettings settings, Instant now) {

@@ -41,8 +41,7 @@ public final class CertificateHostNames {
       hosts.add(
           service + "." + resourceNames.namespace() + ".svc." + resourceNames.clusterDomain());
     }
-    ensemble.tls().ifPresent(tlsSettings -> hosts.addAll(tlsSettings.externalNames()));
-    ensemble.access().clientService().externalHosts().forEach(hosts::add);
+    additionalHosts(ensemble).forEach(hosts::add);
     return hosts;
   }
 
@@ -65,18 +64,44 @@ public final class CertificateHostNames {
    * hostname verification would fail.
    *
    * @param isCovered whether the certificate is valid for a host
+   * @param worksNow whether the certificate in use is valid for a host. An additional name that
+   *     does not work yet must not stop a renewal.
    */
-  public static Optional<String> findUncoveredHost(Ensemble ensemble, Predicate<String> isCovered) {
+  public static Optional<String> findUncoveredHost(
+      Ensemble ensemble, Predicate<String> isCovered, Predicate<String> worksNow) {
+    return Stream.concat(requiredHosts(ensemble), additionalHosts(ensemble).filter(worksNow))
+        .filter(Predicate.not(isCovered))
+        .findFirst();
+  }
+
+  /**
+   * Returns the hosts of {@code spec.tls.names}, the external addresses and the observers' Service.
+   */
+  private static Stream<String> additionalHosts(Ensemble ensemble) {
+    var names = ensemble.names();
+    var hosts = new TreeSet<String>();
+    ensemble.tls().ifPresent(tls -> hosts.addAll(tls.externalNames()));
+    ensemble.access().clientService().externalHosts().forEach(hosts::add);
+    if (ensemble.observers().replicas() > 0) {
+      hosts.add(
+          names.observerClientService()
+              + "."
+              + names.namespace()
+              + ".svc."
+              + names.clusterDomain());
+    }
+    return hosts.stream();
+  }
+
+  private static Stream<String> requiredHosts(Ensemble ensemble) {
     // The clients of an adopted ensemble keep the names that its certificate was issued for.
     if (ensemble.auth().previousTlsPort().isPresent()) {
-      return Optional.empty();
+      return Stream.empty();
     }
     var resourceNames = ensemble.names();
     return Stream.concat(
             Stream.of(resourceNames.endpoint()),
             ensemble.voterIds().stream().map(resourceNames::endpoint))
-        .map(endpoint -> endpoint.substring(0, endpoint.indexOf(':')))
-        .filter(Predicate.not(isCovered))
-        .findFirst();
+        .map(endpoint -> endpoint.substring(0, endpoint.indexOf(':')));
   }
 }

@@ -4,6 +4,7 @@ import dev.quorate.ensemble.certificate.CertificateReader;
 import dev.quorate.ensemble.certificate.ClientFacingCertificate;
 import dev.quorate.ensemble.certificate.EnsembleCas;
 import dev.quorate.ensemble.certificate.ExternalServerCertificate;
+import dev.quorate.ensemble.certificate.LockoutCheck;
 import dev.quorate.ensemble.certificate.Pkcs12Stores;
 import dev.quorate.ensemble.desired.CertificateHostNames;
 import dev.quorate.ensemble.desired.CertificateSecrets;
@@ -56,7 +57,7 @@ record CertificateWriter(
     } catch (GeneralSecurityException e) {
       return new WriteResult.Failed(
           Reason.CERTIFICATES_LOST,
-          "cannot read the CA Secret %s (%s); restore it from a backup"
+          "cannot use the CA Secret %s (%s); restore it from a backup that is newer than the last CA rotation"
               .formatted(ensemble.names().caSecret(), e.getMessage()));
     }
   }
@@ -68,6 +69,10 @@ record CertificateWriter(
     var memberEntries =
         new TreeMap<>(signing.issueForMembers(CertificateHostNames.all(ensemble), now));
     if (serverKeys.isPresent()) {
+      // The steps of a CA rotation are timed from the member certificate, so a renewal keeps it.
+      if (serverKeys.get().isRenewalOf(previous) && isCurrent(previous, memberEntries, now)) {
+        memberEntries.replaceAll(previous::getOrDefault);
+      }
       memberEntries.putAll(serverKeys.get().toSecretData(memberEntries));
     }
     var current = data(cachedSecret.apply(ensemble.names().clientTlsSecret()));
@@ -82,6 +87,14 @@ record CertificateWriter(
       apply(clientSecret);
     }
     apply(CertificateSecrets.membersSecret(ensemble, memberEntries));
+  }
+
+  /** Whether the previous member certificate is not due, and has the same names and CAs. */
+  private boolean isCurrent(Map<String, String> previous, Map<String, String> issued, Instant now) {
+    var member = CertificateReader.read(previous.getOrDefault(ResourceKeys.MEMBER_PEM, ""));
+    return now.isBefore(member.renewalTime())
+        && member.dnsNames().equals(CertificateHostNames.all(ensemble))
+        && issued.get(ResourceKeys.MEMBERS_CA).equals(previous.get(ResourceKeys.MEMBERS_CA));
   }
 
   private Secret clientSecret(Map<String, String> texts, Map<String, String> current)
@@ -109,7 +122,10 @@ record CertificateWriter(
     var secret = CertificateSecrets.caSecret(ensemble, Map.of());
     var found = Optional.<HasMetadata>ofNullable(client.resource(secret).get());
     if (found.isPresent()) {
-      return EnsembleCas.read(decodedData(found));
+      return LockoutCheck.readCas(
+          decodedData(found),
+          decodedData(cachedSecret.apply(ensemble.names().tlsSecret())),
+          decodedData(cachedSecret.apply(ensemble.names().clientTlsSecret())));
     }
     if (cachedSecret.apply(ensemble.names().caSecret()).isPresent()) {
       throw new GeneralSecurityException("the Secret was just deleted");
@@ -144,7 +160,8 @@ record CertificateWriter(
         tls.certificate()
             .map(CertificateSource::secret)
             .flatMap(cachedSecret)
-            .flatMap(secret -> readExternalCertificate(decodedData(Optional.of(secret)), now));
+            .flatMap(
+                secret -> readExternalCertificate(decodedData(Optional.of(secret)), previous, now));
     return external.isPresent()
         ? Optional.of(
             ClientFacingCertificate.withExternal(previous, tls, external.get(), caCreatedAt, now))
@@ -153,11 +170,16 @@ record CertificateWriter(
 
   /** An invalid certificate is ignored here; the planner has already reported the problem. */
   private Optional<ExternalServerCertificate> readExternalCertificate(
-      Map<String, String> texts, Instant now) {
+      Map<String, String> texts, Map<String, String> previous, Instant now) {
+    var presented =
+        CertificateReader.read(
+            previous.getOrDefault(
+                ResourceKeys.SERVER_PEM, previous.getOrDefault(ResourceKeys.MEMBER_PEM, "")));
     try {
-      return Optional.of(ExternalServerCertificate.read(texts, now))
+      return Optional.of(LockoutCheck.readServerCertificate(texts, previous, now))
           .filter(certificate ->
-              CertificateHostNames.findUncoveredHost(ensemble, certificate.facts()::matchesHost)
+              CertificateHostNames.findUncoveredHost(
+                      ensemble, certificate.facts()::matchesHost, presented::matchesHost)
                   .isEmpty());
     } catch (GeneralSecurityException _) {
       return Optional.empty();

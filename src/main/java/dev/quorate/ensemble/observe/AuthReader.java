@@ -82,7 +82,13 @@ public final class AuthReader {
     var revokeAt = NullSafe.annotations(cluster).getOrDefault(Labels.REVOKE_AT, "");
     return new AuthFacts(
         MemberCredentials.collect(
-            resourceNames, settings, secrets, state.authStages(), revokeAt, state.now()),
+            resourceNames,
+            settings,
+            secrets,
+            state.authStages(),
+            revokeAt,
+            state.lastKnownVersion(),
+            state.now()),
         owners,
         sessions);
   }

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.observe;
 
-import dev.quorate.ensemble.certificate.ExternalServerCertificate;
+import dev.quorate.ensemble.certificate.LockoutCheck;
 import dev.quorate.ensemble.state.ExternalCertificate;
 import dev.quorate.model.CertificateSource;
 import dev.quorate.model.ResourceNames;
@@ -87,7 +87,8 @@ record ExternalCertificateLookup(List<HasMetadata> objects, ExternalCertificate 
       return new ExternalCertificate.Pending(missingReason);
     }
     try {
-      var certificate = ExternalServerCertificate.read(decodeData(secret), now);
+      var certificate =
+          LockoutCheck.readServerCertificate(decodeData(secret), memberSecretData, now);
       return new ExternalCertificate.Usable(
           certificate.facts(), certificate.assessClientTrust(memberSecretData, now));
     } catch (GeneralSecurityException e) {

@@ -1,7 +1,7 @@
 package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.certificate.CertificateReader;
-import dev.quorate.ensemble.certificate.EnsembleCas;
+import dev.quorate.ensemble.certificate.LockoutCheck;
 import dev.quorate.ensemble.state.CaFacts;
 import dev.quorate.ensemble.state.CaFacts.RotationStep;
 import dev.quorate.ensemble.state.ExternalCertificate;
@@ -82,7 +82,10 @@ public final class TlsReader {
       return TlsFacts.NONE;
     }
     var secretData = decodeData(secret);
-    var cas = readCas(decodeData(live.get(Secret.class, resourceNames.caSecret())));
+    var clientData = decodeData(live.get(Secret.class, resourceNames.clientTlsSecret()));
+    var cas =
+        readCas(
+            decodeData(live.get(Secret.class, resourceNames.caSecret())), secretData, clientData);
     var tlsPods = podsServingTls(pods);
     return new TlsFacts(
         secret.map(
@@ -91,7 +94,7 @@ public final class TlsReader {
         CertificateReader.subjects(secretData.getOrDefault(ResourceKeys.MEMBERS_CA, "")),
         cas,
         externalCertificate,
-        trustStore(decodeData(live.get(Secret.class, resourceNames.clientTlsSecret()))),
+        trustStore(clientData),
         secret.map(s -> SecretCheckCache.lastChangedAt(s.getMetadata())).orElse(Instant.MIN),
         secret
             .map(s -> findOutdatedMembers(resourceNames, s, secretData, cas, tlsPods))
@@ -112,11 +115,10 @@ public final class TlsReader {
             : TrustStore.UNNEEDED;
   }
 
-  private static Optional<CaFacts> readCas(Map<String, String> caSecretData) {
+  private static Optional<CaFacts> readCas(
+      Map<String, String> caData, Map<String, String> memberData, Map<String, String> clientData) {
     try {
-      return caSecretData.isEmpty()
-          ? Optional.empty()
-          : Optional.of(EnsembleCas.read(caSecretData).toFacts());
+      return Optional.of(LockoutCheck.readCas(caData, memberData, clientData).toFacts());
     } catch (GeneralSecurityException _) {
       return Optional.empty();
     }

@@ -20,7 +20,8 @@ import java.util.TreeSet;
  * @param serverCertificate the certificate that members present to clients, if it is in a separate
  *     file
  * @param trustedCas names of the CAs that members accept as issuers of member certificates
- * @param cas the signing CAs; empty if there are none or their keys cannot be read
+ * @param cas the signing CAs; empty if there are none, their keys cannot be read, or they are not
+ *     those in use
  * @param externalCertificate the client-facing certificate that the user or cert-manager provides
  * @param trustStore whether the trusted CAs are also published to clients as a Java trust store
  * @param writtenAt when the members' certificates were last written

@@ -9,7 +9,9 @@ import dev.quorate.model.KerberosPrincipal;
 import dev.quorate.model.KerberosSettings;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.SecretData;
+import dev.quorate.model.ZooKeeperVersion;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.ExternalCa;
 import dev.quorate.testing.ObservedStates;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import javax.security.auth.kerberos.KerberosKey;
 import javax.security.auth.kerberos.KeyTab;
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -81,6 +85,7 @@ class MemberCredentialsTest {
             name -> Optional.ofNullable(secrets.get(name)),
             List.of(),
             revokeAt,
+            Optional.empty(),
             now);
     secrets.put(NAMES.credentialsSecret(), credentials.data());
     return credentials;
@@ -220,5 +225,44 @@ class MemberCredentialsTest {
       assertThat(credentials.problems().isEmpty())
           .isNotEqualTo(credentials.keyVersions().isEmpty());
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3.8.7, false", "3.9.5, false", "3.9.6, true"})
+  void twoClientCasOfOneNameReachOnlyMembersThatLoadBoth(String version, boolean loadsBoth)
+      throws Exception {
+    var hosts = new TreeSet<>(List.of("client"));
+    var old = new ExternalCa("EC").issueSecret(hosts).get("ca.crt");
+    var renewed = new ExternalCa("EC").issueSecret(hosts).get("ca.crt");
+    assertThat(trust(old + old, version).problems()).isEmpty();
+    var both = trust(old + renewed, version);
+    assertThat(both.isWritten()).isNotEqualTo(loadsBoth);
+    assertThat(both.problems())
+        .hasSize(loadsBoth ? 0 : 1)
+        .allMatch(text -> text.contains("CN=company"));
+    assertThat(trust(renewed, version).problems()).isEmpty();
+  }
+
+  private AuthFacts.Credentials trust(String cas, String version) {
+    secrets.put("company", SecretData.encode(Map.of("ca.crt", cas)));
+    var settings =
+        new AuthSettings(
+            Optional.empty(),
+            false,
+            List.of("company"),
+            Optional.empty(),
+            OptionalInt.empty(),
+            List.of());
+    var credentials =
+        MemberCredentials.collect(
+            NAMES,
+            settings,
+            name -> Optional.ofNullable(secrets.get(name)),
+            List.of(),
+            "",
+            ZooKeeperVersion.parse(version),
+            now);
+    secrets.put(NAMES.credentialsSecret(), credentials.data());
+    return credentials;
   }
 }

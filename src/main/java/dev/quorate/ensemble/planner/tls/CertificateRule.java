@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.planner.tls;
 
+import dev.quorate.ensemble.desired.CertificateHostNames;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.DisruptionBlocker;
 import dev.quorate.ensemble.plan.PlanInput;
@@ -13,7 +14,9 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,15 +33,28 @@ public final class CertificateRule implements PlanningRule {
     if (tlsClients.isPresent()) {
       return RuleResult.waitIfBlocked(tlsClients.stream().toList());
     }
+    var problems = new ArrayList<>(findProblems(input));
+    // These warnings can last for months, so they must not keep the later rules from running.
+    checkCaUsable(input).ifPresent(problems::remove);
+    problems.removeIf(problem -> problem.reason() == Reason.SPEC_WARNING);
+    return RuleResult.reportIfAny(problems);
+  }
+
+  /**
+   * Returns the problems that every plan reports, whichever rule decides it. Members that are down
+   * cannot load certificates, so that check counts only while all are healthy.
+   */
+  public static List<Blocker> findProblems(PlanInput input) {
     var certificateState = new CertificateState(input);
-    return RuleResult.reportIfAny(
-        Stream.of(
-                checkSecretsLost(certificateState).or(() -> checkCaSecretLost(certificateState)),
-                checkProvidedCertificate(certificateState),
-                checkExpiry(certificateState),
-                checkLoadedByMembers(certificateState))
-            .flatMap(Optional::stream)
-            .toList());
+    return Stream.of(
+            checkSecretsLost(certificateState)
+                .or(() -> checkCaSecretLost(certificateState))
+                .or(() -> checkCaUsable(input)),
+            checkProvidedCertificate(certificateState),
+            checkExpiry(certificateState),
+            checkLoadedByMembers(certificateState).filter(_ -> input.state().isFullyHealthy()))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   /** No requeue is needed, because restoring a Secret triggers a reconciliation. */
@@ -72,25 +88,36 @@ public final class CertificateRule implements PlanningRule {
         ? Optional.of(
             Blocker.of(
                 Reason.CERTIFICATES_LOST,
-                ("cannot renew the member certificate in Secret %s because the CA Secret"
-                        + " %s is missing; restore the CA Secret from a backup")
-                    .formatted(resourceNames.tlsSecret(), resourceNames.caSecret())))
+                "cannot renew the member certificate in Secret %s because %s"
+                    .formatted(
+                        resourceNames.tlsSecret(), describeUnusableCa(certificateState.input()))))
         : Optional.empty();
   }
 
   /** Warns long before the renewal, while backups may still have the CA Secret. */
   public static RuleResult warnIfCaLost(PlanInput input) {
+    return RuleResult.reportIfAny(checkCaUsable(input).stream().toList());
+  }
+
+  private static Optional<Blocker> checkCaUsable(PlanInput input) {
     var tls = input.state().tls();
-    return RuleResult.reportIfAny(
-        tls.memberCertificate().stream()
-            .filter(_ -> input.ensemble().tls().isPresent() && tls.cas().isEmpty())
-            .map(member ->
-                Blocker.of(
-                    Reason.CERTIFICATE_EXPIRING,
-                    ("the member certificate expires at %s and cannot be renewed, because the CA Secret"
-                            + " %s is missing or unreadable; restore it from a backup")
-                        .formatted(member.expiresAt(), input.ensemble().names().caSecret())))
-            .toList());
+    return tls.memberCertificate()
+        .filter(_ -> input.ensemble().tls().isPresent() && tls.cas().isEmpty())
+        .map(member ->
+            Blocker.of(
+                Reason.CERTIFICATE_EXPIRING,
+                "the member certificate expires at %s and cannot be renewed, because %s"
+                    .formatted(member.expiresAt(), describeUnusableCa(input))));
+  }
+
+  private static String describeUnusableCa(PlanInput input) {
+    var secret = input.ensemble().names().caSecret();
+    return "the CA Secret %s %s; restore it from a backup that is newer than the last CA rotation"
+        .formatted(
+            secret,
+            input.state().findObject("Secret", secret).isEmpty()
+                ? "is missing"
+                : "is unreadable or does not have the CAs that are in use");
   }
 
   private static boolean cannotBeIssued(CertificateState certificateState) {
@@ -133,7 +160,21 @@ public final class CertificateRule implements PlanningRule {
               "the certificate is not valid for %s; reissue it with that subject alternative name (SAN)"
                   .formatted(missingHost.get()));
     }
-    return checkNewCa(certificateState, secret, offered).or(() -> checkRootCa(secret, offered));
+    return checkNewCa(certificateState, secret, offered)
+        .or(() -> checkRootCa(secret, offered))
+        .or(() -> checkAddedHosts(certificateState, secret, offered));
+  }
+
+  /** The certificate is served, because the previous one was not valid for this host either. */
+  private static Optional<Blocker> checkAddedHosts(
+      CertificateState certificateState, String secret, ExternalCertificate.Usable offered) {
+    return CertificateHostNames.findUncoveredHost(
+            certificateState.input().ensemble(), offered.certificate()::matchesHost, _ -> true)
+        .map(host ->
+            Blocker.of(
+                Reason.SPEC_WARNING,
+                "the certificate in Secret %s is not valid for %s; reissue it with that subject alternative name (SAN)"
+                    .formatted(secret, host)));
   }
 
   /** Running applications do not trust the new CA yet, so the user is warned before the switch. */

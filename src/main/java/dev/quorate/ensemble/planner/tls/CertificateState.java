@@ -38,7 +38,15 @@ public record CertificateState(PlanInput input) {
             && tls().trustStore() != TrustStore.MISSING;
     boolean anySigned =
         secretExists(resourceNames.tlsSecret()) || secretExists(resourceNames.clientTlsSecret());
-    return !complete && (secretExists(resourceNames.caSecret()) || (!anySigned && !areInUse()));
+    return !complete && (maySign() || (!anySigned && !areInUse()));
+  }
+
+  /**
+   * An attempt with unusable CAs would fail, and abort the plan although members can still start.
+   */
+  private boolean maySign() {
+    return secretExists(ensemble().names().caSecret())
+        && (tls().cas().isPresent() || tls().memberCertificate().isEmpty());
   }
 
   boolean areNeeded() {
@@ -141,7 +149,9 @@ public record CertificateState(PlanInput input) {
   }
 
   Optional<String> findMissingHost(CertificateFacts offered) {
-    return CertificateHostNames.findUncoveredHost(ensemble(), offered::matchesHost);
+    var presented = tls().clientFacingCertificate().orElse(CertificateFacts.UNREADABLE);
+    return CertificateHostNames.findUncoveredHost(
+        ensemble(), offered::matchesHost, presented::matchesHost);
   }
 
   /**
