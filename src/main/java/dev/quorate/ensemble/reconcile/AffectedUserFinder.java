@@ -7,11 +7,14 @@ import dev.quorate.api.ZookeeperUser;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.ensemble.state.StatefulSetFacts;
+import dev.quorate.ensemble.validation.NamespaceReference;
 import dev.quorate.ensemble.validation.context.UsersByAuthMethod;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Role;
 import dev.quorate.model.TlsStage;
 import dev.quorate.runtime.resource.StatusConditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -61,7 +64,6 @@ record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
       return Optional.empty();
     }
     return listUsers(cluster, false).bySasl().stream()
-        .filter(user -> ensemble.admitsNamespace(user.substring(0, user.indexOf('/'))))
         .filter(user -> !state.auth().loginOwners().containsValue(user))
         .findFirst()
         .map(user ->
@@ -85,13 +87,7 @@ record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
     boolean tlsChangeRequested =
         tls.isEmpty()
             ? state.tls().memberCertificate().isPresent()
-            : tls.get().clients() == TlsClients.REQUIRED
-                && state
-                    .expectedMembers()
-                    .anyMatch(m ->
-                        m.pod()
-                            .filter(facts -> facts.has(PodFacts.Flag.REJECTS_PLAINTEXT))
-                            .isEmpty());
+            : tls.get().clients() == TlsClients.REQUIRED && acceptsPlaintext(state);
     if (tlsChangeRequested) {
       return listUsers(cluster, isPending(tls.isPresent(), state));
     }
@@ -101,6 +97,17 @@ record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
             && state.authStages().stream().anyMatch(AuthStage::servesSasl);
     var bySasl = removesSasl ? listUsers(cluster, false).bySasl() : new TreeSet<String>();
     return new UsersByAuthMethod(new TreeSet<>(), new TreeSet<>(), bySasl, Optional.empty());
+  }
+
+  /** While there is no pod, the voters' template shows what the members last accepted. */
+  private static boolean acceptsPlaintext(ObservedState state) {
+    return state.pods().findAny().isPresent()
+        ? state.pods().anyMatch(pod -> !pod.has(PodFacts.Flag.REJECTS_PLAINTEXT))
+        : state
+            .statefulSet(Role.VOTER)
+            .flatMap(StatefulSetFacts::template)
+            .filter(template -> !template.rejectsPlaintext())
+            .isPresent();
   }
 
   /**
@@ -124,6 +131,11 @@ record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
       usersIn(namespace)
           .ifPresentOrElse(users::addAll, () -> forbidden.add(describeNamespace(namespace)));
     }
+    var admitted = MigrationSourceCheck.target(cluster);
+    users.removeIf(user ->
+        NamespaceReference.clusterRefOf(user)
+            .findViolation(user.getMetadata().getNamespace(), admitted)
+            .isPresent());
     for (var user : users) {
       var spec = user.getSpec();
       if (isProvisioned(user) && spec.clusterRef().isTo(cluster, user)) {

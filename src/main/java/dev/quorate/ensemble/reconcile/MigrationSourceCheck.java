@@ -61,7 +61,8 @@ record MigrationSourceCheck(Supplier<Stream<ZookeeperCluster>> clusters) {
         && labels.get(2).equals(resourceNames.namespace());
   }
 
-  private static NamespaceReference.Target target(ZookeeperCluster source) {
+  /** Returns the namespaces that a resource admits, even if its spec is invalid. */
+  static NamespaceReference.Target target(ZookeeperCluster source) {
     var allowedNamespaces =
         Optional.ofNullable(source.getSpec())
             .map(ZookeeperClusterSpec::applications)

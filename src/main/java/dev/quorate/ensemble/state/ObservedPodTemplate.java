@@ -39,6 +39,11 @@ public record ObservedPodTemplate(PodTemplateSpec pod, Map<String, String> confi
     return annotation(Labels.TLS).flatMap(TlsStage::parse).orElse(TlsStage.PLAIN);
   }
 
+  /** Whether servers that are started from this template require a client certificate. */
+  public boolean rejectsPlaintext() {
+    return annotation(Labels.PLAINTEXT).filter(Labels.REFUSED::equals).isPresent();
+  }
+
   /** The authentication stage of servers that are started from this template. */
   public AuthStage authStage() {
     return Optional.ofNullable(pod.getMetadata())

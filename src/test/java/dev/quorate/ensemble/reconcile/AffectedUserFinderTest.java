@@ -95,4 +95,25 @@ class AffectedUserFinderTest {
     assertThat(users(REQUIRED, replacingAPod, "shop").incompleteReason()).isEmpty();
     assertThat(users("", ObservedStates.healthy(3), "shop").incompleteReason()).isEmpty();
   }
+
+  @Test
+  void missingPodOfAnEnsembleThatRequiresTlsLocksOutNoUser() {
+    var replacingAPod = encrypted().rejectingPlaintext(true).podMissing(2);
+    assertThat(users(REQUIRED, replacingAPod, "ns")).isEqualTo(UsersByAuthMethod.NONE);
+  }
+
+  @Test
+  void onlyUsersOfAdmittedNamespacesCount() {
+    var list =
+        """
+        {"items": [{"apiVersion": "zookeeper.quorate.dev/v1alpha1", "kind": "ZookeeperUser",
+          "metadata": {"name": "reports", "namespace": "bi"}, "status": {"identity": "digest:reports.bi"},
+          "spec": {"clusterRef": {"name": "zk", "namespace": "ns"}}}]}
+        """;
+    server.expect().withPath(USERS.formatted("bi")).andReturn(200, list).always();
+    assertThat(users(REQUIRED, encrypted(), "bi").byPassword()).isEmpty();
+    assertThat(
+            users(REQUIRED + ", applications: {namespaces: [bi]}", encrypted(), "bi").byPassword())
+        .containsExactly("bi/reports");
+  }
 }
