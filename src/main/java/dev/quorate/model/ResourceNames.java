@@ -102,6 +102,11 @@ public record ResourceNames(
     return cluster + "-requests";
   }
 
+  /** The last spec that the operator has accepted. */
+  public String acceptedSpecConfigMap() {
+    return cluster + "-accepted-spec";
+  }
+
   public String connectionConfigMap() {
     return cluster + "-connection";
   }

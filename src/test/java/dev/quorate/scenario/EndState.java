@@ -58,6 +58,7 @@ final class EndState {
   static SortedMap<String, Object> ofEnsemble(KubernetesClient client, List<String> pods) {
     var objects = of(client, client.getNamespace());
     objects.remove("ConfigMap/zk-requests");
+    objects.remove("ConfigMap/zk-accepted-spec");
     objects
         .keySet()
         .removeIf(key ->

@@ -137,8 +137,8 @@ public record EnsembleLookup(
   }
 
   /**
-   * Returns whether a reconciliation of the ensemble has completed since the operator started. No
-   * reconciliation completes while the spec of the ensemble is invalid.
+   * Returns whether a reconciliation of the ensemble has completed since the operator started. None
+   * completes while the spec of the ensemble is invalid and no accepted spec is known.
    */
   public boolean isCached(HasMetadata resource, ClusterReferenceSpec reference) {
     return reference != null

@@ -117,6 +117,7 @@ public final class ClusterObjectReader {
                 new RequiredObject(Service.class, resourceNames.clientService()),
                 new RequiredObject(ConfigMap.class, resourceNames.membershipConfigMap()),
                 new RequiredObject(ConfigMap.class, resourceNames.connectionConfigMap()),
+                new RequiredObject(ConfigMap.class, resourceNames.acceptedSpecConfigMap()),
                 new RequiredObject(Secret.class, resourceNames.superuserSecret()),
                 new RequiredObject(PodDisruptionBudget.class, resourceNames.pdb()),
                 new RequiredObject(ServiceAccount.class, resourceNames.serviceAccount())));

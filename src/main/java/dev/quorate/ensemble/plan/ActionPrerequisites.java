@@ -77,7 +77,8 @@ public record ActionPrerequisites(
     return switch (object) {
       case Secret _ -> true;
       case ServiceAccount _ -> !hasServiceAccount;
-      case ConfigMap _ -> !name.equals(names.connectionConfigMap());
+      case ConfigMap _ ->
+          !Set.of(names.connectionConfigMap(), names.acceptedSpecConfigMap()).contains(name);
       case Service _ -> name.equals(names.membersService()) || previousServices.contains(name);
       case StatefulSet _ -> name.equals(names.votersStatefulSet());
       default -> false;

@@ -107,11 +107,25 @@ public record Plan(
 
   /** Returns a copy with the action appended. */
   public Plan withAction(Action last) {
-    var all = Stream.concat(actions.stream(), Stream.of(last)).toList();
+    return copy(Stream.concat(actions.stream(), Stream.of(last)).toList(), blockers);
+  }
+
+  /** Returns a copy that starts with the given actions. */
+  public Plan withFirstActions(List<Action> first) {
+    return copy(Stream.concat(first.stream(), actions.stream()).toList(), blockers);
+  }
+
+  /** Returns a copy that also reports the given problems, which hold no action back. */
+  public Plan withProblems(List<Blocker> problems) {
+    var added = problems.stream().filter(problem -> !blockers.contains(problem));
+    return copy(actions, Stream.concat(blockers.stream(), added).toList());
+  }
+
+  private Plan copy(List<Action> newActions, List<Blocker> newBlockers) {
     return new Plan(
         stage,
-        all,
-        blockers,
+        newActions,
+        newBlockers,
         health,
         revisions,
         formedVersion,

@@ -9,6 +9,7 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.planner.adoption.AdoptionPlanner;
+import dev.quorate.ensemble.planner.auth.AuthRule;
 import dev.quorate.ensemble.planner.membership.RestoreTrialRule;
 import dev.quorate.ensemble.planner.repair.DivergenceGate;
 import dev.quorate.ensemble.planner.repair.PodStartRetry;
@@ -89,17 +90,34 @@ record PlanBuilder(
   }
 
   Plan buildFromResult(PlanInput input, RuleResult result) {
+    return withActions(input, result).with(prerequisites(result)).withProblems(findProblems(input));
+  }
+
+  /** Builds a plan that only keeps the ensemble working while an edit is rejected. */
+  Plan buildUpkeep(PlanInput input, List<Blocker> rejection) {
+    return buildBlocked(rejection)
+        .withFirstActions(RoutineActions.upkeep(input))
+        .with(prerequisites(RuleResult.notApplicable()))
+        .withProblems(findProblems(input));
+  }
+
+  /** Certificates and keys expire whatever else the operator does or waits for. */
+  static List<Blocker> findProblems(PlanInput input) {
+    return Stream.concat(
+            CertificateRule.findProblems(input).stream(), AuthRule.findProblems(input).stream())
+        .toList();
+  }
+
+  private ActionPrerequisites prerequisites(RuleResult result) {
     var resourceNames = ensemble.names();
-    return withActions(input, result)
-        .with(
-            new ActionPrerequisites(
-                resourceNames,
-                state.findObject("ServiceAccount", resourceNames.serviceAccount()).isPresent(),
-                state.objects().stream()
-                    .filter(object -> object.kind().equals("Service") && !object.managed())
-                    .map(LiveObject::name)
-                    .collect(Collectors.toSet()),
-                result instanceof RuleResult.Disrupt && result.removesVoter()));
+    return new ActionPrerequisites(
+        resourceNames,
+        state.findObject("ServiceAccount", resourceNames.serviceAccount()).isPresent(),
+        state.objects().stream()
+            .filter(object -> object.kind().equals("Service") && !object.managed())
+            .map(LiveObject::name)
+            .collect(Collectors.toSet()),
+        result instanceof RuleResult.Disrupt && result.removesVoter());
   }
 
   private Plan withActions(PlanInput input, RuleResult result) {

@@ -7,6 +7,7 @@ import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.plan.RuleResult;
+import dev.quorate.ensemble.planner.adoption.AdoptionPlanner;
 import dev.quorate.ensemble.planner.membership.TopologyResolver;
 import dev.quorate.ensemble.planner.repair.NextQuarantine;
 import dev.quorate.ensemble.planner.restart.EvictionPause;
@@ -20,6 +21,7 @@ import dev.quorate.model.Topology;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * Decides what one reconciliation does. This is a pure function from the spec and the observed
@@ -119,9 +121,59 @@ public final class Planner {
     }
     var repairs = new RepairsOnly(input, blockers);
     return repairs.areAllowed()
-        ? repairs.restrict(
-            decide(input, repairs.select(evaluation.evaluate(input)), builder, recentObservations))
+        ? repairs
+            .restrict(
+                decide(
+                    input, repairs.select(evaluation.evaluate(input)), builder, recentObservations))
+            .withProblems(PlanBuilder.findProblems(input))
         : builder.buildBlocked(blockers);
+  }
+
+  /**
+   * Plans what continues while an edit is rejected. No rule is evaluated, so no member is
+   * disturbed.
+   *
+   * @param accepted the last accepted spec
+   * @param rejection why the current spec is not applied
+   * @return empty if this resource does not run an ensemble yet, or its membership is unknown
+   */
+  public Optional<Plan> planUpkeep(
+      Ensemble accepted, ObservedState state, List<Blocker> rejection, RecentObservations recent) {
+    var formationState = FormationState.of(state);
+    var topology = TopologyResolver.resolve(accepted, state, formationState);
+    var builder = new PlanBuilder(accepted, state, formationState, topology, intervals);
+    if (topology.isEmpty() || !formationState.isFormed() || !ownsMembers(accepted, state)) {
+      return Optional.empty();
+    }
+    if (accepted.paused()) {
+      return Optional.of(
+          builder.buildBlocked(rejection).withProblems(builder.buildPaused().blockers()));
+    }
+    var input =
+        new PlanInput(
+            accepted,
+            state,
+            formationState,
+            topology.get(),
+            render.apply(accepted, topology.get()),
+            builder.health(),
+            ChangeSlot.granted(),
+            recent);
+    boolean pausesEvictions =
+        EvictionPause.findReason(input, RuleResult.notApplicable(), recent).isPresent();
+    return Optional.of(
+        builder.buildUpkeep(pausesEvictions ? withoutEvictions(input) : input, rejection));
+  }
+
+  private static boolean ownsMembers(Ensemble ensemble, ObservedState state) {
+    return !AdoptionPlanner.isPending(ensemble, state)
+        && Stream.of(
+                state.findObject("StatefulSet", ensemble.names().votersStatefulSet()),
+                state.findObject("ConfigMap", ensemble.names().membershipConfigMap()))
+            .flatMap(Optional::stream)
+            .anyMatch(object ->
+                object.managed()
+                    && object.controllerUid().stream().allMatch(ensemble.owner().uid()::equals));
   }
 
   private Plan decide(

@@ -1,8 +1,10 @@
 package dev.quorate.ensemble.planner;
 
 import dev.quorate.ensemble.desired.AuthSecrets;
+import dev.quorate.ensemble.desired.CertificateSecrets;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
+import dev.quorate.ensemble.planner.auth.AuthPreconditions;
 import dev.quorate.ensemble.planner.membership.ContactPoints;
 import dev.quorate.ensemble.planner.membership.NameConflictCheck;
 import dev.quorate.ensemble.planner.membership.RecoveryRule;
@@ -67,6 +69,29 @@ final class RoutineActions {
     BootstrapDecision.answer(input)
         .ifPresent(
             answer -> actions.add(actions.indexOf(optionalActions(input).getFirst()), answer));
+    return actions;
+  }
+
+  /**
+   * Returns the actions that continue while an edit is rejected. None of them changes a pod
+   * template or the membership, or deletes an object. A CA rotation waits, like every other change.
+   */
+  static List<Action> upkeep(PlanInput input) {
+    List<Action> actions = new ArrayList<>(List.of(new Action.Apply(input.desired().pdb())));
+    if (CertificateSecrets.emptySecrets(input.ensemble()).stream()
+        .noneMatch(secret -> hasNameConflict(input, secret))) {
+      actions.addAll(certificateActions(input));
+      actions.remove(new Action.AdvanceCaRotation());
+    }
+    if (AuthPreconditions.findBlockers(input).isEmpty()
+        && AuthSecrets.mounted(input.ensemble(), input.topology()).stream()
+            .noneMatch(secret -> hasNameConflict(input, secret))) {
+      actions.addAll(authSecretActions(input));
+    }
+    // The connection details name the trust store that clients need during a change of CA.
+    input.desired().connection().map(Action.Apply::new).ifPresent(actions::add);
+    actions.removeIf(
+        action -> action instanceof Action.Apply(var object) && hasNameConflict(input, object));
     return actions;
   }
 

@@ -154,23 +154,21 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
       return ReconcileGuard.retrySoon();
     }
 
-    // 2. Validate the spec. A rejected spec skips the next two steps.
+    // 2. Validate the spec. For a rejected spec, the upkeep replaces the next two steps.
     var resource = requests.effectiveResource();
+    var recent = recentObservations(cluster, previousStatus, diagnosis, observation.state());
+    var upkeep =
+        new UpkeepStep(
+            components, validationStep, resource, resourceNames, observation, recent, context);
     ReconcileSummary result =
         switch (validationStep.validate(resource, resourceNames, observation, context)) {
           case ValidationResult.Invalid rejected -> {
             requests.recordRejectedSpec();
-            yield new ReconcileSummary.InvalidSpec(resourceNames, rejected, observation.state());
+            yield upkeep.forInvalidSpec(rejected);
           }
           case ValidationResult.Valid valid -> {
             // 3. Plan the next actions.
-            var plan =
-                planWithAdmission(
-                    cluster,
-                    valid.ensemble(),
-                    observation,
-                    recentObservations(cluster, previousStatus, diagnosis, observation.state()),
-                    context);
+            var plan = planWithAdmission(cluster, valid.ensemble(), observation, recent, context);
             var allowed =
                 requests
                     .recordPlan(plan)
@@ -183,7 +181,10 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
                             .planNothing(valid.ensemble(), observation.state(), blocker))
                     .orElse(plan);
             // 4. Execute the plan.
-            yield execute(cluster, valid, observation, allowed, context);
+            var kept = upkeep.forBlockedPlan(valid.ensemble(), allowed);
+            yield kept.isPresent()
+                ? kept.get()
+                : execute(cluster, valid, observation, allowed, context);
           }
         };
     if (ReconcileGuard.wasDeleted(cluster, context)) {
@@ -195,7 +196,7 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
         statusStep.update(cluster, previousStatus, result, diagnosis, requests.report(), context);
 
     idleClusters.update(cluster, result, diagnosis, status);
-    components.sampler().onReconciled(ResourceID.fromResource(cluster), result, status);
+    components.sampler().onReconciled(ResourceID.fromResource(cluster), result.effective(), status);
     return finish(cluster, result, previousStatus, status);
   }
 
@@ -282,7 +283,9 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
     components.events().publish(cluster, StatusEvents.beforeExecution(plan));
     var writer =
         components.writers().create(valid.ensemble(), state, observation.objects()::get, context);
-    ExecutionResult executionResult = components.planExecutor().execute(plan, writer);
+    var accepted = AcceptedSpec.of(cluster, valid.ensemble().names(), observation);
+    ExecutionResult executionResult =
+        components.planExecutor().execute(accepted.recordIn(plan, valid.ensemble()), writer);
     var warnings = expansionCheck.warnings(valid.ensemble(), state, context.getClient());
     return new ReconcileSummary.Planned(
         LiveStateWarnings.prependTo(valid.withWarnings(warnings), observation),
@@ -306,7 +309,7 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
         .onReconciled(
             cluster.getMetadata().getNamespace(),
             cluster.getMetadata().getName(),
-            result,
+            result.effective(),
             StatusMetrics.between(previousStatus, status));
     int fleetSize = slots.holdsOrIsNearFront(id) ? 1 : components.sampler().clusterCount();
     return UpdateControl.<ZookeeperCluster>noUpdate()

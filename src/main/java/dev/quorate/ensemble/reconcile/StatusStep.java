@@ -88,9 +88,12 @@ final class StatusStep {
     return patch;
   }
 
+  /** The first record of the spec after an operator upgrade must not be reported as a repair. */
   private static List<Action> completedActions(ReconcileSummary result) {
-    return result instanceof ReconcileSummary.Planned planned
-        ? planned.executionResult().done()
+    return result.effective() instanceof ReconcileSummary.Planned planned
+        ? planned.executionResult().done().stream()
+            .filter(action -> !AcceptedSpec.isRecordedBy(action))
+            .toList()
         : List.of();
   }
 }

@@ -3,13 +3,18 @@ package dev.quorate.ensemble.reconcile;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.observe.LastRestartRequest;
 import dev.quorate.ensemble.observe.Observation;
+import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.validation.EnsembleValidator;
 import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
+import dev.quorate.ensemble.validation.context.AppliedConfig;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
+import dev.quorate.ensemble.validation.context.UsersByAuthMethod;
 import dev.quorate.model.ResourceNames;
 import io.fabric8.kubernetes.api.model.Service;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
@@ -30,16 +35,39 @@ record ValidationStep(EnsembleValidator validator, Supplier<OperatorDefaults> de
                 cluster, collectFacts(cluster, resourceNames, observation, context)));
   }
 
+  /** Validates a spec that no member restarts with, so the checks of a change do not apply. */
+  ValidationResult validateAccepted(
+      ZookeeperCluster accepted, ResourceNames resourceNames, Observation observation) {
+    var state = observation.state();
+    return validator.validate(
+        accepted,
+        new ValidationContext(
+            defaultsFor(state),
+            state.oldestVersion(),
+            state.lastKnownVersion(),
+            state.pinnedVersion(resourceNames),
+            OptionalLong.empty(),
+            UsersByAuthMethod.NONE,
+            Optional.empty(),
+            name -> observation.objects().get("Service", name).map(Service.class::cast),
+            AppliedConfig.NONE,
+            Optional.empty()));
+  }
+
+  private OperatorDefaults defaultsFor(ObservedState state) {
+    var current = defaults.get();
+    return current.withAssignedUsers(
+        AssignedUidPolicy.usesAssignedUids(current.assignedUsers(), state));
+  }
+
   private ValidationContext collectFacts(
       ZookeeperCluster cluster,
       ResourceNames resourceNames,
       Observation observation,
       Context<ZookeeperCluster> context) {
     var state = observation.state();
-    var currentDefaults = defaults.get();
     return new ValidationContext(
-        currentDefaults.withAssignedUsers(
-            AssignedUidPolicy.usesAssignedUids(currentDefaults.assignedUsers(), state)),
+        defaultsFor(state),
         state.oldestVersion(),
         state.lastKnownVersion(),
         state.pinnedVersion(resourceNames),

@@ -102,12 +102,34 @@ record ConditionInput(
     return planned().map(p -> p.validated().ensemble());
   }
 
+  /** Like {@link #ensemble}, but returns the last accepted spec if the current one is invalid. */
+  Optional<Ensemble> effectiveEnsemble() {
+    return summary.effective() instanceof ReconcileSummary.Planned planned
+        ? Optional.of(planned.validated().ensemble())
+        : Optional.empty();
+  }
+
+  /** Describes what the operator does while the spec is invalid. */
+  String describeUpkeep() {
+    return effectiveEnsemble().filter(accepted -> !accepted.paused()).isPresent()
+        ? "the operator changes no member"
+        : "the operator changes nothing";
+  }
+
   boolean isPaused() {
     return ensemble().map(Ensemble::paused).orElse(false);
   }
 
-  /** Whether the reconciliation acted on {@code spec.stopped}. */
+  /**
+   * Whether the reconciliation acted on {@code spec.stopped}, or members stay stopped while an edit
+   * is rejected.
+   */
   boolean isStopped() {
+    if (revisions().isEmpty()
+        && state().pods().findAny().isEmpty()
+        && effectiveEnsemble().filter(e -> e.requests().stopped() && !e.paused()).isPresent()) {
+      return true;
+    }
     return planned().filter(p -> p.plan().stage().reason() == Reason.STOPPED).isPresent();
   }
 
@@ -202,10 +224,9 @@ record ConditionInput(
    * invalid spec.
    */
   Stream<Blocker> blockers() {
-    return switch (summary) {
+    return switch (summary.effective()) {
       case ReconcileSummary.InvalidSpec invalid ->
-          invalid.validated().violations().stream()
-              .map(r -> Blocker.of(Reason.INVALID_SPEC, r.message()).about(r.field()));
+          ReconcileSummary.InvalidSpec.blockersOf(invalid.validated()).stream();
       case ReconcileSummary.Planned planned ->
           Stream.of(
                   planned.executionResult().failures().map(ConditionInput::toBlocker),

@@ -101,7 +101,7 @@ final class EncryptedCondition {
         .filter(authorities -> authorities.step() != RotationStep.SETTLED)
         .flatMap(authorities ->
             input
-                .ensemble()
+                .effectiveEnsemble()
                 .flatMap(Ensemble::tls)
                 .flatMap(tls::nextCaRotationStepTime)
                 .map(due ->
@@ -117,9 +117,12 @@ final class EncryptedCondition {
         .orElse("");
   }
 
-  /** Whether the spec requires TLS from clients, even if the spec is invalid. */
+  /**
+   * Whether the spec in effect requires TLS from clients. An invalid spec counts if there is no
+   * other.
+   */
   private static boolean isTlsRequired(ConditionInput input) {
-    return switch (input.summary()) {
+    return switch (input.summary().effective()) {
       case ReconcileSummary.InvalidSpec invalidSpec -> invalidSpec.validated().tlsOnly();
       case ReconcileSummary.Planned planned ->
           planned.validated().ensemble().tls().filter(TlsSettings::required).isPresent();

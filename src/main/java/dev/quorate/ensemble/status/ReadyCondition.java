@@ -76,7 +76,7 @@ final class ReadyCondition {
   private static String describeUnchangedEnsemble(ConditionInput input, OtherConditions others) {
     return others.quorum().isTrue()
         ? "the ensemble keeps running unchanged: " + QuorumSummary.format(input.quorum())
-        : "the operator changes nothing: " + others.quorum().message();
+        : input.describeUpkeep() + ": " + others.quorum().message();
   }
 
   private static Optional<ConditionValue> fromStage(Stage stage, ConditionValue stalled) {

@@ -1,10 +1,14 @@
 package dev.quorate.ensemble.status;
 
+import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.ExecutionResult;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.validation.ValidationResult;
+import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * What one reconciliation of a {@code ZookeeperCluster} observed and did. It is the input of {@link
@@ -16,12 +20,46 @@ public sealed interface ReconcileSummary {
 
   ObservedState state();
 
-  /** Validation rejected the spec. The ensemble was observed but not changed. */
-  record InvalidSpec(
-      ResourceNames resourceNames, ValidationResult.Invalid validated, ObservedState state)
-      implements ReconcileSummary {}
+  /**
+   * Returns the result for the spec that is in effect, which monitoring and other controllers use.
+   */
+  default ReconcileSummary effective() {
+    return this;
+  }
 
-  /** The spec was valid, so a plan was computed and executed. */
+  /**
+   * Validation rejected the spec, so no member was changed.
+   *
+   * @param upkeep what was done for the last accepted spec; empty if there is none
+   */
+  record InvalidSpec(
+      ResourceNames resourceNames,
+      ValidationResult.Invalid validated,
+      ObservedState state,
+      Optional<Planned> upkeep)
+      implements ReconcileSummary {
+    public InvalidSpec(
+        ResourceNames resourceNames, ValidationResult.Invalid validated, ObservedState state) {
+      this(resourceNames, validated, state, Optional.empty());
+    }
+
+    /** Returns one blocker for each violation. */
+    public static List<Blocker> blockersOf(ValidationResult.Invalid invalid) {
+      return invalid.violations().stream()
+          .map(each -> Blocker.of(Reason.INVALID_SPEC, each.message()).about(each.field()))
+          .toList();
+    }
+
+    @Override
+    public ReconcileSummary effective() {
+      return upkeep.isPresent() ? upkeep.get() : this;
+    }
+  }
+
+  /**
+   * A plan was computed and executed: for the current spec or, if that is rejected or fails a
+   * precondition, for the last accepted one.
+   */
   record Planned(
       ValidationResult.Valid validated,
       ObservedState state,

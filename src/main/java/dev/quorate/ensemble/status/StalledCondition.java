@@ -32,8 +32,8 @@ final class StalledCondition {
       case ReconcileSummary.InvalidSpec invalid ->
           ConditionValue.ofTrue(
               Reason.INVALID_SPEC,
-              "%s; the operator changes nothing until you correct the spec"
-                  .formatted(invalid.validated().message()));
+              "%s; %s until you correct the spec"
+                  .formatted(invalid.validated().message(), input.describeUpkeep()));
       case ReconcileSummary.Planned _ when input.isPaused() -> ConditionValue.asExpected();
       case ReconcileSummary.Planned planned ->
           fromBlockers(input)

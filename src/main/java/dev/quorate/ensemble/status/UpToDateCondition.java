@@ -41,7 +41,7 @@ final class UpToDateCondition {
   static ConditionValue evaluate(ConditionInput input) {
     if (input.ensemble().isEmpty()) {
       return ConditionValue.ofFalse(
-          Reason.INVALID_SPEC, "the spec was rejected, so the operator changes nothing");
+          Reason.INVALID_SPEC, "the spec was rejected, so " + input.describeUpkeep());
     }
     if (input.revisions().isEmpty()) {
       var reason = input.planned().orElseThrow().plan().stage().reason();

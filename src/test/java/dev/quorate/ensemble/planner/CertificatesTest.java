@@ -150,6 +150,19 @@ class CertificatesTest {
   }
 
   @Test
+  void changeThatRunsOrWaitsForApprovalHidesNoCertificateWarning() {
+    var old = TlsFactsBuilder.certificate("first", HOSTS, NOW);
+    var outdated = members(TlsFactsBuilder.of(OPERATOR_CA).server(old)).revision("old");
+    var manual = Ensembles.of(3).tls(EXTERNAL_CERT.tls().orElseThrow()).requireApproval().build();
+    assertThat(steps.nextStepsWithActualRevisions(manual, outdated))
+        .startsWith("wait for WaitingForApproval")
+        .contains("wait for CertificateExpiring");
+    var running = steps.planWithActualRevisions(EXTERNAL_CERT, outdated);
+    assertThat(running.actions()).anyMatch(Action::isDisruptive);
+    assertThat(blockerText(running)).contains("CertificateExpiring");
+  }
+
+  @Test
   void pausedEnsembleReportsExpiringCertificates() {
     var paused = Ensembles.of(3).tls(true).paused().build();
     assertThat(steps.plan(paused, members(TlsFactsBuilder.of(OPERATOR_CA))).blockers()).isEmpty();

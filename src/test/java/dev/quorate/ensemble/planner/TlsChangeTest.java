@@ -151,7 +151,7 @@ class TlsChangeTest {
         .singleElement()
         .satisfies(b -> assertThat(b.message()).contains("the CA Secret zk-ca is missing"));
     assertThat(steps.nextStepsWithActualRevisions(ENCRYPTED, old.revision("old")))
-        .containsExactly("evict zk-0");
+        .containsExactly("evict zk-0", "wait for CertificatesLost");
   }
 
   /** The other members would not trust a member with a certificate from a new CA. */

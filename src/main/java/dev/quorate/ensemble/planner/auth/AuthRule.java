@@ -7,6 +7,7 @@ import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.model.AuthSettings;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Reason;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,13 +18,7 @@ import java.util.stream.Stream;
 public final class AuthRule implements PlanningRule {
   @Override
   public RuleResult evaluate(PlanInput input) {
-    var problems =
-        input.state().auth().credentials().problems().stream()
-            .map(problem ->
-                Blocker.of(
-                    Reason.CREDENTIALS_INVALID,
-                    problem + ". Until then, members keep the last usable content"))
-            .toList();
+    var problems = findProblems(input);
     boolean waitsToRequire =
         input.ensemble().auth().sasl().filter(AuthSettings.Sasl::required).isPresent()
             && input.topology().auth().sasl() != AuthStage.Sasl.REQUIRED;
@@ -34,5 +29,15 @@ public final class AuthRule implements PlanningRule {
     return clients.isPresent()
         ? RuleResult.waitIfBlocked(Stream.concat(problems.stream(), clients.stream()).toList())
         : RuleResult.reportIfAny(problems);
+  }
+
+  /** Returns why Secrets of the user were not passed on. Every plan reports these. */
+  public static List<Blocker> findProblems(PlanInput input) {
+    return input.state().auth().credentials().problems().stream()
+        .map(problem ->
+            Blocker.of(
+                Reason.CREDENTIALS_INVALID,
+                problem + ". Until then, members keep the last usable content"))
+        .toList();
   }
 }

@@ -1,0 +1,118 @@
+package dev.quorate.ensemble.planner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.ensemble.desired.CertificateHostNames;
+import dev.quorate.ensemble.desired.DesiredResources;
+import dev.quorate.ensemble.desired.config.MemberScripts;
+import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.Blocker;
+import dev.quorate.ensemble.plan.Plan;
+import dev.quorate.ensemble.plan.RecentObservations;
+import dev.quorate.ensemble.state.CaFacts;
+import dev.quorate.ensemble.state.LiveObject;
+import dev.quorate.model.Ensemble;
+import dev.quorate.model.Reason;
+import dev.quorate.model.TlsStage;
+import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.TlsFactsBuilder;
+import dev.quorate.testing.TlsSecrets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests what the planner does for the last accepted spec while an edit is rejected. */
+class UpkeepTest {
+  private static final Ensemble TLS = Ensembles.of(3).tls(true).build();
+  private static final Blocker REJECTION = Blocker.of(Reason.INVALID_SPEC, "spec.config: is wrong");
+
+  private final Planner planner =
+      new Planner(
+          (ensemble, topology) ->
+              DesiredResources.of(ensemble, topology, MemberScripts.fromClasspath()),
+          new ReconcileIntervals(Duration.ofSeconds(10), Duration.ofSeconds(1)));
+
+  private Optional<Plan> upkeep(Ensemble accepted, ObservedStates states) {
+    return planner.planUpkeep(
+        accepted, states.build(), List.of(REJECTION), RecentObservations.NONE);
+  }
+
+  private static ObservedStates owned(ObservedStates states, String ownerUid) {
+    return states.object(
+        new LiveObject(
+            "ConfigMap",
+            "zk-membership",
+            "uid",
+            "1",
+            true,
+            Optional.of(ownerUid),
+            Optional.of("zk"),
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Set.of()));
+  }
+
+  private static ObservedStates members(TlsFactsBuilder certificates) {
+    return TlsSecrets.addTo(
+            owned(ObservedStates.healthy(3), Ensembles.UID).tls(TlsStage.REQUIRED), TLS)
+        .rejectingPlaintext(true)
+        .certificates(certificates.build());
+  }
+
+  private static ObservedStates dueForRenewal() {
+    return members(
+        TlsFactsBuilder.of(TLS).member(CertificateHostNames.all(TLS), ObservedStates.NOW));
+  }
+
+  @Test
+  void certificateIsRenewedButARollingRestartDoesNotContinue() {
+    var outdated = dueForRenewal().revision("old");
+    assertThat(planner.plan(TLS, outdated.build()).actions()).anyMatch(Action::isDisruptive);
+    assertThat(upkeep(TLS, outdated).orElseThrow().actions())
+        .<Object>map(action ->
+            action instanceof Action.Apply(var object)
+                ? object.getKind() + " " + object.getMetadata().getName()
+                : action)
+        .containsExactly(
+            "PodDisruptionBudget zk", new Action.CreateCertificates(), "ConfigMap zk-connection");
+  }
+
+  @Test
+  void caRotationDoesNotAdvance() {
+    var due = members(TlsFactsBuilder.of(TLS).caFacts(CaFacts.RotationStep.REPLACED));
+    assertThat(planner.plan(TLS, due.build()).actions()).contains(new Action.AdvanceCaRotation());
+    assertThat(upkeep(TLS, due).orElseThrow().actions())
+        .doesNotContain(new Action.AdvanceCaRotation());
+  }
+
+  @Test
+  void pdbFollowsTheQuorum() {
+    var healthy = members(TlsFactsBuilder.of(TLS));
+    assertThat(upkeep(TLS, healthy).orElseThrow().blocksEvictions()).isFalse();
+    assertThat(
+            upkeep(TLS, healthy.podMissing(1).podMissing(2).podMissing(3))
+                .orElseThrow()
+                .blocksEvictions())
+        .isTrue();
+  }
+
+  @Test
+  void pausedEnsembleOnlyReports() {
+    var plan = upkeep(Ensembles.of(3).tls(true).paused().build(), dueForRenewal()).orElseThrow();
+    assertThat(plan.actions()).isEmpty();
+    assertThat(plan.blockers())
+        .map(Blocker::reason)
+        .containsExactly(Reason.INVALID_SPEC, Reason.CERTIFICATE_EXPIRING);
+  }
+
+  @Test
+  void resourceWithoutItsOwnEnsembleGetsNoObjects() {
+    assertThat(upkeep(TLS, ObservedStates.justCreated(3))).isEmpty();
+    assertThat(upkeep(TLS, owned(ObservedStates.healthy(3), "deleted resource"))).isEmpty();
+  }
+}
