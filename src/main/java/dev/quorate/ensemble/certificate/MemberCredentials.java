@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.certificate;
 
 import dev.quorate.ensemble.state.AuthFacts;
+import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.AuthSettings;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Jaas;
@@ -54,7 +55,7 @@ public final class MemberCredentials {
    * @param stages the stages of all pods and pod templates; an entry stays while one of them needs
    *     it
    * @param revokeAt the value of the annotation that revokes replaced Kerberos keys, or empty
-   * @param running the oldest ZooKeeper release that members run, if it is known
+   * @param running the oldest ZooKeeper release that members run
    */
   public static AuthFacts.Credentials collect(
       ResourceNames names,
@@ -62,13 +63,13 @@ public final class MemberCredentials {
       Function<String, Optional<Map<String, String>>> secrets,
       List<AuthStage> stages,
       String revokeAt,
-      Optional<ZooKeeperVersion> running,
+      Probed<ZooKeeperVersion> running,
       Instant now) {
     var copy =
         new MemberCredentials(secrets, secrets.apply(names.credentialsSecret()).orElse(Map.of()));
     copy.data.keySet().removeIf(key -> !isNeeded(key, settings, stages));
     copy.addAll(settings, now);
-    running.ifPresent(copy::checkClientCas);
+    running.ifKnown().ifPresent(copy::checkClientCas);
     copy.addAllMemberCas(secrets.apply(names.tlsSecret()).orElse(Map.of()));
     settings.kerberos().ifPresent(kerberos -> copy.revokeAndCheckKeys(kerberos, revokeAt));
     return new AuthFacts.Credentials(

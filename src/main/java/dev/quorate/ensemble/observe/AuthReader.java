@@ -87,7 +87,10 @@ public final class AuthReader {
             secrets,
             state.authStages(),
             revokeAt,
-            state.lastKnownVersion(),
+            state
+                .lastKnownVersion()
+                .map(Probed::known)
+                .orElse(Probed.unknown("no member has run yet")),
             state.now()),
         owners,
         sessions);

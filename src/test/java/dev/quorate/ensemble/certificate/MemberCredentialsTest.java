@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.KerberosNames;
 import dev.quorate.ensemble.state.AuthFacts;
+import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.AuthSettings;
 import dev.quorate.model.KerberosPrincipal;
 import dev.quorate.model.KerberosSettings;
@@ -85,7 +86,7 @@ class MemberCredentialsTest {
             name -> Optional.ofNullable(secrets.get(name)),
             List.of(),
             revokeAt,
-            Optional.empty(),
+            Probed.unknown("no member has run yet"),
             now);
     secrets.put(NAMES.credentialsSecret(), credentials.data());
     return credentials;
@@ -260,7 +261,7 @@ class MemberCredentialsTest {
             name -> Optional.ofNullable(secrets.get(name)),
             List.of(),
             "",
-            ZooKeeperVersion.parse(version),
+            Probed.known(ZooKeeperVersion.parse(version).orElseThrow()),
             now);
     secrets.put(NAMES.credentialsSecret(), credentials.data());
     return credentials;
