@@ -551,6 +551,20 @@
               <useIncrementalCompilation>false</useIncrementalCompilation>
               <compileSourceRoots><root>${project.basedir}/src/member/java</root></compileSourceRoots>
               <outputDirectory>${project.build.outputDirectory}/META-INF/member-extension</outputDirectory>
+              <excludes><exclude>**/sync/**</exclude></excludes>
+            </configuration>
+          </execution>
+          <!-- The part of the extension that every member loads, also on Java 8. -->
+          <execution>
+            <id>sync-guard</id>
+            <phase>process-classes</phase>
+            <goals><goal>compile</goal></goals>
+            <configuration>
+              <release>8</release>
+              <useIncrementalCompilation>false</useIncrementalCompilation>
+              <compileSourceRoots><root>${project.basedir}/src/member/java</root></compileSourceRoots>
+              <outputDirectory>${project.build.outputDirectory}/META-INF/member-extension</outputDirectory>
+              <includes><include>**/sync/*.java</include></includes>
             </configuration>
           </execution>
         </executions>
@@ -1004,6 +1018,7 @@
         <linux.check.skip>false</linux.check.skip>
         <bench>heap</bench>
         <bench.fleet>1000</bench.fleet>
+        <bench.znodes>1000000</bench.znodes>
         <bench.runs>5</bench.runs>
         <bench.options/>
         <bench.java>${java.home}</bench.java>
@@ -1045,6 +1060,7 @@
                     <argument>--sun-misc-unsafe-memory-access=allow</argument>
                     <argument>-Dquorate.zookeeper.homes=${zookeeper.homes}</argument>
                     <argument>-Dquorate.bench.fleet=${bench.fleet}</argument>
+                    <argument>-Dquorate.bench.znodes=${bench.znodes}</argument>
                     <argument>-Dquorate.bench.runs=${bench.runs}</argument>
                     <argument>-Dquorate.bench.options=${bench.options}</argument>
                     <argument>-Dquorate.bench.java=${bench.java}</argument>

@@ -35,6 +35,7 @@ spec:
         sidecar.istio.io/inject: "false"
         zookeeper.quorate.dev/restart-at: "2026-03-01T10:00:00Z"
         zookeeper.quorate.dev/revision: "h9976j27w9"
+        zookeeper.quorate.dev/sync-guard: "true"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,logs"
         kubectl.kubernetes.io/default-container: "zookeeper"
       labels:
@@ -202,7 +203,7 @@ spec:
         whenUnsatisfiable: "DoNotSchedule"
       volumes:
       - configMap:
-          name: "pets-config-f7wv5lv5lv"
+          name: "pets-config-gctg2xksss"
         name: "config"
       - configMap:
           name: "pets-membership"

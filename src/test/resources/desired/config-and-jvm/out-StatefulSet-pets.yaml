@@ -33,6 +33,7 @@ spec:
     metadata:
       annotations:
         zookeeper.quorate.dev/revision: "8l7hkdflgz"
+        zookeeper.quorate.dev/sync-guard: "true"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,logs"
         kubectl.kubernetes.io/default-container: "zookeeper"
       labels:
@@ -197,7 +198,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-fnjmn9lnj7"
+          name: "pets-config-brw47rtmmt"
         name: "config"
       - configMap:
           name: "pets-membership"

@@ -30,6 +30,7 @@ spec:
     metadata:
       annotations:
         zookeeper.quorate.dev/revision: "n5j74fgchz"
+        zookeeper.quorate.dev/sync-guard: "true"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,logs"
         kubectl.kubernetes.io/default-container: "zookeeper"
       labels:
@@ -195,7 +196,7 @@ spec:
       - emptyDir: {}
         name: "data"
       - configMap:
-          name: "pets-config-mzqcbkrgwv"
+          name: "pets-config-hqnlrhwk8x"
         name: "config"
       - configMap:
           name: "pets-membership"

@@ -33,6 +33,7 @@ spec:
     metadata:
       annotations:
         zookeeper.quorate.dev/revision: "9f9zl8dvsr"
+        zookeeper.quorate.dev/sync-guard: "true"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,logs"
         kubectl.kubernetes.io/default-container: "zookeeper"
       labels:
@@ -196,7 +197,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-txwt2zj7cs"
+          name: "pets-config-dfgbtfvcgh"
         name: "config"
       - configMap:
           name: "pets-membership"

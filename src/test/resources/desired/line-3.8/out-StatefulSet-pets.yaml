@@ -33,6 +33,7 @@ spec:
     metadata:
       annotations:
         zookeeper.quorate.dev/revision: "t4hcdn8dlp"
+        zookeeper.quorate.dev/sync-guard: "true"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,logs"
         kubectl.kubernetes.io/default-container: "zookeeper"
       labels:
@@ -196,7 +197,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-cgf8264x4x"
+          name: "pets-config-4tsgd674xw"
         name: "config"
       - configMap:
           name: "pets-membership"

@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/managed-by: "quorate"
     app.kubernetes.io/name: "zookeeper"
     zookeeper.quorate.dev/cluster: "pets-of-the-whole-wide-world-and-a-bit-x"
-  name: "pets-of-the-whole-wide-world-and-a-bit-x-config-f7wv5lv5lv"
+  name: "pets-of-the-whole-wide-world-and-a-bit-x-config-gctg2xksss"
   namespace: "shop"
   ownerReferences:
   - apiVersion: "zookeeper.quorate.dev/v1alpha1"
@@ -17,6 +17,7 @@ metadata:
     name: "pets-of-the-whole-wide-world-and-a-bit-x"
     uid: "6f0c1d3e-0000-4000-8000-000000000001"
 data:
+  extension.jar.base64: "stub"
   java.security: |
     networkaddress.cache.negative.ttl=0
     networkaddress.cache.ttl=5

@@ -33,6 +33,7 @@ spec:
     metadata:
       annotations:
         zookeeper.quorate.dev/revision: "nz88c24zbb"
+        zookeeper.quorate.dev/sync-guard: "true"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,logs"
         kubectl.kubernetes.io/default-container: "zookeeper"
       labels:
@@ -196,7 +197,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-of-the-whole-wide-world-and-a-bit-x-config-f7wv5lv5lv"
+          name: "pets-of-the-whole-wide-world-and-a-bit-x-config-gctg2xksss"
         name: "config"
       - configMap:
           name: "pets-of-the-whole-wide-world-and-a-bit-x-membership"

@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/managed-by: "quorate"
     app.kubernetes.io/name: "zookeeper"
     zookeeper.quorate.dev/cluster: "pets"
-  name: "pets-config-mzqcbkrgwv"
+  name: "pets-config-hqnlrhwk8x"
   namespace: "shop"
   ownerReferences:
   - apiVersion: "zookeeper.quorate.dev/v1alpha1"
@@ -17,6 +17,7 @@ metadata:
     name: "pets"
     uid: "6f0c1d3e-0000-4000-8000-000000000001"
 data:
+  extension.jar.base64: "stub"
   java.security: |
     networkaddress.cache.negative.ttl=0
     networkaddress.cache.ttl=5

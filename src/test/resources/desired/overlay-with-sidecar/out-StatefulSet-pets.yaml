@@ -34,6 +34,7 @@ spec:
       annotations:
         linkerd.io/inject: "disabled"
         zookeeper.quorate.dev/revision: "tqdtqkpfmd"
+        zookeeper.quorate.dev/sync-guard: "true"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,logs"
         kubectl.kubernetes.io/default-container: "zookeeper"
         zookeeper.quorate.dev/init-containers: "tune"
@@ -219,7 +220,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-f7wv5lv5lv"
+          name: "pets-config-gctg2xksss"
         name: "config"
       - configMap:
           name: "pets-membership"

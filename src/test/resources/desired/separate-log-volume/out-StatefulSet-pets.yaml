@@ -33,6 +33,7 @@ spec:
     metadata:
       annotations:
         zookeeper.quorate.dev/revision: "z86bxvb75n"
+        zookeeper.quorate.dev/sync-guard: "true"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,logs"
         kubectl.kubernetes.io/default-container: "zookeeper"
       labels:
@@ -200,7 +201,7 @@ spec:
         whenUnsatisfiable: "ScheduleAnyway"
       volumes:
       - configMap:
-          name: "pets-config-mzqcbkrgwv"
+          name: "pets-config-hqnlrhwk8x"
         name: "config"
       - configMap:
           name: "pets-membership"

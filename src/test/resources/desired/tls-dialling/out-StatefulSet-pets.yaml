@@ -34,6 +34,7 @@ spec:
       annotations:
         zookeeper.quorate.dev/tls: "Dialling"
         zookeeper.quorate.dev/revision: "hqnztvgp48"
+        zookeeper.quorate.dev/sync-guard: "true"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,logs"
         kubectl.kubernetes.io/default-container: "zookeeper"
       labels:

@@ -48,6 +48,9 @@ public final class Labels {
   /** Pod annotation: the init containers that come from the pod template in the spec. */
   public static final String INIT_CONTAINERS = GROUP + "/init-containers";
 
+  /** Pod annotation: present if the server runs with the guard against ZOOKEEPER-2846. */
+  public static final String SYNC_GUARD = GROUP + "/sync-guard";
+
   /** PVC annotation: the record of {@link PvcSettings}. */
   public static final String PVC_SETTINGS = GROUP + "/settings";
 

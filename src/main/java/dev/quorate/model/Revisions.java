@@ -7,8 +7,13 @@ import java.util.Optional;
  * should run.
  *
  * @param observers empty if no observers exist or are desired
+ * @param requiresSyncGuard whether a voter without the sync guard is outdated despite its revision
  */
-public record Revisions(String voters, Optional<String> observers) {
+public record Revisions(String voters, Optional<String> observers, boolean requiresSyncGuard) {
+
+  public Revisions(String voters, Optional<String> observers) {
+    this(voters, observers, false);
+  }
 
   /**
    * Returns the revision for the member's role, or empty for an observer if there should be none.

@@ -24,13 +24,6 @@ prepare_jaas() {
   SERVER_JVMFLAGS="-Djava.security.auth.login.config=$jaas ${SERVER_JVMFLAGS:-}"
 }
 
-prepare_extension() {
-  local jar=$QUORATE_RUN_DIR/quorate-extension.jar
-  [[ -e $QUORATE_CONFIG_DIR/extension.jar.base64 ]] || return 0
-  base64 -d "$QUORATE_CONFIG_DIR/extension.jar.base64" | write_atomically "$jar"
-  export CLASSPATH=${CLASSPATH:+$CLASSPATH:}$jar
-}
-
 prepare_sasl() {
   local keytab
   SERVER_JVMFLAGS="-Dzookeeper.quorate.saslUsersDir=$QUORATE_SASL_USERS_DIR ${SERVER_JVMFLAGS:-}"
@@ -64,7 +57,6 @@ log_sasl_sessions() {
 }
 
 prepare_authentication() {
-  prepare_extension
   prepare_jaas
   ! serves_sasl || prepare_sasl
   export SERVER_JVMFLAGS

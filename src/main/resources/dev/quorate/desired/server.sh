@@ -66,6 +66,15 @@ readonly SNAPSHOT_JIT_OPTIONS="-XX:CompileCommand=quiet \
 -XX:CompileCommand=dontinline,org.apache.zookeeper.server.DataTree::serializeNode* \
 -XX:CompileCommand=dontinline,org.apache.jute.BinaryOutputArchive::write*"
 
+prepare_extension() {
+  local jar=$QUORATE_RUN_DIR/quorate-extension.jar
+  base64 -d "$QUORATE_CONFIG_DIR/extension.jar.base64" | write_atomically "$jar"
+  export CLASSPATH=${CLASSPATH:+$CLASSPATH:}$jar
+}
+
+# zkServer.sh has no setting for the main class, but puts JVMFLAGS right before it. So Java runs this class instead.
+readonly SYNC_GUARD=dev.quorate.member.sync.GuardedMain
+
 # After SIGTERM, a JVM pauses for 300 ms with its connections open, which delays the election of a new leader. So the server
 # gets SIGKILL. Process 1 cannot be killed from inside its container, so the server runs as a child of this script.
 run_server() {
@@ -73,7 +82,8 @@ run_server() {
   ! needs_graceful_exit || signal=TERM
   trap 'stop_server "$signal"' TERM INT HUP
   # By default zkServer.sh kills the JVM when the heap is full, and the exit code would then not show the cause.
-  SERVER_JVMFLAGS="-XX:OnOutOfMemoryError:= $SNAPSHOT_JIT_OPTIONS ${SERVER_JVMFLAGS:-}" zkServer.sh start-foreground &
+  SERVER_JVMFLAGS="-XX:OnOutOfMemoryError:= $SNAPSHOT_JIT_OPTIONS ${SERVER_JVMFLAGS:-}" JVMFLAGS="${JVMFLAGS:-} $SYNC_GUARD" \
+    zkServer.sh start-foreground &
   server=$!
   if [[ $(recorded_state) == joiner ]]; then kill_empty_server_when_asked "$server" & fi
   trap 'dumped=yes; kill -QUIT "$server" || true' QUIT

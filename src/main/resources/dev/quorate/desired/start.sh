@@ -463,6 +463,7 @@ main() {
   prune_dynamic_configs
   check_quarantine
   ! speaks_tls || prepare_certificates
+  prepare_extension
   prepare_authentication
   write_configuration
   # The other members connect to the pod's IPv6 address. If the pod also has an IPv4 address, Java would listen on that one by

@@ -86,6 +86,7 @@ public final class ObservedMemberBuilder {
   public Optional<Instant> unreadySince = Optional.empty();
   public Optional<Instant> readySince = Optional.empty();
   public boolean canaryAccepted;
+  public boolean hasSyncGuard = true;
   public boolean hasStableAddresses = true;
   public TlsStage tls = TlsStage.PLAIN;
 
@@ -348,6 +349,9 @@ public final class ObservedMemberBuilder {
 
   private Set<PodFacts.Flag> flags() {
     var flags = EnumSet.noneOf(PodFacts.Flag.class);
+    if (!hasSyncGuard) {
+      flags.add(PodFacts.Flag.NO_SYNC_GUARD);
+    }
     if (canaryAccepted) {
       flags.add(PodFacts.Flag.CANARY_ACCEPTED);
     }

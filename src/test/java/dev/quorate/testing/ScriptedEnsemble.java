@@ -39,7 +39,9 @@ public final class ScriptedEnsemble implements AutoCloseable {
     for (var mount : List.of(configDir(), membership(), superuserDir())) {
       Files.createDirectories(mount);
     }
-    for (var script : MemberScripts.fromClasspath().files().entrySet()) {
+    var scripts = MemberScripts.fromClasspath();
+    Files.writeString(configDir().resolve("extension.jar.base64"), scripts.extension());
+    for (var script : scripts.files().entrySet()) {
       Files.writeString(configDir().resolve(script.getKey()), script.getValue());
     }
     writeZooCfg(StaticZooCfg.TEXT);

@@ -81,7 +81,12 @@ public final class ZooKeeperProcess implements AutoCloseable {
     return directory;
   }
 
-  private Path dataDirectory() {
+  /** Returns a place on the class path for an additional jar. */
+  public Path extensionJar() {
+    return directory.resolve("extension.jar");
+  }
+
+  public Path dataDirectory() {
     return directory.resolve("data");
   }
 
@@ -112,8 +117,8 @@ public final class ZooKeeperProcess implements AutoCloseable {
     command.addAll(List.of("-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     command.addAll(
         List.of("-Dzookeeper.jmx.log4j.disable=true", "-Dzookeeper.db.autocreate=false"));
+    command.addAll(List.of("-cp", directory + ":" + distribution.lib() + "/*:" + extensionJar()));
     command.addAll(List.of(jvmOptions));
-    command.addAll(List.of("-cp", directory + ":" + distribution.lib() + "/*"));
     command.add("org.apache.zookeeper.server.quorum.QuorumPeerMain");
     command.add(directory.resolve("zoo.cfg").toString());
     try {

@@ -93,7 +93,10 @@ public record DesiredResources(
         StableAddressEndpointSlice.of(ensemble, podTopology),
         ClientServices.externalServices(ensemble, topology),
         buildAdoptedServices(ensemble),
-        new Revisions(pods.revision(), observers.map(ObserverResources::revision)));
+        new Revisions(
+            pods.revision(),
+            observers.map(ObserverResources::revision),
+            SyncGuardRequirement.applies(ensemble, topology)));
   }
 
   /** Returns the StatefulSet of a role, if there is one. */

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.state;
 
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Revisions;
+import dev.quorate.model.Role;
 import java.util.Optional;
 
 /**
@@ -41,7 +42,16 @@ public record ObservedMember(
    */
   public boolean runsDesiredRevision(Revisions desired) {
     var revision = desired.forMember(id);
-    return revision.isPresent() && pod.flatMap(PodFacts::revision).equals(revision);
+    return revision.isPresent()
+        && pod.flatMap(PodFacts::revision).equals(revision)
+        && !needsSyncGuard(desired);
+  }
+
+  /** Whether the member must restart to get the sync guard. No server syncs from an observer. */
+  public boolean needsSyncGuard(Revisions desired) {
+    return desired.requiresSyncGuard()
+        && id.role() == Role.VOTER
+        && pod.filter(facts -> facts.has(PodFacts.Flag.NO_SYNC_GUARD)).isPresent();
   }
 
   /** Whether a data repair has been started for the current pod. */

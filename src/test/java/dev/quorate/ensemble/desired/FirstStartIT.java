@@ -148,7 +148,7 @@ class FirstStartIT {
     for (var voter : voters) {
       var process = Path.of("/proc", Long.toString(voter.process().pid()));
       assertThat(Files.readString(process.resolve("cmdline")))
-          .contains("QuorumPeerMain")
+          .containsSubsequence("GuardedMain", "QuorumPeerMain")
           .doesNotContain(ScriptedEnsemble.superuserDigest());
       assertThat(Files.readString(process.resolve("environ")))
           .doesNotContain(ScriptedEnsemble.superuserDigest());

@@ -43,9 +43,7 @@ public record ConfigFiles(SortedMap<String, String> contents, String hash, Strin
       contents.put(JAAS_CONF, jaas);
       revisionContents.put(JAAS_CONF, jaas);
     }
-    if (auth.servesSasl() || stage.servesTls()) {
-      contents.put("extension.jar.base64", memberScripts.extension());
-    }
+    contents.put("extension.jar.base64", memberScripts.extension());
     return new ConfigFiles(contents, Fingerprint.of(contents), Fingerprint.of(revisionContents));
   }
 

@@ -22,8 +22,7 @@ import java.util.zip.ZipOutputStream;
  * @param revisionInputs a frozen copy of the first release's scripts, which enters the revision
  *     (the hash whose change restarts members) instead of the current ones. Any change to this copy
  *     restarts every member when the operator is upgraded
- * @param extension the jar that members with TLS or SASL load, as Base64; it does not enter the
- *     revision
+ * @param extension the jar that members load, as Base64; it does not enter the revision
  */
 public record MemberScripts(
     SortedMap<String, String> files, SortedMap<String, String> revisionInputs, String extension) {
@@ -43,6 +42,11 @@ public record MemberScripts(
           "dev/quorate/member/SaslProvider",
           "dev/quorate/member/ServiceTicket",
           "dev/quorate/member/SessionsCommand",
+          "dev/quorate/member/sync/AppliedOrder",
+          "dev/quorate/member/sync/GuardedDatabase",
+          "dev/quorate/member/sync/GuardedMain",
+          "dev/quorate/member/sync/GuardedMain$Peer",
+          "dev/quorate/member/sync/LogUntilGap",
           "org/apache/zookeeper/server/QuorateCnxnFactory");
 
   /** Loads the scripts from the operator's jar. This is the only I/O in this package. */

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param revision a hash of the template and the files that it mounts. It omits what must not
  *     restart members: the additions for the first bootstrap, host aliases and DNS options, the
  *     probes, the configuration folder of the image's tools, the default selectors of placement
- *     rules, the default AdminServer address, and some of the scripts
+ *     rules, the default AdminServer address, the sync guard, and some of the scripts
  */
 public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
   /**
@@ -63,6 +63,7 @@ public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
     PodPlacement.fillMissingSelectors(tree, ensemble, role);
     var annotations = tree.withObject("/metadata/annotations");
     annotations.put(Labels.REVISION, revision);
+    annotations.put(Labels.SYNC_GUARD, "true");
     if (!annotations.has(SAFE_TO_EVICT_VOLUMES)) {
       annotations.put(
           SAFE_TO_EVICT_VOLUMES, MemberMount.TMP.volume() + "," + MemberMount.LOGS.volume());

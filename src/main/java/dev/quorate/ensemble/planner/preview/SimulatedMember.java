@@ -33,11 +33,12 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
         buildPod(
             pod.uid(),
             pod.resourceVersion(),
-            pod.revision(),
-            pod.settings().configMap(),
+            settings(pod.revision(), pod.settings().configMap(), pod.tls()),
             pod.ip(),
             pod.userRequests(),
-            pod.tls());
+            pod.has(PodFacts.Flag.NO_SYNC_GUARD)
+                ? Set.of(PodFacts.Flag.VOTER_HOST_ALIASES, PodFacts.Flag.NO_SYNC_GUARD)
+                : Set.of(PodFacts.Flag.VOTER_HOST_ALIASES));
     boolean isCurrent = member.runsDesiredRevision(input.desired().revisions());
     var version =
         member
@@ -63,28 +64,29 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
   }
 
   private PodFacts newPod() {
+    var revision = input.desired().revisions().forMember(member.id());
+    var configMap = revision.map(input.ensemble().names()::revisionConfigMap);
     return buildPod(
         "imagined",
         "imagined",
-        input.desired().revisions().forMember(member.id()),
-        input
-            .desired()
-            .revisions()
-            .forMember(member.id())
-            .map(input.ensemble().names()::revisionConfigMap),
+        settings(revision, configMap, input.topology().tls()),
         member.pod().flatMap(PodFacts::ip),
         PodFacts.UserRequests.NONE,
-        input.topology().tls());
+        Set.of(PodFacts.Flag.VOTER_HOST_ALIASES));
+  }
+
+  private PodFacts.Settings settings(
+      Optional<String> revision, Optional<String> configMap, TlsStage tls) {
+    return new PodFacts.Settings(revision, configMap, tls, input.topology().auth());
   }
 
   private PodFacts buildPod(
       String uid,
       String resourceVersion,
-      Optional<String> revision,
-      Optional<String> configMap,
+      PodFacts.Settings settings,
       Optional<String> ip,
       PodFacts.UserRequests requests,
-      TlsStage tls) {
+      Set<PodFacts.Flag> flags) {
     return new PodFacts(
         input.podName(member.id()),
         uid,
@@ -95,7 +97,7 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
         new PodFacts.Readiness(
             true, Optional.empty(), Optional.of(Instant.EPOCH), Optional.empty()),
         false,
-        new PodFacts.Settings(revision, configMap, tls, input.topology().auth()),
+        settings,
         ip,
         PodFacts.Placement.UNKNOWN,
         PodFacts.Limits.NONE,
@@ -107,7 +109,7 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
             true),
         PodFacts.Bootstrap.NONE,
         requests,
-        Set.of(PodFacts.Flag.VOTER_HOST_ALIASES));
+        flags);
   }
 
   private DataPvcFacts withoutMarks(DataPvcFacts pvc) {

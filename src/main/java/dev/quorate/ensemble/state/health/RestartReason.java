@@ -54,6 +54,12 @@ public record RestartReason(Reason reason, String message) {
     if (desired.isEmpty() || member.runsDesiredRevision(revisions)) {
       return Optional.empty();
     }
+    if (member.needsSyncGuard(revisions) && pod.revision().equals(desired)) {
+      return Optional.of(
+          new RestartReason(
+              Reason.CONFIGURATION_CHANGED,
+              "it lacks the protection from ZOOKEEPER-2846, which more than three servers need"));
+    }
     var runningVersion = member.serving().flatMap(s -> ZooKeeperVersion.parse(s.version()));
     return Optional.of(
         runningVersion.isPresent() && !runningVersion.get().equals(version)
