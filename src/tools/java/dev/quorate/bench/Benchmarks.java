@@ -22,6 +22,7 @@ public final class Benchmarks {
               Map.entry("heap", HeapPerZnodeBench::new),
               Map.entry("rest", IdleOperatorBench::new),
               Map.entry("server-start", ServerStartBench::new),
+              Map.entry("sync-guard", SyncGuardBench::new),
               Map.entry("tls", TlsOverheadBench::new)));
 
   private Benchmarks() {}
