@@ -30,6 +30,10 @@ jobs:
             25
             17
           cache: maven
+      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        with:
+          go-version-file: dev/install/prometheus.d/go.mod
+          cache-dependency-path: dev/install/prometheus.d/go.sum
       - run: ${{ matrix.command }}
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: failure()

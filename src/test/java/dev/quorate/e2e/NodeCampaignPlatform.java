@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.local.controllers.Directories;
 import dev.quorate.model.Labels;
+import dev.quorate.prometheus.AlertWatch;
 import dev.quorate.scenario.CampaignPlatform;
 import dev.quorate.scenario.CampaignStep;
 import dev.quorate.testing.MemberModes;
@@ -177,6 +178,12 @@ final class NodeCampaignPlatform implements CampaignPlatform {
   @Override
   public Map<String, String> serverSettings(String pod, String address) {
     return MemberModes.settings(address);
+  }
+
+  @Override
+  public Map<String, String> operatorAddresses() {
+    var pods = client().pods().inNamespace(cluster.operatorNamespace()).list().getItems();
+    return AlertWatch.targets(pods, METRICS_PORT);
   }
 
   @Override

@@ -6,9 +6,15 @@ import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.scenario.load.ClientLoad;
+import dev.quorate.scenario.load.SessionProbe;
+import dev.quorate.scenario.load.WritePause;
+import dev.quorate.testing.MemberData;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The clients of one sequence. They stop during intended outages, and remember all their writes.
@@ -20,6 +26,8 @@ final class CampaignClients implements AutoCloseable {
   private final CampaignPlatform cluster;
   private final MemberQueries members;
   private final List<ClientLoad> loads = new ArrayList<>();
+  private final List<WritePause> pauses = new ArrayList<>();
+  private Instant startedAt;
 
   CampaignClients(CampaignPlatform cluster) {
     this.cluster = cluster;
@@ -29,6 +37,7 @@ final class CampaignClients implements AutoCloseable {
   void start() throws Exception {
     var load = ClientLoad.start(members::addresses, PAUSE);
     loads.add(load);
+    startedAt = Instant.now();
     cluster.await("a write", () -> load.acknowledged() > 0);
   }
 
@@ -36,8 +45,22 @@ final class CampaignClients implements AutoCloseable {
   void stop() throws Exception {
     try (var load = loads.getLast()) {
       awaitWrite();
+      pauses.addAll(load.writePauses(startedAt));
       load.stopAndVerify().assertDataGuaranteesKept();
     }
+  }
+
+  /** Records the write pauses while the clients are stopped, until the result is closed. */
+  AutoCloseable measureOutage() {
+    var probe = new SessionProbe(() -> members.addresses().values());
+    return () -> {
+      probe.close();
+      pauses.addAll(probe.pauses());
+    };
+  }
+
+  List<WritePause> pauses() {
+    return List.copyOf(pauses);
   }
 
   /** Waits until the running clients have made another write. */
@@ -49,6 +72,26 @@ final class CampaignClients implements AutoCloseable {
 
   void assertNoWriteIsLost() {
     loads.forEach(load -> assertThat(load.findLostWrites()).isEmpty());
+  }
+
+  /** Repeats the comparison, because an expiring session or the operator can write meanwhile. */
+  void assertAllMembersHaveTheSameData() {
+    cluster.await(() -> {
+      var addresses = members.addresses();
+      var reference = addresses.pollFirstEntry();
+      var expected = describeTree(reference.getValue());
+      for (var member : addresses.entrySet()) {
+        assertThat(EndState.differences(expected, describeTree(member.getValue())))
+            .as("differences between the data of %s and %s", reference.getKey(), member.getKey())
+            .isEmpty();
+      }
+    });
+  }
+
+  private static SortedMap<String, Object> describeTree(String address) throws Exception {
+    try (var data = new MemberData(address)) {
+      return new TreeMap<>(data.describeTree());
+    }
   }
 
   void forgetWrites() {

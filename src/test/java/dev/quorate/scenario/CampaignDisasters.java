@@ -4,6 +4,7 @@ import static dev.quorate.scenario.EnsembleTestBase.ZK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.model.Labels;
+import dev.quorate.prometheus.AlertVerdict;
 import dev.quorate.testing.StatusHistory;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -74,6 +75,22 @@ final class CampaignDisasters {
         damaged + " keeps crashing in a new pod",
         () -> !uid(damaged).equals(before) && server(damaged).getRestartCount() > 1);
     administrator.succeed("recover", ZK, "--from", intact, "--yes");
+  }
+
+  /** Freezes a majority of the voters for so long that an alert must fire. */
+  void freezeMajority(CampaignSpec spec) throws Exception {
+    freezeForAnOutage(voters(spec).subList(0, spec.voters() / 2 + 1));
+  }
+
+  private void freezeForAnOutage(List<String> pods) throws Exception {
+    if (pods.isEmpty()) {
+      // The duration is part of the fault.
+      Thread.sleep(AlertVerdict.OUTAGE);
+      return;
+    }
+    try (var _ = cluster.freeze(pods.getFirst())) {
+      freezeForAnOutage(pods.subList(1, pods.size()));
+    }
   }
 
   private static List<String> voters(CampaignSpec spec) {

@@ -14,12 +14,13 @@ class CampaignIT {
 
   private final Campaign campaign =
       new Campaign(
-          (_, name) -> new LocalCampaignPlatform(name),
+          (_, name) -> new LocalCampaignPlatform(name, true),
           Integer.getInteger("quorate.campaign.workers", 2));
 
   @Test
   void shortFixedRun() {
-    campaign.assertPass(
+    var withoutAlerts = new Campaign((_, name) -> new LocalCampaignPlatform(name, false), 1);
+    withoutAlerts.assertPass(
         "fixed", List.of(CampaignSequence.parse("1+ephemeral,invalid-edit,lose-all-data")));
   }
 

@@ -46,6 +46,14 @@ public interface CampaignPlatform extends AutoCloseable {
   /** Returns the settings that a member's server uses, without paths and other accidents. */
   Map<String, String> serverSettings(String pod, String address);
 
+  /** Whether the campaign checks the alerts, for which it must build Prometheus. */
+  default boolean checksAlerts() {
+    return true;
+  }
+
+  /** Returns the {@code host:port} of each operator replica's metrics, by pod name. */
+  Map<String, String> operatorAddresses();
+
   void restartOperator();
 
   /** Kills the servers. Their pods remain. */

@@ -31,7 +31,7 @@ final class CampaignRun implements AutoCloseable {
   private Instant settledAt = Instant.now();
   private int allowedEvictions;
   private int maxMembers;
-  private boolean hasFault;
+  private Instant firstFault = Instant.MAX;
 
   CampaignRun(CampaignPlatform cluster, CampaignSpec spec) {
     this.cluster = cluster;
@@ -48,14 +48,27 @@ final class CampaignRun implements AutoCloseable {
 
   /** Returns the spec after the last step. */
   CampaignSpec perform(List<CampaignStep> steps) throws Exception {
+    if (cluster.checksAlerts()) {
+      try (var alerts = new CampaignAlerts(cluster)) {
+        alerts.awaitMonitored();
+        performAndCheck(steps);
+        alerts.assertMatch(clients.pauses(), firstFault, settledAt);
+      }
+    } else {
+      performAndCheck(steps);
+    }
+    return spec;
+  }
+
+  private void performAndCheck(List<CampaignStep> steps) throws Exception {
     clients.start();
     for (var step : steps) {
       if (!step.mayOverlap()) {
         settle();
       }
-      if (step.isFault() && !hasFault) {
+      if (step.isFault() && !hasFault()) {
         assertNoCriticalProblem();
-        hasFault = true;
+        firstFault = Instant.now();
       }
       spec = step.applyTo(spec);
       maxMembers = Math.max(maxMembers, spec.members());
@@ -68,14 +81,19 @@ final class CampaignRun implements AutoCloseable {
     LOG.info("checking the writes");
     clients.stop();
     clients.assertNoWriteIsLost();
+    clients.assertAllMembersHaveTheSameData();
     runbooks.assertAllCommandsWorked();
     cluster.awaitReconcilesWithoutWrites(2);
-    if (!hasFault) {
+    if (!hasFault()) {
       assertNoCriticalProblem();
     }
     assertThat(statuses.statuses())
-        .noneMatch(status -> status.toString().contains("UnexpectedError"));
-    return spec;
+        .noneMatch(status -> status.toString().contains("UnexpectedError"))
+        .noneMatch(status -> String.valueOf(status.problems()).contains("DataDivergence"));
+  }
+
+  private boolean hasFault() {
+    return firstFault.isBefore(Instant.MAX);
   }
 
   private void assertNoCriticalProblem() {
@@ -109,19 +127,21 @@ final class CampaignRun implements AutoCloseable {
           applyAndRevert(
               spec.manifest("image: localhost/missing:3.9.6"), "Stalled", "True ImageUnavailable");
       case PAUSE -> applyAndRevert(spec.manifest("paused: true"), "Paused", "True Paused");
-      case STOP -> duringOutage(this::stopAndStart);
+      case STOP -> withoutClients(this::stopAndStart);
       case RESTART_COMMAND -> administrator.interruptAndRepeat("restart", ZK);
       case REPLACE_COMMAND -> replaceLeader();
-      case RESTORE_COMMAND -> duringOutage(this::restoreOverLaterWrite);
+      case RESTORE_COMMAND -> withoutClients(this::restoreOverLaterWrite);
       case KILL_OPERATOR -> cluster.restartOperator();
       case LOSE_STATUS ->
           user.resource(ZK)
               .subresource("status")
               .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\":null}");
       case RECREATE_ORPHANED -> recreateAroundRunningPods();
-      case RECREATE_FROM_PVCS -> duringOutage(this::recreateFromPvcs);
+      case RECREATE_FROM_PVCS -> withoutClients(this::recreateFromPvcs);
       case KILL_LEADER -> cluster.kill(List.of(members.awaitLeader()));
       case FREEZE_MEMBER -> freezeLeader();
+      case FREEZE_TWO_MEMBERS -> new CampaignFreeze(cluster, spec).run();
+      case FREEZE_MAJORITY -> duringOutage(() -> disasters.freezeMajority(spec));
       case LOSE_MEMBER_DATA -> loseData(List.of(members.awaitLeader()));
       case LOSE_MAJORITY -> duringOutage(this::loseMajority);
       case LOSE_ALL_DATA -> duringOutage(this::loseAllData);
@@ -142,11 +162,21 @@ final class CampaignRun implements AutoCloseable {
   }
 
   /** Stops the clients, because the step makes the ensemble unavailable on purpose. */
-  private void duringOutage(Outage outage) throws Exception {
+  private void withoutClients(Outage outage) throws Exception {
     clients.stop();
     outage.run();
     administrator.awaitFinished(spec);
     clients.start();
+  }
+
+  /** Unlike a planned outage, this one must page if it lasts. */
+  private void duringOutage(Outage fault) throws Exception {
+    withoutClients(() -> {
+      try (var _ = clients.measureOutage()) {
+        fault.run();
+        administrator.awaitFinished(spec);
+      }
+    });
   }
 
   private interface Outage {

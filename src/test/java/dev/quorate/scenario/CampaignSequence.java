@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * A step that may overlap begins while the operator still works on the previous one.
  */
 record CampaignSequence(CampaignSpec spec, List<CampaignStep> steps) {
-  private static final List<Integer> SIZES = List.of(1, 1, 3, 3, 3);
+  private static final List<Integer> SIZES = List.of(1, 1, 3, 3, 3, 5);
   private static final int STEPS = 3;
 
   CampaignSequence {

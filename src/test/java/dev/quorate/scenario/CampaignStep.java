@@ -33,6 +33,8 @@ public enum CampaignStep {
   RECREATE_FROM_PVCS(Kind.ALONE, CampaignSpec::isPersistent, 0),
   KILL_LEADER(Kind.OVERLAPPING_FAULT, _ -> true, 0),
   FREEZE_MEMBER(Kind.FAULT, CampaignSpec::isRedundant, 0),
+  FREEZE_TWO_MEMBERS(Kind.FAULT, spec -> spec.members() > 3, 0),
+  FREEZE_MAJORITY(Kind.FAULT, _ -> true, 0),
   LOSE_MEMBER_DATA(Kind.FAULT, CampaignSpec::isRedundant, 0),
   CORRUPT_DATA(Kind.FAULT, CampaignSpec::isPersistent, 0),
   TRUNCATE_LOG(Kind.FAULT, CampaignStep::hasSpareVolume, 0),

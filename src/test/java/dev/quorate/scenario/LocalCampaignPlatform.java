@@ -23,8 +23,10 @@ final class LocalCampaignPlatform implements CampaignPlatform {
 
   private final RunningCluster cluster;
   private final MemberFaultInjector faults;
+  private final boolean checksAlerts;
 
-  LocalCampaignPlatform(String name) {
+  LocalCampaignPlatform(String name, boolean checksAlerts) {
+    this.checksAlerts = checksAlerts;
     cluster = RunningCluster.withoutOperator(name);
     cluster.startOperator(OPERATOR_SETTINGS);
     faults = new MemberFaultInjector(cluster, ZK);
@@ -68,6 +70,17 @@ final class LocalCampaignPlatform implements CampaignPlatform {
   @Override
   public Map<String, String> serverSettings(String pod, String address) {
     return new EffectiveSettings(cluster.local(), address, pod).all();
+  }
+
+  @Override
+  public boolean checksAlerts() {
+    return checksAlerts;
+  }
+
+  @Override
+  public Map<String, String> operatorAddresses() {
+    var metrics = cluster.operatorMetrics();
+    return Map.of("quorate-0", metrics.host() + ":" + metrics.port());
   }
 
   @Override
