@@ -122,7 +122,7 @@ diagnosis:
   # -- Overrides the thresholds of diagnostic rules, by rule name. For example, {SlowLogDisk: 50} warns when the average
   # fsync time exceeds 50 ms instead of the default 20 ms.
   thresholds: {}
-  # -- Lets the operator search the last log lines of a member that has a problem for the cause. If false, the chart
+  # -- Lets the operator search the last log lines of a member that has a problem or has lost clients. If false, the chart
   # does not grant the RBAC permission to read pod logs.
   memberLogs: true
   # -- Base URL or path of the runbook links in alerts, events and conditions. Set it to the docs/runbooks folder on

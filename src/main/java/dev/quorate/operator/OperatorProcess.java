@@ -53,7 +53,7 @@ public final class OperatorProcess implements AutoCloseable {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final OperatorMeters operatorMeters = new OperatorMeters(registry);
-  private final ClusterMeters clusterMeters = new ClusterMeters();
+  private final ClusterMeters clusterMeters = new ClusterMeters(InstantSource.system());
   private final KubernetesClient client;
   private final ControlLoop<ZookeeperCluster> loop;
   private final Optional<WebhookNotifier> webhookNotifier;

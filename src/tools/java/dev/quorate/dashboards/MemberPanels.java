@@ -391,7 +391,9 @@ record MemberPanels(String selector) {
   }
 
   private String oldGeneration(String gauge) {
-    return anyOf(MetricNames.ofGauge(gauge), "%s{%s,pool=~\"G1 Old Gen|Tenured Gen|PS Old Gen\"}");
+    return anyOf(
+        MetricNames.ofGauge(gauge),
+        "%s{%s,pool=~\"G1 Old Gen|Tenured Gen|PS Old Gen|ZHeap|ZGC Old Generation|Shenandoah|Shenandoah Old Gen\"}");
   }
 
   Panel pauses() {

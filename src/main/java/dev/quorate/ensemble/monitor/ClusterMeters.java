@@ -127,11 +127,7 @@ public final class ClusterMeters implements MultiCollector {
   private final Map<ClusterKey, Instant> deletions = new ConcurrentHashMap<>();
   private final InstantSource clock;
 
-  public ClusterMeters() {
-    this(InstantSource.system());
-  }
-
-  ClusterMeters(InstantSource clock) {
+  public ClusterMeters(InstantSource clock) {
     this.clock = clock;
   }
 

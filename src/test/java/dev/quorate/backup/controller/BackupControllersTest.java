@@ -48,6 +48,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +76,7 @@ class BackupControllersTest {
   private final KubernetesClient client = server.client();
   private final FakeKubelet kubelet = new FakeKubelet(client);
   private final EnsembleCache ensembles = new EnsembleCache();
-  private final ClusterMeters meters = new ClusterMeters();
+  private final ClusterMeters meters = new ClusterMeters(InstantSource.system());
   private volatile Optional<String> imageFailure = Optional.empty();
   private final Queue<String> uploadRequests = new ConcurrentLinkedQueue<>();
   private final Queue<Notification> notifications = new ConcurrentLinkedQueue<>();

@@ -31,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -76,7 +77,7 @@ class RestoreLifecycleTest {
                 () -> false,
                 _ -> {},
                 _ -> List.of(),
-                new ClusterMeters().backups(),
+                new ClusterMeters(InstantSource.system()).backups(),
                 _ -> {},
                 () -> Instant.now().plus(clockOffset)),
             ensembles);

@@ -6,6 +6,7 @@ import dev.quorate.model.PerformanceProbeResult;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,7 @@ class PerformanceProbeMetersTest {
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-  private final ClusterMeters clusters = new ClusterMeters();
+  private final ClusterMeters clusters = new ClusterMeters(InstantSource.system());
   private final PerformanceProbeMeters meters = clusters.probe();
 
   PerformanceProbeMetersTest() {

@@ -12,6 +12,7 @@ import dev.quorate.zookeeper.PerformanceProbeSession;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -36,7 +37,7 @@ class PerformanceProbeTest {
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-  private final ClusterMeters meters = new ClusterMeters();
+  private final ClusterMeters meters = new ClusterMeters(InstantSource.system());
   private final List<FakeSession> opened = new ArrayList<>();
   private final Map<String, PerformanceProbeResult> roundResults = new TreeMap<>();
   private final Deque<Runnable> pendingTasks = new ArrayDeque<>();

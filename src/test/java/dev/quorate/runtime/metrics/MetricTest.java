@@ -19,6 +19,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -72,7 +73,7 @@ class MetricTest {
             Metric.NOTIFICATIONS_WAITING)) {
       loop.registerGauge(gauge, () -> 0);
     }
-    var clusters = new ClusterMeters();
+    var clusters = new ClusterMeters(InstantSource.system());
     registry.getPrometheusRegistry().register(clusters);
     clusters.record(
         "orders",
