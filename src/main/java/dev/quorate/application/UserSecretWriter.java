@@ -9,6 +9,7 @@ import dev.quorate.application.sasl.SaslCredentials;
 import dev.quorate.application.sasl.SaslLogins;
 import dev.quorate.application.sasl.SaslUserSpec;
 import dev.quorate.application.tree.UserIdentity;
+import dev.quorate.ensemble.certificate.LockoutCheck;
 import dev.quorate.ensemble.desired.ConnectionDetails;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.model.ClusterEvent;
@@ -395,14 +396,15 @@ final class UserSecretWriter {
     }
   }
 
-  private ClientCertificateIssuer.CaMaterial readCaMaterial(CachedEnsemble ensemble) {
-    var resourceNames = ensemble.ensemble().names();
-    var additionalCas =
-        SecretData.decode(
-            data(resourceNames.namespace(), resourceNames.tlsSecret()), ResourceKeys.SERVER_CA);
+  private ClientCertificateIssuer.CaMaterial readCaMaterial(CachedEnsemble ensemble)
+      throws GeneralSecurityException {
+    var names = ensemble.ensemble().names();
+    var members = SecretData.decodeAll(data(names.namespace(), names.tlsSecret()));
+    var cas = SecretData.decodeAll(data(names.namespace(), names.caSecret()));
+    var clients = SecretData.decodeAll(data(names.namespace(), names.clientTlsSecret()));
     return new ClientCertificateIssuer.CaMaterial(
-        SecretData.decodeAll(data(resourceNames.namespace(), resourceNames.caSecret())),
-        additionalCas.orElse(""),
+        LockoutCheck.readCas(cas, members, clients).toSecretData(),
+        members.getOrDefault(ResourceKeys.SERVER_CA, ""),
         ensemble.topology().security().usesTrustStore());
   }
 
