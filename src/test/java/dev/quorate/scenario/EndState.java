@@ -31,7 +31,8 @@ final class EndState {
   /** The paths at which an ensemble records what has happened to it. */
   private static final Pattern PAST =
       Pattern.compile(
-          ".*/(history|restore|repair|restart-at|revision|bootstrap|start-awaited|joined-pod|hostAliases)");
+          ".*/(history|restore|repair|restart-at|revision|bootstrap|start-awaited|joined-pod|hostAliases"
+              + "|spread-[a-z-]+)");
 
   /** The objects that the operator keeps after TLS, SASL or observers are disabled. */
   private static final Pattern KEPT_OBJECTS =
