@@ -1,22 +1,20 @@
 package dev.quorate.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.quorate.api.ZookeeperUser;
-import dev.quorate.api.ZookeeperZnode;
+import dev.quorate.cli.CliRunner;
 import dev.quorate.model.Labels;
-import dev.quorate.runtime.resource.StatusConditions;
+import dev.quorate.model.SaslLogin;
+import dev.quorate.model.SecretData;
 import dev.quorate.scenario.TenantModel.Copy;
 import dev.quorate.scenario.TenantModel.Tree;
 import dev.quorate.scenario.TenantModel.User;
 import dev.quorate.scenario.TenantModel.Validity;
-import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Manifests;
-import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.client.dsl.Resource;
+import dev.quorate.zookeeper.ZnodeBrowser;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -29,22 +27,26 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
-import org.awaitility.core.ThrowingRunnable;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Two tenants and an administrator make random changes, and the tenants write each other's names
  * and logins into everything that they control. Afterwards, real sessions check that each
  * credential can do exactly what the specs grant. The properties {@code quorate.seed}, {@code
- * quorate.seeds} and {@code quorate.steps} select other and longer sequences.
+ * quorate.seeds} and {@code quorate.steps} select other and longer sequences. The other tests cover
+ * nested paths, quotas, restored objects and a failover.
  */
-class TenantIsolationIT extends EnsembleTestBase {
+class TenantIsolationIT extends TenantTestBase {
   private static final int KINDS_OF_CHANGE = 14;
   private static final int STEPS = Integer.getInteger("quorate.steps", KINDS_OF_CHANGE);
   private static final List<String> TENANTS = List.of("bi", "shop");
@@ -52,30 +54,15 @@ class TenantIsolationIT extends EnsembleTestBase {
   private static final String PREFIX = Labels.GROUP + "/";
   private static final String FOREVER = "2999-01-01T00:00:00Z/";
 
-  @AutoClose private UserLogin.Session superuser;
-  private final List<String> trace = new ArrayList<>();
   private TenantModel model;
   private SplittableRandom random;
-  private int counter;
 
   static LongStream seeds() {
     long first = Long.getLong("quorate.seed", 1);
     return LongStream.range(first, first + Integer.getInteger("quorate.seeds", 1));
   }
 
-  @BeforeAll
-  void startEnsembleForTwoTenants() throws Exception {
-    startEnsemble(
-        "tenant-isolation",
-        Manifests.ensemble(
-            ZK,
-            1,
-            "tls: {clients: Accepted}\n  sasl: {clients: Accepted}\n  applications: {namespaces: [bi, shop]}"));
-    TENANTS.forEach(
-        name -> user.apply("apiVersion: v1\nkind: Namespace\nmetadata: {name: " + name + "}"));
-    superuser = UserLogin.superuser(cluster).connect(cluster);
-  }
-
+  @Order(1)
   @ParameterizedTest
   @MethodSource("seeds")
   void eachCredentialCanDoExactlyWhatTheSpecsGrant(long seed) throws Exception {
@@ -104,6 +91,221 @@ class TenantIsolationIT extends EnsembleTestBase {
         });
       }
     }
+  }
+
+  @Test
+  @Tag("sasl")
+  @Order(2)
+  void topLevelZnodeIsProtectedOnlyIfNoClientCanReplaceIt() throws Exception {
+    var orders = createTree("default", "orders", "/orders", "Password");
+    var tenant = createTree("shop", "neighbor", "/shop/neighbor", "Password");
+    await(() -> assertThat(condition("default", "orders", "Protected")).doesNotContain("Waiting"));
+    var protection = condition("default", "orders", "Protected");
+    try (var session = awaitLogin(tenant.owner).connect(cluster)) {
+      assertThat(session.canReplace("/orders")).isTrue();
+      assertThat(protection).startsWith("False");
+
+      var remedy = protection.substring(protection.indexOf("shell zk")).split(" ");
+      var result = CliRunner.using(cluster.local().kubeconfig()).run(remedy);
+
+      assertThat(result.exitCode()).as(result.err()).isZero();
+      assertThat(session.canReplace("/orders")).isFalse();
+    }
+    awaitAclScan(orders);
+    await(() -> assertThat(condition("default", "orders", "Protected")).startsWith("True"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("sasl")
+  @Order(3)
+  void tenantCannotReplaceAZnodeOfTheAdministratorThroughItsParent(boolean isTenantFirst)
+      throws Exception {
+    var name = "platform-" + isTenantFirst;
+    var parent = "/shop/" + name;
+    var tenant = new User("shop", name, "Password");
+    apply(tenant);
+    if (isTenantFirst) {
+      applyZnode("shop", name, "owner: " + name);
+    }
+    apply(new User("default", name, "Password"));
+    assertThat(applyZnode("default", name, "path: " + parent + "/db", "owner: " + name))
+        .startsWith("True");
+
+    var ready = applyZnode("shop", name, "owner: " + name, "protect: Everything");
+
+    await(() -> assertThat(condition("default", name, "Protected")).startsWith("True"));
+    try (var session = awaitLogin(tenant).connect(cluster)) {
+      assertThat(session.canReplace(parent + "/db")).as("the tenant can replace db").isFalse();
+      assertThat(session.permissions(parent)).isEqualTo(isTenantFirst ? "rw" : "");
+    }
+    assertThat(ready).startsWith("False PathTaken");
+  }
+
+  @Test
+  @Tag("sasl")
+  @Order(4)
+  void quotaOfTheAdministratorLimitsATenant() throws Exception {
+    var tree = createTree("limited", "app", "/limited/app", "Password");
+    var login = awaitLogin(tree.owner);
+    applyZnode("limited", "app", tree.spec(), "quota: {bytes: 1Mi}");
+
+    applyZnode(
+        "default",
+        "limited",
+        "path: /limited",
+        "adopt: true",
+        "quota: {bytes: 1000, enforcement: Hard}");
+    var ready = applyZnode("limited", "app", tree.spec(), "quota: {bytes: 2Mi}");
+
+    try (var session = login.connect(cluster)) {
+      assertThatExceptionOfType(KeeperException.QuotaExceededException.class)
+          .isThrownBy(() -> session.client().setData(tree.path, new byte[2000], -1));
+    }
+    assertThat(ready).startsWith("False InvalidSpec spec.quota: /limited already has");
+    assertThat(applyZnode("limited", "later", "owner: app")).startsWith("True");
+  }
+
+  @Test
+  @Tag("sasl")
+  @Order(5)
+  void aclsOfNestedPathsStopChanging() throws Exception {
+    var outer = createTree("default", "kafka", "/kafka", "Password");
+    var inner = createTree("default", "reports", "/kafka/reports", "Password");
+    var deep = createTree("default", "deep", "/kafka/a/deep", "Password");
+
+    assertAclsStopChanging(List.of(inner, deep, outer));
+
+    assertThat(kubernetes.v1().events().inNamespace("default").list().getItems())
+        .filteredOn(event -> event.getInvolvedObject().getName().equals("kafka"))
+        .noneMatch(event -> event.getReason().equals("UngrantedAccess"));
+  }
+
+  private void assertAclsStopChanging(List<Tree> trees) throws Exception {
+    trees.forEach(this::awaitAclScan);
+    var before = aclVersions(trees);
+    trees.forEach(this::awaitAclScan);
+    assertThat(aclVersions(trees)).as("ACL versions").isEqualTo(before);
+  }
+
+  private Map<String, Integer> aclVersions(List<Tree> trees) throws Exception {
+    var versions = new TreeMap<String, Integer>();
+    for (var tree : trees) {
+      for (var path : ZnodeBrowser.pathAndAncestors(tree.path)) {
+        versions.put(path, superuser.client().exists(path, false).getAversion());
+      }
+    }
+    return versions;
+  }
+
+  @Test
+  @Tag("sasl")
+  @Order(6)
+  void restoredTenantKeepsItsPathBelowOneOfTheAdministrator() throws Exception {
+    var inner = createTree("shop", "inner", "/shop/outer/inner", "Password");
+    var login = awaitLogin(inner.owner);
+    var outer =
+        new Tree("default", "outer", "/shop/outer", new User("default", "outer", "Password"));
+    apply(outer.owner);
+    applyZnode("default", "outer", outer.spec(), "adopt: true");
+    var saved = configMap(inner).get();
+
+    delete(inner);
+    awaitAclScan(outer);
+    restoreObject(saved);
+
+    assertThat(applyZnode("shop", "inner", inner.spec())).startsWith("True");
+    assertThat(permissions(login, inner.path)).isEqualTo("rw");
+    assertThat(permissions(awaitLogin(outer.owner), inner.path)).isEmpty();
+  }
+
+  @Test
+  @Tag("sasl")
+  @Order(7)
+  void recreatedSaslUserDoesNotGetItsRevokedPassword() throws Exception {
+    user.apply(
+        "apiVersion: v1\nkind: Secret\nmetadata: {name: own, namespace: shop}\ndata: {password: YQ==}");
+    var account = new User("shop", "provided", "Sasl");
+    var tree = new Tree("shop", "provided", "/shop/provided", account);
+    var manifest = Manifests.user("shop", "provided", "Sasl, passwordSecretName: own");
+    user.apply(manifest);
+    apply(tree);
+    var leaked = revokeAndAwait(account);
+    delete(account);
+    await(() ->
+        assertThat(SaslLogin.readAll(ensembleSecret("zk-sasl-users").get().getData()))
+            .doesNotContainKey(account.aclName()));
+
+    user.apply(manifest);
+
+    awaitDecision(account);
+    assertThat(permissions(leaked, tree.path)).isEmpty();
+    assertThat(readyCondition(account)).contains("is revoked");
+  }
+
+  @Test
+  @Tag("sasl")
+  @Order(8)
+  void revokedPasswordCannotBeWrittenBack() throws Exception {
+    var tree = createTree("shop", "synced", "/shop/synced", "Password");
+    var leaked = revokeAndAwait(tree.owner);
+    var renewed = awaitLogin(tree.owner);
+
+    secret(tree.owner)
+        .accept(secret ->
+            secret.getData().putAll(SecretData.encode(Map.of("password", leaked.credential()))));
+
+    await(() -> assertThat(readyCondition(tree.owner)).containsAnyOf("valid until", "is revoked"));
+    awaitAclScan(tree);
+    assertThat(permissions(leaked, tree.path)).isEmpty();
+    assertThat(permissions(renewed, tree.path)).isEqualTo("rw");
+
+    secret(tree.owner).accept(secret -> secret.getData().remove("password"));
+    await(() -> assertThat(permissions(awaitLogin(tree.owner), tree.path)).isEqualTo("rw"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Password, true", "Certificate, true", "Sasl, true", "Certificate, false"})
+  @Tag("sasl")
+  @Order(9)
+  void restoredSecretDoesNotBringRevokedCredentialsBack(String type, boolean isSecretFirst)
+      throws Exception {
+    var name = "restored-" + ++counter;
+    var tree = createTree("shop", name, "/shop/" + name, type);
+    awaitLogin(tree.owner);
+    var saved = secret(tree.owner).get();
+    var leaked = revokeAndAwait(tree.owner);
+    delete(tree.owner);
+
+    if (!isSecretFirst) {
+      apply(tree.owner);
+      awaitLogin(tree.owner);
+    }
+    restoreObject(saved);
+    apply(tree.owner);
+
+    await(
+        () -> assertThat(secret(tree.owner).get().getMetadata().getOwnerReferences()).isNotEmpty());
+    await(() -> assertThat(permissions(awaitLogin(tree.owner), tree.path)).isEqualTo("rw"));
+    assertThat(permissions(leaked, tree.path)).isEmpty();
+  }
+
+  /** The secondary site has the backup and the CA, but no current copy of the revocations. */
+  @Test
+  @Tag("sasl")
+  @Order(10)
+  void failoverKeepsRevocationsAndCurrentCertificates() throws Exception {
+    var tree = createTree("shop", "moved", "/shop/moved", "Certificate");
+    var leaked = revokeAndAwait(tree.owner);
+    var current = awaitLogin(tree.owner);
+
+    failOver();
+    apply(tree.owner);
+    apply(tree);
+
+    await(() -> assertThat(permissions(awaitLogin(tree.owner), tree.path)).isEqualTo("rw"));
+    assertThat(permissions(leaked, tree.path)).isEmpty();
+    assertThat(permissions(current, tree.path)).isEqualTo("rw");
   }
 
   private void createResources(long seed) throws Exception {
@@ -189,8 +391,7 @@ class TenantIsolationIT extends EnsembleTestBase {
         account,
         "recreate",
         () -> {
-          resource(account).delete();
-          await(() -> assertThat(secret(account).get()).isNull());
+          delete(account);
           apply(account);
         });
     account.limitCopies(Validity.AT_MOST_ALL);
@@ -249,11 +450,7 @@ class TenantIsolationIT extends EnsembleTestBase {
 
   private void recreate(Tree tree) {
     trace.add("recreate " + tree);
-    var resource = znode(tree.namespace, tree.name);
-    var configMap =
-        kubernetes.configMaps().inNamespace(tree.namespace).withName(tree.name + "-zookeeper");
-    resource.delete();
-    await(() -> assertThat(configMap.get()).isNull());
+    delete(tree);
     apply(tree);
   }
 
@@ -331,87 +528,6 @@ class TenantIsolationIT extends EnsembleTestBase {
     for (var acl : tree.backups.get(step).entrySet()) {
       superuser.client().setACL(acl.getKey(), acl.getValue(), -1);
     }
-  }
-
-  /**
-   * Waits for a scan that started after all earlier changes. A changed spec starts one, and it
-   * closes a new open znode.
-   */
-  private void awaitAclScan(Tree tree) {
-    var marker = tree.path + "/marker-" + ++counter;
-    await(() ->
-        superuser
-            .client()
-            .create(marker, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
-    var quota = "\n  quota: {nodes: %d}".formatted(1000 + counter);
-    user.apply(Manifests.znode(tree.namespace, tree.name, tree.spec() + quota));
-    await(() ->
-        assertThat(superuser.client().getACL(marker, null))
-            .noneMatch(entry -> entry.getId().equals(ZooDefs.Ids.ANYONE_ID_UNSAFE)));
-  }
-
-  private void apply(User account) {
-    user.apply(Manifests.user(account.namespace, account.name, account.type));
-  }
-
-  private void apply(Tree tree) {
-    trace.add("apply %s: %s".formatted(tree, tree.spec().replace("\n ", ",")));
-    user.apply(Manifests.znode(tree.namespace, tree.name, tree.spec()));
-    await(() -> {
-      var znode = znode(tree.namespace, tree.name).get();
-      var conditions = znode.getStatus().conditions();
-      assertThat(StatusConditions.isReady(conditions, znode.getMetadata().getGeneration()))
-          .as("%s", conditions)
-          .isTrue();
-    });
-  }
-
-  private UserLogin readLogin(User account) {
-    return UserLogin.of(cluster, account.toString(), account.type);
-  }
-
-  private UserLogin awaitLogin(User account) {
-    await(() -> {
-      var resource = resource(account).get();
-      var conditions = resource.getStatus().conditions();
-      assertThat(StatusConditions.isReady(conditions, resource.getMetadata().getGeneration()))
-          .as("%s: %s", account, conditions)
-          .isTrue();
-      assertThat(readLogin(account).credential()).isNotNull();
-    });
-    return readLogin(account);
-  }
-
-  private void request(User account, String annotation) {
-    annotate(resource(account), Map.of(annotation, "request-" + ++counter));
-  }
-
-  private static <T> T annotate(Resource<T> resource, Map<String, String> annotations) {
-    return resource.patch(
-        PatchContext.of(PatchType.JSON_MERGE),
-        Serialization.asJson(Map.of("metadata", Map.of("annotations", annotations))));
-  }
-
-  private Resource<ZookeeperUser> resource(User account) {
-    return kubernetes
-        .resources(ZookeeperUser.class)
-        .inNamespace(account.namespace)
-        .withName(account.name);
-  }
-
-  private Resource<Secret> secret(User account) {
-    return kubernetes
-        .secrets()
-        .inNamespace(account.namespace)
-        .withName(account.name + "-zookeeper");
-  }
-
-  private Resource<ZookeeperZnode> znode(String namespace, String name) {
-    return kubernetes.resources(ZookeeperZnode.class).inNamespace(namespace).withName(name);
-  }
-
-  private void await(ThrowingRunnable assertions) {
-    Eventually.passes(assertions, () -> String.join("\n", trace));
   }
 
   private <T> T pick(List<T> options) {

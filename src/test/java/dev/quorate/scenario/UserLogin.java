@@ -7,8 +7,12 @@ import dev.quorate.model.ServerLine;
 import dev.quorate.testing.SaslClientConfig;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 
@@ -79,6 +83,16 @@ record UserLogin(String type, Map<String, String> secret) {
     String permissions(String path) throws KeeperException, InterruptedException {
       return (isAllowed(() -> client.getData(path, false, null)) ? "r" : "")
           + (isAllowed(() -> client.setData(path, new byte[1], -1)) ? "w" : "");
+    }
+
+    /** Tries to delete a znode without children, and to create it again as its own. */
+    boolean canReplace(String path) throws KeeperException, InterruptedException {
+      return isAllowed(() ->
+          client.multi(
+              List.of(
+                  Op.delete(path, -1),
+                  Op.create(
+                      path, new byte[1], ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT))));
     }
 
     private static boolean isAllowed(Request request) throws KeeperException, InterruptedException {
