@@ -1,47 +1,141 @@
 package dev.quorate.application;
 
+import static dev.quorate.application.ZnodePath.wasProvisioned;
+
 import dev.quorate.api.ZookeeperZnode;
+import dev.quorate.application.tree.DesiredSubtree;
+import dev.quorate.application.tree.OperatorZnodes;
+import dev.quorate.application.tree.SubtreeProvisioner;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.validation.NamespaceReference;
 import dev.quorate.ensemble.validation.NamespaceReference.Target;
 import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
+import dev.quorate.zookeeper.RequestFailedException;
+import dev.quorate.zookeeper.TreeSession;
+import dev.quorate.zookeeper.ZnodeBrowser;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds conflicts between one ZookeeperZnode and the other ZookeeperZnodes of the same ensemble:
- * equal znode paths, nested paths and nested quotas. Resources that may not use their path are
- * ignored, because anyone can create a resource that requests the path of another.
+ * Decides which of the ZookeeperZnodes of an ensemble owns a path and its quota.
  *
- * @param candidates the other resources that are provisioned or may use their path, even if their
- *     spec has other errors
+ * <ul>
+ *   <li>Within a namespace, the innermost resource owns a znode.
+ *   <li>A resource of the ensemble's namespace wins over a tenant's at, above and below its path.
+ *   <li>A tenant keeps the paths that it had when such a resource was provisioned above them. They
+ *       are recorded in the ensemble's data, because a restore changes the age and order of
+ *       resources.
+ * </ul>
+ *
+ * <p>Resources that may not use their path are ignored, because anyone can create a resource that
+ * requests the path of another.
+ *
+ * @param candidates the other resources at, above or below the path that are provisioned or may use
+ *     their path, even if their spec has other errors
  * @param clusterNamespace the namespace of the ensemble
+ * @param keptPaths the recorded paths of tenants, by the path of the resource above them
  */
 record CompetingZnodes(
-    ZookeeperZnode znode, List<ZookeeperZnode> candidates, String clusterNamespace) {
+    ZookeeperZnode znode,
+    List<ZookeeperZnode> candidates,
+    String clusterNamespace,
+    Map<String, List<String>> keptPaths,
+    UserZnodeIndex index) {
   CompetingZnodes {
     candidates = List.copyOf(candidates);
+    keptPaths = Map.copyOf(keptPaths);
   }
 
-  static CompetingZnodes of(ZookeeperZnode znode, CachedEnsemble ensemble, UserZnodeIndex index) {
-    return new CompetingZnodes(
-        znode,
+  static CompetingZnodes of(
+      ZookeeperZnode znode, CachedEnsemble ensemble, UserZnodeIndex index, TreeSession session)
+      throws RequestFailedException {
+    var namespace = ensemble.ensemble().names().namespace();
+    var path = ZnodePath.of(znode);
+    var candidates =
         index
             .znodesOf(EnsembleLookup.clusterId(znode, znode.getSpec().clusterRef()))
             .filter(other -> !Objects.equals(uid(other), uid(znode)))
-            .filter(other -> ZnodePath.isAllowed(other, ensemble.ensemble().names().namespace()))
+            .filter(other -> ZnodePath.overlaps(ZnodePath.of(other), path))
+            .filter(other -> ZnodePath.isAllowed(other, namespace))
             .filter(other -> wasProvisioned(other) || mayUsePath(other, ensemble))
-            .toList(),
-        ensemble.ensemble().names().namespace());
+            .toList();
+    var keptPaths = new HashMap<String, List<String>>();
+    for (var outer : Stream.concat(Stream.of(znode), candidates.stream()).toList()) {
+      var top = ZnodePath.of(outer);
+      if (outer.getMetadata().getNamespace().equals(namespace) && ZnodePath.isWithin(path, top)) {
+        new OperatorZnodes(session)
+            .read(recordName(top))
+            .ifPresent(text -> keptPaths.put(top, text.lines().toList()));
+      }
+    }
+    return new CompetingZnodes(znode, candidates, namespace, keptPaths, index);
+  }
+
+  private static String recordName(String path) {
+    return "tenant-paths-" + URLEncoder.encode(path, StandardCharsets.UTF_8);
+  }
+
+  /** Records which paths below this resource a tenant keeps, if a tenant can have any. */
+  void recordKeptPaths(TreeSession session, Ensemble ensemble) throws RequestFailedException {
+    var path = ZnodePath.of(znode);
+    var tenant = ZnodePath.namespaceOf(path);
+    boolean mayHaveTenant =
+        !tenant.equals(clusterNamespace)
+            && (ensemble.admitsNamespace(tenant) || candidates.stream().anyMatch(this::isTenant));
+    if (isTenant(znode) || !mayHaveTenant || SubtreeProvisioner.hasUnmanagedRoot(session, path)) {
+      return;
+    }
+    var kept = sharesItsSubtree(znode) ? List.of(path) : findKeptPaths(session);
+    if (!kept.equals(keptPaths.get(path))) {
+      new OperatorZnodes(session).write(recordName(path), String.join("\n", kept));
+    }
+  }
+
+  /** A tenant keeps a path for as long as its znode or its resource exists. */
+  private List<String> findKeptPaths(TreeSession session) throws RequestFailedException {
+    var kept = new TreeSet<>(session.readAcl(recordedBelow().toList()).keySet());
+    nestedZnodes()
+        .filter(other -> isTenant(other) && ZnodePath.validate(other, clusterNamespace).isEmpty())
+        .map(ZnodePath::of)
+        .forEach(kept::add);
+    return kept.stream()
+        .filter(path -> kept.stream().noneMatch(top -> ZnodePath.isBelow(path, top)))
+        .toList();
+  }
+
+  private Stream<String> recordedBelow() {
+    var path = ZnodePath.of(znode);
+    return keptPaths.getOrDefault(path, List.of()).stream()
+        .filter(kept -> !isTenant(znode) && ZnodePath.isBelow(kept, path));
+  }
+
+  /** A resource that adopts the top znode of a tenant without an owner only sets its quota. */
+  private static boolean sharesItsSubtree(ZookeeperZnode resource) {
+    return ZnodePath.of(resource).lastIndexOf('/') == 0
+        && Boolean.TRUE.equals(resource.getSpec().adopt())
+        && UserReferences.owner(resource).isEmpty();
+  }
+
+  /** Returns whether this resource is the quota for a tenant that the ensemble lists by name. */
+  boolean isQuotaOfTenant(Ensemble ensemble) {
+    var tenant = ZnodePath.namespaceOf(ZnodePath.of(znode));
+    return sharesItsSubtree(znode)
+        && znode.getSpec().quota() != null
+        && !tenant.equals(clusterNamespace)
+        && ensemble.access().admittedNamespaces().contains(tenant);
   }
 
   private Stream<ZookeeperZnode> validCandidates() {
@@ -53,14 +147,6 @@ record CompetingZnodes(
 
   private static String uid(ZookeeperZnode znode) {
     return znode.getMetadata().getUid();
-  }
-
-  /**
-   * Returns whether the status shows that the path was provisioned. The resource then keeps the
-   * path until it is deleted. A tenant can write the status, so see also {@link #isOverridden}.
-   */
-  static boolean wasProvisioned(ZookeeperZnode znode) {
-    return znode.getStatus() != null && znode.getStatus().configMapName() != null;
   }
 
   private static boolean mayUsePath(ZookeeperZnode znode, CachedEnsemble ensemble) {
@@ -80,21 +166,34 @@ record CompetingZnodes(
    * resource. The path then does not count as provisioned, whatever the status and ConfigMap claim.
    */
   boolean isOverridden() {
-    return candidates.stream().anyMatch(other -> wasProvisioned(other) && overrides(other, znode));
+    return candidates.stream().anyMatch(other -> index.hasPath(other) && overrides(other, znode));
   }
 
-  /** A tenant keeps a nested path only if its resource is older, which it cannot forge. */
+  private boolean outranks(ZookeeperZnode first, ZookeeperZnode second) {
+    return !isTenant(first) && isTenant(second);
+  }
+
   private boolean overrides(ZookeeperZnode outer, ZookeeperZnode inner) {
-    boolean isInnerOlder =
-        inner
-                .getMetadata()
-                .getCreationTimestamp()
-                .compareTo(outer.getMetadata().getCreationTimestamp())
-            < 0;
-    return !isTenant(outer)
-        && isTenant(inner)
-        && (ZnodePath.of(inner).equals(ZnodePath.of(outer))
-            || (ZnodePath.isBelow(ZnodePath.of(inner), ZnodePath.of(outer)) && !isInnerOlder));
+    var path = ZnodePath.of(inner);
+    return outranks(outer, inner)
+        && (path.equals(ZnodePath.of(outer))
+            || (ZnodePath.isBelow(path, ZnodePath.of(outer)) && !isKept(outer, inner)));
+  }
+
+  private boolean isKept(ZookeeperZnode outer, ZookeeperZnode inner) {
+    if (sharesItsSubtree(outer) || (index.hasPath(inner) && !index.hasPath(outer))) {
+      return true;
+    }
+    var recorded = keptPaths.get(ZnodePath.of(outer));
+    // Earlier releases compared the ages, so the first record after an upgrade does too.
+    return recorded == null
+        ? index.hasPath(inner)
+            && inner
+                    .getMetadata()
+                    .getCreationTimestamp()
+                    .compareTo(outer.getMetadata().getCreationTimestamp())
+                < 0
+        : recorded.stream().anyMatch(kept -> ZnodePath.isWithin(ZnodePath.of(inner), kept));
   }
 
   private static String name(ZookeeperZnode znode) {
@@ -109,10 +208,7 @@ record CompetingZnodes(
    */
   Optional<ConditionValue> findPathConflict(boolean isProvisioned) {
     return validCandidates()
-        .filter(this::conflictsWith)
-        .filter(other -> !isProvisioned || isTenant(znode) == isTenant(other))
-        .filter(other ->
-            wasProvisioned(other) == isProvisioned ? isOlder(other) : wasProvisioned(other))
+        .filter(other -> losesPathTo(other, isProvisioned))
         .min(Comparator.comparing(CompetingZnodes::creationOrderKey))
         .map(other ->
             ConditionValue.ofFalse(
@@ -121,13 +217,15 @@ record CompetingZnodes(
                     .formatted(ZnodePath.of(other), name(other))));
   }
 
-  /** Only resources of the same namespace may use a path below the path of another resource. */
-  private boolean conflictsWith(ZookeeperZnode other) {
+  private boolean losesPathTo(ZookeeperZnode other, boolean isProvisioned) {
     var path = ZnodePath.of(znode);
-    var taken = ZnodePath.of(other);
-    return path.equals(taken)
-        || (ZnodePath.isBelow(path, taken)
-            && !other.getMetadata().getNamespace().equals(znode.getMetadata().getNamespace()));
+    if (outranks(other, znode)) {
+      return !wasRefusedItsPath(other)
+          && (overrides(other, znode) || ZnodePath.isBelow(ZnodePath.of(other), path));
+    }
+    return !outranks(znode, other)
+        && path.equals(ZnodePath.of(other))
+        && (wasProvisioned(other) == isProvisioned ? isOlder(other) : wasProvisioned(other));
   }
 
   private boolean isOlder(ZookeeperZnode other) {
@@ -138,23 +236,40 @@ record CompetingZnodes(
     return znode.getMetadata().getCreationTimestamp() + " " + uid(znode);
   }
 
-  /** Returns the paths below this path that belong to other resources. */
-  SortedSet<String> nestedPaths() {
-    return nestedZnodes().map(ZnodePath::of).collect(Collectors.toCollection(TreeSet::new));
+  DesiredSubtree.Neighbors neighbors() {
+    var path = ZnodePath.of(znode);
+    return new DesiredSubtree.Neighbors(
+        Stream.concat(nestedZnodes().map(ZnodePath::of), recordedBelow())
+            .collect(Collectors.toSet()),
+        nestedZnodes()
+            .filter(other -> outranks(other, znode) && index.hasPath(other))
+            .map(ZnodePath::of)
+            .map(child -> child.substring(0, child.lastIndexOf('/')))
+            .collect(Collectors.toSet()),
+        ZnodeBrowser.pathAndAncestors(path).headSet(path).stream()
+            .filter(this::hasAclOfOtherResource)
+            .collect(Collectors.toSet()));
+  }
+
+  /** If two resources granted permissions on one znode, each would undo the other's changes. */
+  private boolean hasAclOfOtherResource(String ancestor) {
+    return candidates.stream()
+        .filter(other -> index.hasPath(other) && !UserReferences.all(other).isEmpty())
+        .anyMatch(other -> ZnodePath.isWithin(ancestor, ZnodePath.of(other)));
   }
 
   private Stream<ZookeeperZnode> nestedZnodes() {
     var path = ZnodePath.of(znode);
     return validCandidates()
         .filter(other -> ZnodePath.isBelow(ZnodePath.of(other), path))
-        .filter(other -> !overrides(znode, other) && !wasRejectedAsNested(other));
+        .filter(other -> !overrides(znode, other) && !wasRefusedItsPath(other));
   }
 
   /**
    * Returns whether the other resource is in a different namespace and was rejected with PathTaken.
    */
-  private boolean wasRejectedAsNested(ZookeeperZnode other) {
-    return !wasProvisioned(other)
+  private boolean wasRefusedItsPath(ZookeeperZnode other) {
+    return !index.hasPath(other)
         && !other.getMetadata().getNamespace().equals(znode.getMetadata().getNamespace())
         && other.getStatus() != null
         && other.getStatus().conditions() != null
@@ -179,12 +294,15 @@ record CompetingZnodes(
         .anyMatch(other -> !other.isMarkedForDeletion() && ZnodePath.of(other).equals(path));
   }
 
-  /** Returns an InvalidSpec condition if an older resource has a quota above or below this path. */
+  /**
+   * Returns an InvalidSpec condition if a resource with priority has a quota above or below this
+   * path.
+   */
   Optional<ConditionValue> findQuotaConflict() {
     var path = ZnodePath.of(znode);
     return validCandidates()
-        .filter(
-            other -> other.getSpec().quota() != null && isOlder(other) && !overrides(znode, other))
+        .filter(other -> other.getSpec().quota() != null && !wasRefusedItsPath(other))
+        .filter(other -> outranks(other, znode) || (!outranks(znode, other) && isOlder(other)))
         .filter(other ->
             ZnodePath.isBelow(path, ZnodePath.of(other))
                 || ZnodePath.isBelow(ZnodePath.of(other), path))

@@ -69,6 +69,7 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
   /** Returns the identity that the Secret describes; empty if the Secret never had credentials. */
   Optional<UserIdentity> findIdentity(CurrentSecret secret, Instant now) {
     return LoginHistory.fromSecret(name, secret.data(), secret.annotations(), now)
+        .or(() -> LoginHistory.ofLostCredentials(secret.annotations(), now))
         .map(history ->
             history
                 .withoutExpired(now)

@@ -32,9 +32,9 @@ import java.util.function.Predicate;
  */
 record LoginHistory(
     String current, Instant changedAt, SortedMap<String, Instant> previous, String subjectSuffix) {
-  private static final String SUFFIX_ANNOTATION = Labels.GROUP + "/subject-suffix";
-  private static final String LOGIN_ANNOTATION = Labels.GROUP + "/login";
-  private static final String CHANGED_AT_ANNOTATION = Labels.GROUP + "/password-changed-at";
+  static final String SUFFIX_ANNOTATION = Labels.GROUP + "/subject-suffix";
+  static final String LOGIN_ANNOTATION = Labels.GROUP + "/login";
+  static final String CHANGED_AT_ANNOTATION = Labels.GROUP + "/password-changed-at";
   private static final String FORMER_LOGINS_ANNOTATION = Labels.GROUP + "/former-logins";
 
   /**
@@ -50,16 +50,9 @@ record LoginHistory(
   /**
    * Returns the annotations without the logins of other users. Anyone who can write the Secret
    * could otherwise add any identity to the ACLs that contain this user, or take over its entries.
-   *
-   * @param ownsSaslLogin whether the members' Secret confirms a SASL login
    */
   static Map<String, String> withOwnLoginsOnly(
-      String name, Map<String, String> annotations, Predicate<String> ownsSaslLogin, Instant now) {
-    Predicate<String> isOwn =
-        login ->
-            UserIdentity.isSasl(login)
-                ? ownsSaslLogin.test(login)
-                : UserIdentity.isLoginOf(name, login);
+      Map<String, String> annotations, Predicate<String> isOwn, Instant now) {
     var claimed =
         fromAnnotations(annotations.getOrDefault(LOGIN_ANNOTATION, ""), annotations, isOwn, now);
     var checked = new TreeMap<>(annotations);
@@ -71,9 +64,12 @@ record LoginHistory(
     return checked;
   }
 
-  /** Returns the annotations of a Secret whose logins have ended. The subject suffix is new. */
-  static Map<String, String> annotationsAfterRevocation() {
-    var suffix = "_" + UUID.randomUUID().toString().substring(0, 8);
+  static String newSubjectSuffix() {
+    return "_" + UUID.randomUUID().toString().substring(0, 8);
+  }
+
+  /** Returns the annotations of a Secret whose logins have ended. */
+  static Map<String, String> annotationsAfterRevocation(String suffix) {
     return Map.of(
         LOGIN_ANNOTATION,
         "",
@@ -98,11 +94,17 @@ record LoginHistory(
    *     lost
    */
   static LoginHistory start(String login, Map<String, String> annotations, Instant now) {
-    return Optional.ofNullable(annotations.get(LOGIN_ANNOTATION))
-        .filter(lost -> !lost.isEmpty())
-        .map(lost -> fromAnnotations(lost, annotations, _ -> true, now).withNewLogin(login, now))
+    return ofLostCredentials(annotations, now)
+        .map(history -> history.withNewLogin(login, now))
         .orElseGet(() ->
             new LoginHistory(login, now, Collections.emptySortedMap(), subjectSuffix(annotations)));
+  }
+
+  /** Returns the history of a login whose credentials are no longer in the Secret. */
+  static Optional<LoginHistory> ofLostCredentials(Map<String, String> annotations, Instant now) {
+    return Optional.ofNullable(annotations.get(LOGIN_ANNOTATION))
+        .filter(lost -> !lost.isEmpty())
+        .map(lost -> fromAnnotations(lost, annotations, _ -> true, now));
   }
 
   /**
@@ -149,7 +151,7 @@ record LoginHistory(
     });
   }
 
-  private static LoginHistory fromAnnotations(
+  static LoginHistory fromAnnotations(
       String login, Map<String, String> annotations, Predicate<String> isOwn, Instant now) {
     var changedAt = Collections.min(List.of(parseChangedAt(annotations), now));
     var previous =
@@ -166,7 +168,7 @@ record LoginHistory(
   }
 
   /** Returns the epoch if the annotation is missing or invalid. */
-  private static Instant parseChangedAt(Map<String, String> annotations) {
+  static Instant parseChangedAt(Map<String, String> annotations) {
     try {
       return Instant.parse(annotations.getOrDefault(CHANGED_AT_ANNOTATION, ""));
     } catch (DateTimeException _) {

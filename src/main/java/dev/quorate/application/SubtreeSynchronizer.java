@@ -2,10 +2,14 @@ package dev.quorate.application;
 
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.application.UserZnodeIndex.SubtreeEntry;
+import dev.quorate.application.revocation.RevocationStore;
+import dev.quorate.application.revocation.Revocations;
 import dev.quorate.application.tree.DesiredSubtree;
+import dev.quorate.application.tree.OperatorZnodes;
 import dev.quorate.application.tree.RootZnodeOrigin;
 import dev.quorate.application.tree.SubtreeOwnership;
 import dev.quorate.application.tree.SubtreeProvisioner;
+import dev.quorate.application.tree.TreeWalkResult;
 import dev.quorate.application.tree.TreeWalkScheduler;
 import dev.quorate.application.tree.UngrantedEntries;
 import dev.quorate.application.tree.UserIdentities;
@@ -23,10 +27,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
@@ -42,6 +48,7 @@ record SubtreeSynchronizer(
     ZnodeConfigMaps configMaps,
     UserZnodeIndex index,
     TreeWalkScheduler scheduler,
+    BiConsumer<ZookeeperZnode, List<ClusterEvent>> eventSink,
     InstantSource clock) {
   private static final ConditionValue READY =
       ConditionValue.ofTrue(
@@ -89,9 +96,10 @@ record SubtreeSynchronizer(
       Duration requeueDelay,
       List<ClusterEvent> events) {
     static Result rejected(ConditionValue condition, boolean isProvisioned) {
+      boolean isManaged = isProvisioned && condition.reason() != Reason.NAMESPACE_NOT_ADMITTED;
       return new Result(
           condition,
-          Optional.empty(),
+          isManaged ? Optional.empty() : Optional.of(condition),
           isProvisioned,
           false,
           ResourceRequeueDelays.forCondition(condition),
@@ -103,6 +111,9 @@ record SubtreeSynchronizer(
   private record ReconcileState(
       ZookeeperZnode znode,
       CachedEnsemble ensemble,
+      TreeSession session,
+      CompetingZnodes competitors,
+      Revocations revocations,
       ZnodeConfigMaps.CurrentConfigMap configMap,
       SavedSubtreeState savedState,
       boolean isProvisioned,
@@ -130,7 +141,10 @@ record SubtreeSynchronizer(
     }
   }
 
-  private ReconcileState loadState(ZookeeperZnode znode, CachedEnsemble ensemble) {
+  private ReconcileState loadState(
+      ZookeeperZnode znode, CachedEnsemble ensemble, TreeSession session)
+      throws RequestFailedException {
+    var competitors = CompetingZnodes.of(znode, ensemble, index, session);
     var path = ZnodePath.of(znode);
     var configMap = configMaps.read(znode);
     var releasedState = index.findReleasedState(znode);
@@ -138,21 +152,44 @@ record SubtreeSynchronizer(
     // A tenant can write both the ConfigMap and the status.
     boolean isPathAllowed =
         ZnodePath.isAllowed(znode, ensemble.ensemble().names().namespace())
-            && !CompetingZnodes.of(znode, ensemble, index).isOverridden();
+            && !competitors.isOverridden();
     return new ReconcileState(
         znode,
         ensemble,
+        session,
+        competitors,
+        readRevocations(znode, ensemble, session),
         configMap,
         isSaved ? configMap.savedState() : releasedState.orElse(SavedSubtreeState.NONE),
-        isPathAllowed
-            && (isSaved || CompetingZnodes.wasProvisioned(znode) || releasedState.isPresent()),
+        isPathAllowed && (isSaved || ZnodePath.wasProvisioned(znode) || releasedState.isPresent()),
         clock.instant());
   }
 
+  private Revocations readRevocations(
+      ZookeeperZnode znode, CachedEnsemble ensemble, TreeSession session)
+      throws RequestFailedException {
+    var store = new RevocationStore(configMaps.client(), ensemble.ensemble());
+    var repaired = new ArrayList<String>();
+    var revocations = store.synchronize(new OperatorZnodes(session), repaired::add);
+    if (!repaired.isEmpty()) {
+      repaired.forEach(index::requeueUser);
+      var text =
+          "Secret %s was missing or outdated; the operator restored it from the ensemble's data"
+              .formatted(store.secretName());
+      eventSink.accept(znode, List.of(ClusterEvent.of(Reason.REVOCATIONS_MISSING, text)));
+    }
+    return revocations;
+  }
+
   Result synchronize(ZookeeperZnode znode, CachedEnsemble ensemble) throws RequestFailedException {
-    var state = loadState(znode, ensemble);
+    try (var session = sessionFactory.apply(ensemble)) {
+      return synchronize(loadState(znode, ensemble, session));
+    }
+  }
+
+  private Result synchronize(ReconcileState state) throws RequestFailedException {
     if (state.configMap().isUnmanaged()) {
-      return reject(state, state.configMap().nameConflict(znode));
+      return reject(state, state.configMap().nameConflict(state.znode()));
     }
     var resolver = newResolver(state);
     return switch (resolver.resolve(state.now())) {
@@ -171,7 +208,12 @@ record SubtreeSynchronizer(
 
   private ZnodeSpecResolver newResolver(ReconcileState state) {
     return new ZnodeSpecResolver(
-        state.znode(), state.ensemble(), index, state.savedState(), state.isProvisioned());
+        state.znode(),
+        state.ensemble(),
+        index,
+        state.competitors(),
+        state.savedState(),
+        state.isProvisioned());
   }
 
   private Result provision(ReconcileState state, DesiredSubtree desired)
@@ -181,45 +223,46 @@ record SubtreeSynchronizer(
       // stops here.
       saveState(state, desired, state.rootOrigin(), false);
     }
-    try (var session = sessionFactory.apply(state.ensemble())) {
-      var provisioner = newProvisioner(session, state, desired);
-      var atRoot =
-          state.isProvisioned() ? provisioner.findUngrantedEntries(desired) : UngrantedEntries.NONE;
-      var result =
-          state.rootOrigin().isPresent()
-              ? provisioner.provision(desired, state.rootOrigin().get())
-              : provisioner.provision(desired);
-      return switch (result) {
-        case SubtreeProvisioner.Result.Rejected(ConditionValue condition) ->
-            reject(state, condition);
-        case SubtreeProvisioner.Result.Provisioned(
-                DesiredSubtree tree,
-                boolean changed,
-                RootZnodeOrigin origin) -> {
-          if (changed) {
-            scheduler.invalidate(state.id());
-          }
-          var quotaError = provisioner.applyQuota(tree);
-          var walkStatus = scheduleWalk(state, tree);
-          updateIndex(
-              state,
-              tree,
-              walkStatus,
-              saveState(state, tree, Optional.of(origin), walkStatus.isCurrent()));
-          yield new Result(
-              quotaError.orElseGet(() -> readyCondition(tree, origin, state.now())),
-              protectedCondition(tree, walkStatus),
-              true,
-              false,
-              ResourceRequeueDelays.min(
-                  origin == RootZnodeOrigin.FOUND
-                      ? ADOPTED_ROOT_CHECK_INTERVAL
-                      : ResourceRequeueDelays.STEADY_STATE,
-                  ResourceRequeueDelays.until(walkStatus.nextWalkTime(), state.now())),
-              reportUngranted(state, tree, atRoot, walkStatus));
-        }
-      };
+    var provisioner = newProvisioner(state, desired);
+    if (state.competitors().isQuotaOfTenant(state.ensemble().ensemble())) {
+      provisioner.createNamespaceRoot(desired.path());
     }
+    var atRoot =
+        state.isProvisioned() ? provisioner.findUngrantedEntries(desired) : UngrantedEntries.NONE;
+    var result =
+        state.rootOrigin().isPresent()
+            ? provisioner.provision(desired, state.rootOrigin().get())
+            : provisioner.provision(desired);
+    return switch (result) {
+      case SubtreeProvisioner.Result.Rejected(ConditionValue condition) -> reject(state, condition);
+      case SubtreeProvisioner.Result.Provisioned(
+              DesiredSubtree tree,
+              boolean changed,
+              RootZnodeOrigin origin) -> {
+        if (changed) {
+          scheduler.invalidate(state.id());
+        }
+        state.competitors().recordKeptPaths(state.session(), state.ensemble().ensemble());
+        var quotaError = provisioner.applyQuota(tree);
+        var walkStatus = scheduleWalk(state, tree);
+        updateIndex(
+            state,
+            tree,
+            walkStatus,
+            saveState(state, tree, Optional.of(origin), walkStatus.isCurrent()));
+        yield new Result(
+            quotaError.orElseGet(() -> readyCondition(tree, origin, state.now())),
+            protectedCondition(state, tree, walkStatus),
+            true,
+            false,
+            ResourceRequeueDelays.min(
+                origin == RootZnodeOrigin.FOUND
+                    ? ADOPTED_ROOT_CHECK_INTERVAL
+                    : ResourceRequeueDelays.STEADY_STATE,
+                ResourceRequeueDelays.until(walkStatus.nextWalkTime(), state.now())),
+            reportUngranted(state, tree, atRoot, walkStatus));
+      }
+    };
   }
 
   private List<ClusterEvent> reportUngranted(
@@ -241,13 +284,13 @@ record SubtreeSynchronizer(
   }
 
   private UserIdentities users(ReconcileState state, DesiredSubtree tree) {
-    return index.usersOf(state.cluster(), state.ensemble(), tree.aclPolicy()::admits);
+    return index.usersOf(
+        state.cluster(), state.ensemble(), tree.aclPolicy()::admits, state.revocations());
   }
 
-  private SubtreeProvisioner newProvisioner(
-      TreeSession session, ReconcileState state, DesiredSubtree tree) {
+  private SubtreeProvisioner newProvisioner(ReconcileState state, DesiredSubtree tree) {
     return new SubtreeProvisioner(
-        session,
+        state.session(),
         users(state, tree),
         name -> index.isPermanentlyDeleted(name, state.now()),
         state.now());
@@ -263,7 +306,12 @@ record SubtreeSynchronizer(
    * still maintained.
    */
   Result reject(ZookeeperZnode znode, CachedEnsemble ensemble, ConditionValue condition) {
-    return reject(loadState(znode, ensemble), condition);
+    try (var session = sessionFactory.apply(ensemble)) {
+      return reject(loadState(znode, ensemble, session), condition);
+    } catch (RequestFailedException _) {
+      // The next reconciliation retries the update. The reason for the rejection still applies.
+      return Result.rejected(condition, ZnodePath.wasProvisioned(znode));
+    }
   }
 
   /** A resource without access must not delay the password rotation of users it names. */
@@ -278,25 +326,22 @@ record SubtreeSynchronizer(
     return Result.rejected(condition, false);
   }
 
-  private Result reject(ReconcileState state, ConditionValue condition) {
+  private Result reject(ReconcileState state, ConditionValue condition)
+      throws RequestFailedException {
     if (!state.isProvisioned()) {
       return rejectUnprovisioned(state, condition);
     }
     var tree = newResolver(state).resolveFromSavedState(state.now());
-    try (var session = sessionFactory.apply(state.ensemble())) {
-      if (tree.isCrossNamespace() && SubtreeProvisioner.hasUnmanagedRoot(session, tree.path())) {
-        return rejectUnprovisioned(state, condition);
-      }
-      newProvisioner(session, state, tree).updateAncestorAcls(tree);
-    } catch (RequestFailedException _) {
-      // The next walk retries the update. The reason for the rejection still applies.
-      return Result.rejected(condition, true);
+    if (tree.isCrossNamespace()
+        && SubtreeProvisioner.hasUnmanagedRoot(state.session(), tree.path())) {
+      return rejectUnprovisioned(state, condition);
     }
+    newProvisioner(state, tree).updateAncestorAcls(tree);
     var walkStatus = scheduleWalk(state, tree);
     updateIndex(state, tree, walkStatus, state.savedState());
     return new Result(
         condition,
-        protectedCondition(tree, walkStatus),
+        protectedCondition(state, tree, walkStatus),
         true,
         false,
         ResourceRequeueDelays.min(
@@ -374,15 +419,18 @@ record SubtreeSynchronizer(
     return ConditionValue.ofTrue(READY.reason(), text.toString());
   }
 
-  private static Optional<ConditionValue> protectedCondition(
-      DesiredSubtree tree, TreeWalkScheduler.WalkStatus walkStatus) {
+  private Optional<ConditionValue> protectedCondition(
+      ReconcileState state, DesiredSubtree tree, TreeWalkScheduler.WalkStatus walkStatus)
+      throws RequestFailedException {
     if (!tree.ownership().hasUserOwner()) {
       return Optional.of(
           tree.ownership().owner().equals(SubtreeOwnership.OTHERS) ? EXISTING_ACLS_KEPT : NO_OWNER);
     }
+    var gap = newProvisioner(state, tree).findParentGap(tree, state.ensemble().ensemble().names());
     return walkStatus
         .lastResult()
         .map(walk -> walk.isOutdatedFor(tree) ? CHECKING_ACLS : walk.protectedCondition())
+        .map(below -> gap.isPresent() ? TreeWalkResult.withGap(below, gap.get()) : below)
         .or(() ->
             walkStatus
                 .failure()

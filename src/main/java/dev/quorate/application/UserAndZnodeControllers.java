@@ -77,7 +77,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
             new UserReconciler(
                 lookup,
                 secrets,
-                new CredentialRevoker(client, logins),
+                new CredentialRevoker(client, logins, index, clock),
                 index,
                 StatusReporter.of(
                     client, clock, sink, this::cachedUsers, ZookeeperUserSpec::clusterRef),
@@ -87,9 +87,16 @@ public final class UserAndZnodeControllers implements AutoCloseable {
               secrets.forget(id);
               index.removeUser(id);
             });
+    var znodeStatus =
+        StatusReporter.of(client, clock, sink, this::cachedZnodes, ZookeeperZnodeSpec::clusterRef);
     var synchronizer =
         new SubtreeSynchronizer(
-            dependencies.sessionFactory(), new ZnodeConfigMaps(client), index, scheduler, clock);
+            dependencies.sessionFactory(),
+            new ZnodeConfigMaps(client),
+            index,
+            scheduler,
+            znodeStatus.events()::publish,
+            clock);
     znodes =
         loops.add(
             ZookeeperZnode.class,
@@ -97,8 +104,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
                 lookup,
                 synchronizer,
                 new ZnodeFinalizer(dependencies.sessionFactory(), index),
-                StatusReporter.of(
-                    client, clock, sink, this::cachedZnodes, ZookeeperZnodeSpec::clusterRef),
+                znodeStatus,
                 clock),
             (namespace, name) -> {
               var id = new ResourceID(name, namespace);

@@ -95,8 +95,7 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
         Optional.ofNullable(user.getSpec())
             .flatMap(spec -> ensembles.findCached(user, spec.clusterRef()));
     // A revocation does not depend on the rest of the spec being valid.
-    boolean isRevocationWaiting =
-        cached.map(found -> revoker.startIfRequested(user, found)).orElse(false);
+    cached.ifPresent(found -> revoker.enforce(user, found));
     var violation = validateSpec(user);
     if (violation.isPresent()) {
       return report(user, Optional.empty(), violation.get(), context);
@@ -104,26 +103,35 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
     return switch (ensembles.find(user, user.getSpec().clusterRef())) {
       case EnsembleLookup.Result.Found(CachedEnsemble ensemble) ->
           provideSecret(user, ensemble, context);
-      case EnsembleLookup.Result.Paused _ when isReady(user) && !isRevocationWaiting ->
+      case EnsembleLookup.Result.Paused _ when isReady(user) && !revoker.isPending(user) ->
           UpdateControl.<ZookeeperUser>noUpdate()
               .rescheduleAfter(ResourceRequeueDelays.STEADY_STATE);
       case EnsembleLookup.Result.NotReady _ when shouldKeepStatus(user) ->
           UpdateControl.<ZookeeperUser>noUpdate()
               .rescheduleAfter(ResourceRequeueDelays.WHILE_WAITING);
       case EnsembleLookup.Result.Paused(ConditionValue blocker) ->
-          report(user, Optional.empty(), blocker, context);
+          reportUnavailable(user, blocker, context);
       case EnsembleLookup.Result.NotReady(ConditionValue blocker) -> {
         cached.ifPresent(unformed -> secrets.registerEarly(user, unformed));
-        yield report(user, Optional.empty(), blocker, context);
+        yield reportUnavailable(user, blocker, context);
       }
       case EnsembleLookup.Result.Denied(ConditionValue blocker) ->
-          report(user, Optional.empty(), blocker, context);
+          reportUnavailable(user, blocker, context);
       case EnsembleLookup.Result.NotFound(ConditionValue blocker) ->
-          report(user, Optional.empty(), blocker, context);
+          reportUnavailable(user, blocker, context);
       case EnsembleLookup.Result.OtherInstallation _ ->
           UpdateControl.<ZookeeperUser>noUpdate()
               .rescheduleAfter(ResourceRequeueDelays.STEADY_STATE);
     };
+  }
+
+  private UpdateControl<ZookeeperUser> reportUnavailable(
+      ZookeeperUser user, ConditionValue blocker, Context<ZookeeperUser> context) {
+    var prefix =
+        revoker.isPending(user)
+            ? "the revocation is waiting, and the credentials may still work: "
+            : "";
+    return report(user, Optional.empty(), blocker.withMessage(prefix + blocker.message()), context);
   }
 
   private static boolean isReady(ZookeeperUser user) {
@@ -139,6 +147,7 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
   private boolean shouldKeepStatus(ZookeeperUser user) {
     return user.getStatus() != null
         && !ensembles.isCached(user, user.getSpec().clusterRef())
+        && !revoker.isPending(user)
         && StatusConditions.hasObservedGeneration(
             user.getStatus().conditions(), user.getMetadata().getGeneration());
   }

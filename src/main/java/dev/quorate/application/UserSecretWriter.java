@@ -4,6 +4,8 @@ import dev.quorate.api.UserType;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperUserStatus;
 import dev.quorate.application.connection.UserConnectionDetails;
+import dev.quorate.application.revocation.RevocationStore;
+import dev.quorate.application.revocation.Revocations;
 import dev.quorate.application.sasl.PublishedSecret;
 import dev.quorate.application.sasl.SaslCredentials;
 import dev.quorate.application.sasl.SaslLogins;
@@ -36,8 +38,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -129,6 +129,30 @@ final class UserSecretWriter {
                       + " Secret or the ZookeeperUser")
                   .formatted(OwnedObjectMetadata.name(user))));
     }
+    var store = new RevocationStore(client, ensemble.ensemble());
+    var claimed = ClaimedCredentials.of(user, existing, store.read());
+    if (user.getSpec().type() == UserType.PASSWORD && claimed.hasRejectedPassword()) {
+      var revoked =
+          ConditionValue.ofFalse(
+              Reason.CREDENTIALS_INVALID,
+              "the password in Secret %s is revoked; write a different password, or remove that key to get a generated one"
+                  .formatted(OwnedObjectMetadata.name(user)));
+      return new Result.Rejected(withStateOfRecord(revoked, claimed, store));
+    }
+    var result = provide(user, existing, ensemble, claimed);
+    return result instanceof Result.Written written
+        ? new Result.Written(
+            written.credentials(),
+            withStateOfRecord(written.condition(), claimed, store),
+            written.events())
+        : result;
+  }
+
+  private Result provide(
+      ZookeeperUser user,
+      Optional<Secret> existing,
+      CachedEnsemble ensemble,
+      ClaimedCredentials claimed) {
     try {
       var id = ResourceID.fromResource(user);
       var uid = user.getMetadata().getUid();
@@ -142,7 +166,7 @@ final class UserSecretWriter {
                       ensemble,
                       existing.map(PublishedSecret::of).orElse(PublishedSecret.ABSENT)))
               : Optional.<SaslCredentials>empty();
-      var issued = issue(user, existing, ensemble, sasl);
+      var issued = issue(user, existing, ensemble, sasl, claimed);
       var credentials = sasl.map(issued::withProgressOf).orElse(issued);
       if (existing.isEmpty()) {
         var earlier = pending.get(id);
@@ -170,6 +194,23 @@ final class UserSecretWriter {
               "cannot issue the client certificate because the CA Secret %s cannot be read: %s"
                   .formatted(ensemble.ensemble().names().caSecret(), e.getMessage())));
     }
+  }
+
+  private static ConditionValue withStateOfRecord(
+      ConditionValue condition, ClaimedCredentials claimed, RevocationStore store) {
+    if (claimed.isRecordMissing()) {
+      return ConditionValue.ofFalse(
+          Reason.REVOCATIONS_MISSING,
+          ("Secret %s lacks the last revocation of this user, so the operator cannot recognize the"
+                  + " revoked credentials; restore that Secret, or set the annotation %s to a new value")
+              .formatted(store.secretName(), Labels.REVOKE_AT));
+    }
+    return !claimed.suffix().isEmpty() && claimed.revocations().isFull(claimed.name())
+        ? condition.withMessage(
+            ("%s; Secret %s is full, so revoked credentials can become valid again if they are"
+                    + " written back; ask the administrator to remove entries")
+                .formatted(condition.message(), store.secretName()))
+        : condition;
   }
 
   /** Discards the unpublished credentials of a deleted user. */
@@ -255,21 +296,22 @@ final class UserSecretWriter {
 
   StoredIdentity findIdentity(ZookeeperUser user, Optional<CachedEnsemble> ensemble) {
     var secret = readOwned(client, user);
-    Function<Predicate<String>, Optional<UserIdentity>> identity =
-        ownsSaslLogin ->
-            secret.flatMap(found ->
-                issue(user)
-                    .findIdentity(
-                        toCurrentSecret(
-                            user,
-                            data(secret),
-                            found.getMetadata().getAnnotations(),
-                            ownsSaslLogin),
-                        clock.instant()));
+    if (secret.isEmpty()) {
+      return StoredIdentity.NONE;
+    }
+    var now = clock.instant();
+    var revocations =
+        ensemble
+            .map(cached -> new RevocationStore(client, cached.ensemble()).read())
+            .orElseGet(() -> new Revocations("", Map.of()));
+    var claimed = ClaimedCredentials.of(user, secret, revocations);
+    var ownsSaslLogin =
+        ensemble.map(cached -> saslLogins.loginsOf(user, cached)).orElse(_ -> false);
     return new StoredIdentity(
-        identity.apply(_ -> true),
-        identity.apply(
-            ensemble.map(cached -> saslLogins.loginsOf(user, cached)).orElse(_ -> false)));
+        issue(user).findIdentity(claimed.accepted(_ -> true, now), now),
+        claimed.predates(revocations.of(claimed.name()))
+            ? Optional.of(UserIdentity.revoked(claimed.name()))
+            : issue(user).findIdentity(claimed.accepted(ownsSaslLogin, now), now));
   }
 
   /**
@@ -300,22 +342,12 @@ final class UserSecretWriter {
         UserIdentity.nameOf(ResourceID.fromResource(user)), passwordGenerator);
   }
 
-  private CredentialIssuer.CurrentSecret toCurrentSecret(
-      ZookeeperUser user,
-      Map<String, String> data,
-      Map<String, String> annotations,
-      Predicate<String> ownsSaslLogin) {
-    return new CredentialIssuer.CurrentSecret(
-        data,
-        LoginHistory.withOwnLoginsOnly(
-            issue(user).name(), annotations, ownsSaslLogin, clock.instant()));
-  }
-
   private IssuedCredentials issue(
       ZookeeperUser user,
       Optional<Secret> secret,
       CachedEnsemble ensemble,
-      Optional<SaslCredentials> sasl)
+      Optional<SaslCredentials> sasl,
+      ClaimedCredentials claimed)
       throws GeneralSecurityException {
     var id = ResourceID.fromResource(user);
     var earlier =
@@ -325,18 +357,17 @@ final class UserSecretWriter {
                 sasl.isEmpty()
                     && UserIdentity.typeOf(l.userIdentity().currentLogin())
                         == user.getSpec().type());
-    var ownsSaslLogin = saslLogins.loginsOf(user, ensemble);
-    var current =
+    var source =
         secret.isPresent()
-            ? toCurrentSecret(
-                user, data(secret), secret.get().getMetadata().getAnnotations(), ownsSaslLogin)
-            : earlier
-                .map(credentials ->
-                    new CredentialIssuer.CurrentSecret(
-                        credentials.data(), credentials.annotations()))
-                .orElseGet(() ->
-                    toCurrentSecret(
-                        user, Map.of(), annotationsOfLostSecret(user, ensemble), ownsSaslLogin));
+            ? claimed
+            : new ClaimedCredentials(
+                claimed.name(),
+                earlier.<Map<String, String>>map(IssuedCredentials::data).orElseGet(Map::of),
+                earlier.isPresent()
+                    ? earlier.get().annotations()
+                    : annotationsOfLostSecret(user, claimed),
+                claimed.revocations());
+    var current = source.accepted(saslLogins.loginsOf(user, ensemble), clock.instant());
     return issue(user)
         .issue(
             new CredentialIssuer.Request(
@@ -353,15 +384,16 @@ final class UserSecretWriter {
    * Reconstructs the annotations of a deleted Secret, whose login applications may still use. If
    * the user requests a revocation, nothing shows whether that login is older than the request.
    */
-  private Map<String, String> annotationsOfLostSecret(ZookeeperUser user, CachedEnsemble ensemble) {
+  private Map<String, String> annotationsOfLostSecret(
+      ZookeeperUser user, ClaimedCredentials claimed) {
+    var annotations = new TreeMap<String, String>();
+    if (claimed.revocations().mayOmit(claimed.name())) {
+      annotations.putAll(LoginHistory.annotationsAfterRevocation(LoginHistory.newSubjectSuffix()));
+    }
     if (!CredentialRevoker.request(user).isEmpty()) {
-      return LoginHistory.annotationsAfterRevocation();
+      return annotations;
     }
     var id = ResourceID.fromResource(user);
-    var annotations = new TreeMap<String, String>();
-    if (new RevokedUsers(client, ensemble.ensemble()).contains(user)) {
-      annotations.putAll(LoginHistory.annotationsAfterRevocation());
-    }
     Optional.ofNullable(user.getStatus())
         .map(ZookeeperUserStatus::identity)
         .map(reported ->

@@ -2,6 +2,7 @@ package dev.quorate.application;
 
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperZnode;
+import dev.quorate.application.revocation.Revocations;
 import dev.quorate.application.tree.UserIdentities;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
@@ -161,7 +162,11 @@ final class UserZnodeIndex {
    *
    * @param isGranted whether a user has permissions; only then does it count without being admitted
    */
-  UserIdentities usersOf(ResourceID cluster, CachedEnsemble cached, Predicate<String> isGranted) {
+  UserIdentities usersOf(
+      ResourceID cluster,
+      CachedEnsemble cached,
+      Predicate<String> isGranted,
+      Revocations revocations) {
     var ensemble = cached.ensemble();
     var identities = new TreeMap<String, UserIdentity>();
     users.forEach((id, entry) -> {
@@ -184,7 +189,8 @@ final class UserZnodeIndex {
         identities,
         existing,
         saslOwners,
-        ensemble.auth().sasl().isPresent() && ensemble.auth().kerberos().isEmpty());
+        ensemble.auth().sasl().isPresent() && ensemble.auth().kerberos().isEmpty(),
+        revocations::isRevoked);
   }
 
   /**
@@ -238,7 +244,29 @@ final class UserZnodeIndex {
           .flatMap(SubtreeEntry::users)
           .distinct()
           .forEach(controllers.requeueUser());
+      requeueOverlapping(znode, subtree);
     }
+  }
+
+  private void requeueOverlapping(ResourceID znode, SubtreeEntry subtree) {
+    znodesOf(subtree.cluster())
+        .filter(other -> ZnodePath.overlaps(ZnodePath.of(other), subtree.path()))
+        .map(ResourceID::fromResource)
+        .filter(other -> !other.equals(znode))
+        .forEach(controllers.requeueZnode());
+  }
+
+  /** Returns whether the path was provisioned, even if the cached status does not show it yet. */
+  boolean hasPath(ZookeeperZnode znode) {
+    return ZnodePath.wasProvisioned(znode)
+        || subtrees
+            .getOrDefault(ResourceID.fromResource(znode), SubtreeEntry.NONE)
+            .path()
+            .equals(ZnodePath.of(znode));
+  }
+
+  void requeueUser(String name) {
+    controllers.requeueUser().accept(UserIdentity.toResourceId(name));
   }
 
   void removeUser(ResourceID user) {
@@ -259,10 +287,7 @@ final class UserZnodeIndex {
           .removeIf(earlier -> earlier.releasedAt().plus(RECREATION_GRACE_PERIOD).isBefore(now));
       releasedPaths.put(releasedPathKey(znode, subtree.path()), new ReleasedPath(subtree, now));
       subtree.users().forEach(controllers.requeueUser());
-      controllers.znodes().get().stream()
-          .filter(other -> ZnodePath.of(other).equals(subtree.path()))
-          .map(ResourceID::fromResource)
-          .forEach(controllers.requeueZnode());
+      requeueOverlapping(znode, subtree);
     }
   }
 

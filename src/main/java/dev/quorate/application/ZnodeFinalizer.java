@@ -120,10 +120,13 @@ record ZnodeFinalizer(Function<CachedEnsemble, TreeSession> sessionFactory, User
         .formatted(znode.getMetadata().getName(), znode.getMetadata().getNamespace());
   }
 
-  private static boolean ownsItsPath(ZookeeperZnode znode, CompetingZnodes competitors) {
-    return CompetingZnodes.wasProvisioned(znode)
-        && !competitors.isOverridden()
-        && ZnodePath.validate(znode, competitors.clusterNamespace()).isEmpty();
+  private static boolean ownsItsPath(
+      ZookeeperZnode znode, CompetingZnodes competitors, TreeSession session)
+      throws RequestFailedException {
+    return !competitors.isOverridden()
+        && ZnodePath.validate(znode, competitors.clusterNamespace()).isEmpty()
+        && !(competitors.isTenant(znode)
+            && SubtreeProvisioner.hasUnmanagedRoot(session, ZnodePath.of(znode)));
   }
 
   private static boolean isDeliberate(ZookeeperZnode znode, KubernetesClient client) {
@@ -152,12 +155,12 @@ record ZnodeFinalizer(Function<CachedEnsemble, TreeSession> sessionFactory, User
   private Optional<String> cleanUp(
       ZookeeperZnode znode, CachedEnsemble ensemble, KubernetesClient client) {
     var path = ZnodePath.of(znode);
-    var competitors = CompetingZnodes.of(znode, ensemble, index);
-    if (!ownsItsPath(znode, competitors) || competitors.hasSuccessor()) {
+    if (!ZnodePath.wasProvisioned(znode)) {
       return Optional.empty();
     }
     try (var session = sessionFactory.apply(ensemble)) {
-      if (competitors.isTenant(znode) && SubtreeProvisioner.hasUnmanagedRoot(session, path)) {
+      var competitors = CompetingZnodes.of(znode, ensemble, index, session);
+      if (!ownsItsPath(znode, competitors, session) || competitors.hasSuccessor()) {
         return Optional.empty();
       }
       if (deletesData(znode) && isDeliberate(znode, client)) {

@@ -34,6 +34,24 @@ final class ZnodePath {
     return path.equals(RESERVED_PATH) ? path + ".apps" : path;
   }
 
+  /** Returns the namespace under whose root a valid path is. */
+  static String namespaceOf(String path) {
+    var root = ZnodeBrowser.pathAndAncestors(path).first();
+    return (root.equals(RESERVED_PATH + ".apps") ? RESERVED_PATH : root).substring(1);
+  }
+
+  /**
+   * Returns whether the status shows that the path was provisioned. A tenant can write the status,
+   * so see also {@link CompetingZnodes#isOverridden}.
+   */
+  static boolean wasProvisioned(ZookeeperZnode znode) {
+    return znode.getStatus() != null && znode.getStatus().configMapName() != null;
+  }
+
+  static boolean isWithin(String path, String top) {
+    return path.equals(top) || isBelow(path, top);
+  }
+
   static boolean isBelow(String path, String ancestor) {
     return path.startsWith(ancestor + "/");
   }

@@ -165,8 +165,7 @@ final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
   /** Reports that the resource is not ready. A path that was provisioned stays provisioned. */
   private UpdateControl<ZookeeperZnode> reject(
       ZookeeperZnode znode, ConditionValue condition, Context<ZookeeperZnode> context) {
-    return report(
-        znode, Result.rejected(condition, CompetingZnodes.wasProvisioned(znode)), context);
+    return report(znode, Result.rejected(condition, ZnodePath.wasProvisioned(znode)), context);
   }
 
   /**

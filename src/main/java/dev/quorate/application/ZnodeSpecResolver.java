@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * Validates the spec of a ZookeeperZnode against its ensemble, its users and other ZookeeperZnodes,
  * and converts it to the desired subtree.
  *
- * @param index the known users and other ZookeeperZnodes
+ * @param index the known users
  * @param savedState the saved state of the subtree
  * @param isProvisioned whether the path was already provisioned for this resource
  */
@@ -42,6 +42,7 @@ record ZnodeSpecResolver(
     ZookeeperZnode znode,
     CachedEnsemble ensemble,
     UserZnodeIndex index,
+    CompetingZnodes competitors,
     SavedSubtreeState savedState,
     boolean isProvisioned) {
 
@@ -61,7 +62,7 @@ record ZnodeSpecResolver(
   }
 
   Result resolve(Instant now) {
-    var competitors = CompetingZnodes.of(znode, ensemble, index);
+
     var cluster = EnsembleLookup.clusterId(znode, znode.getSpec().clusterRef());
     var pendingUser =
         UserReferences.all(znode).stream()
@@ -84,7 +85,7 @@ record ZnodeSpecResolver(
                         "waiting for the operator to reconcile ZookeeperUser %s"
                             .formatted(EnsembleLookup.format(user))))))
         .or(() -> findMissingUser().map(Result.Rejected::new))
-        .orElseGet(() -> new Result.Resolved(toDesiredSubtree(competitors, now)));
+        .orElseGet(() -> new Result.Resolved(toDesiredSubtree(now)));
   }
 
   private boolean isCrossNamespace() {
@@ -143,7 +144,7 @@ record ZnodeSpecResolver(
                         EnsembleLookup.format(cluster))));
   }
 
-  private DesiredSubtree toDesiredSubtree(CompetingZnodes competitors, Instant now) {
+  private DesiredSubtree toDesiredSubtree(Instant now) {
     var spec = znode.getSpec();
     var owner = UserReferences.owner(znode).map(UserIdentity::nameOf);
     var access = permissionsByUser();
@@ -170,10 +171,7 @@ record ZnodeSpecResolver(
                 new AclPolicy.OtherUsers(protectsAll(), Set.of(), formerUsers(revoked)))
             .withOwnership(subtreeOwnership, now);
     return toDesiredSubtree(
-        competitors,
-        subtreeOwnership,
-        rule,
-        ZnodeQuotaParser.parse(spec.quota(), ensemble, competitors));
+        subtreeOwnership, rule, ZnodeQuotaParser.parse(spec.quota(), ensemble, competitors));
   }
 
   private boolean protectsAll() {
@@ -229,7 +227,7 @@ record ZnodeSpecResolver(
    * {@code spec.access} can get the spec rejected by deleting itself.
    */
   DesiredSubtree resolveFromSavedState(Instant now) {
-    var competitors = CompetingZnodes.of(znode, ensemble, index);
+
     var exempt = new TreeSet<>(savedState.granted());
     UserReferences.all(znode).forEach(user -> exempt.add(UserIdentity.nameOf(user)));
     var otherUsers =
@@ -238,17 +236,13 @@ record ZnodeSpecResolver(
             exempt,
             savedState.formerUsers());
     return toDesiredSubtree(
-        competitors,
         savedState.ownership(),
         AclPolicy.preserving(savedState.ownership(), otherUsers, now),
         new DesiredQuota.None());
   }
 
   private DesiredSubtree toDesiredSubtree(
-      CompetingZnodes competitors,
-      SubtreeOwnership subtreeOwnership,
-      AclPolicy rule,
-      DesiredQuota quota) {
+      SubtreeOwnership subtreeOwnership, AclPolicy rule, DesiredQuota quota) {
     var topology = ensemble.topology();
     return new DesiredSubtree(
         ZnodePath.of(znode),
@@ -257,7 +251,7 @@ record ZnodeSpecResolver(
         quota,
         Boolean.TRUE.equals(znode.getSpec().adopt()),
         isCrossNamespace(),
-        competitors.nestedPaths(),
+        competitors.neighbors(),
         topology.data().history().orElse("")
             + (topology.data().restoring() ? " is being restored" : ""));
   }

@@ -175,7 +175,8 @@ public record SaslLogin(
     return String.join("\n", lines) + "\n";
   }
 
-  private static String digest(String text) {
+  /** Returns the form in which an entry stores a revoked password. */
+  public static String digest(String text) {
     return PasswordDigest.of("", text).substring(1);
   }
 

@@ -57,6 +57,23 @@ public record TreeQuota(OptionalLong nodes, OptionalLong bytes, boolean hard) {
     }
   }
 
+  /** Removes the quotas that {@link #set} created for the ancestors and descendants of a path. */
+  public static void removeManagedAboveAndBelow(TreeSession session, String path)
+      throws RequestFailedException {
+    for (var ancestor : ZnodeBrowser.pathAndAncestors(path).headSet(path)) {
+      removeIfManaged(session, ancestor);
+    }
+    removeManagedBelow(session, path);
+  }
+
+  private static void removeManagedBelow(TreeSession session, String path)
+      throws RequestFailedException {
+    for (var child : session.children(Quotas.quotaZookeeper + path)) {
+      removeManagedBelow(session, path + "/" + child);
+      removeIfManaged(session, path + "/" + child);
+    }
+  }
+
   private static boolean isManaged(ZnodeWithAcl limits) {
     return limits.acl().equals(READ_ONLY_ACL);
   }

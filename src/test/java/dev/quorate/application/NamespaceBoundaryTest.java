@@ -76,6 +76,45 @@ class NamespaceBoundaryTest extends UserZnodeTestBase {
   }
 
   @Test
+  void revocationReportsThatItWaitsForTheAdmissionOfItsNamespace() throws Exception {
+    try (var leaked = startApplication("leaving", "Password", "")) {
+      fixture.admitOnly("bi");
+
+      fixture.annotate(fixture.user("shop", "leaving"), Labels.REVOKE_AT, "1");
+
+      fixture.await(() ->
+          assertThat(fixture.userReadyText("shop", "leaving"))
+              .startsWith(DENIED + "the revocation is waiting"));
+      fixture.admitOnly("shop");
+      fixture.await(() -> assertThat(leaked.mayRead("/shop/leaving")).isFalse());
+    }
+  }
+
+  @Test
+  void revocationReportsThatItWaitsForAnUnknownEnsemble() throws Exception {
+    startApplication("early", "Password", "").close();
+    fixture.stopOperator();
+    fixture.annotate(fixture.user("shop", "early"), Labels.REVOKE_AT, "1");
+
+    fixture.startOperatorWithEmptyCache();
+
+    fixture.await(() ->
+        assertThat(fixture.userReadyText("shop", "early"))
+            .startsWith("False WaitingForCluster the revocation is waiting"));
+  }
+
+  @Test
+  void quotaForANamespaceCanExistBeforeItsFirstZnode() {
+    fixture.admitOnly("shop", "zookeeper");
+    fixture.znode("zoo", "limit", "path: /zookeeper.apps, adopt: true, quota: {nodes: 10}");
+    fixture.awaitReady("zoo", "limit");
+
+    fixture.znode("zookeeper", "limited", "");
+
+    fixture.awaitReady("zookeeper", "limited");
+  }
+
+  @Test
   void namespaceThatIsNoLongerAdmittedDeletesNoData() throws Exception {
     fixture.admitOnly("shop", "bi");
     fixture.znode("bi", "former", "retention: Delete");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.application.sasl.SaslLogins;
 import dev.quorate.model.Labels;
+import dev.quorate.model.SecretData;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.testing.Yaml;
 import dev.quorate.zookeeper.AclEntry;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -75,6 +77,100 @@ class RevocationTest extends UserZnodeTestBase {
         }
         assertThat(leaked.mayRead(child)).isFalse();
       });
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"upgraded-password, Password", "upgraded-certificate, Certificate"})
+  void entryOfAnEarlierReleaseKeepsTheCurrentCredentialsAndEndsRestoredOnes(
+      String name, String type) throws Exception {
+    try (var leaked = startApplication(name, type, "")) {
+      var saved = fixture.secret("shop", name);
+      revoke(name, "1");
+      var current = fixture.secret("shop", name).getData();
+      fixture.stopOperator();
+      fixture.replaceRevocations(Map.of(name + ".shop", ""));
+
+      fixture.startOperator();
+
+      fixture.await(
+          () -> assertThat(fixture.revocations().of(name + ".shop").answers("1")).isTrue());
+      fixture.stopOperator();
+      assertThat(fixture.secret("shop", name).getData()).isEqualTo(current);
+
+      // Like kubectl apply, this keeps the annotations that only the newer Secret has.
+      fixture
+          .client()
+          .resource(fixture.secret("shop", name))
+          .accept(secret -> {
+            secret.setData(saved.getData());
+            secret.getMetadata().getAnnotations().putAll(saved.getMetadata().getAnnotations());
+          });
+      fixture.startOperator();
+      fixture.await(() -> {
+        try (var renewed = fixture.connectAs("shop", name)) {
+          assertThat(renewed.mayRead("/shop/" + name)).isTrue();
+        }
+      });
+      assertThat(leaked.mayRead("/shop/" + name)).isFalse();
+    }
+  }
+
+  @Test
+  void restoredEntryOfARevokedAndDeletedUserIsRemoved() throws Exception {
+    try (var leaked = startApplication("left", "Password", "")) {
+      var backup = acl("/shop/left/own");
+      revoke("left", "1");
+      delete(fixture.user("shop", "left"));
+      fixture.stopOperator();
+      restoreAcl("/shop/left/own", backup);
+
+      fixture.startOperator();
+
+      fixture.await(() -> assertThat(leaked.mayRead("/shop/left/own")).isFalse());
+    }
+  }
+
+  @Test
+  void lostRecordIsReportedAndNoPasswordIsAcceptedUntilTheNextRevocation() throws Exception {
+    try (var leaked = startApplication("lost", "Password", "")) {
+      var password = SecretData.decodeAll(fixture.secret("shop", "lost").getData()).get("password");
+      revoke("lost", "1");
+      try (var current = fixture.connectAs("shop", "lost")) {
+        fixture.stopOperator();
+        fixture.replaceRevocations(Map.of());
+        fixture.writePassword("shop", "lost", password);
+        fixture.znode("shop", "lost-too", "owner: lost");
+
+        fixture.startOperator();
+
+        fixture.awaitReady("shop", "lost-too");
+        fixture.await(() ->
+            assertThat(fixture.userReadyText("shop", "lost"))
+                .startsWith("False RevocationsMissing Secret zoo/zk-revoked-users"));
+        assertThat(current.mayRead("/shop/lost-too")).isTrue();
+        assertThat(leaked.mayRead("/shop/lost-too")).isFalse();
+      }
+      revoke("lost", "2");
+      fixture.await(() -> assertThat(fixture.userReadyText("shop", "lost")).startsWith("True"));
+    }
+  }
+
+  @Test
+  void revocationStillEndsTheCredentialsIfTheRecordIsFull() throws Exception {
+    fixture.stopOperator();
+    fixture.replaceRevocations(Map.of("large.shop", "a".repeat(32 * 1024)));
+    fixture.startOperator();
+    try (var leaked = startApplication("late", "Certificate", "")) {
+      revoke("late", "1");
+
+      assertThat(leaked.mayRead("/shop/late")).isFalse();
+      fixture.await(() ->
+          assertThat(fixture.userReadyText("shop", "late")).startsWith("True").contains("is full"));
+    } finally {
+      fixture.stopOperator();
+      fixture.replaceRevocations(Map.of());
+      fixture.startOperator();
     }
   }
 

@@ -185,6 +185,29 @@ class SaslUsersTest {
     assertThat(acceptedPasswords("orders.shop")).containsExactly(renewed);
   }
 
+  private void replaceLogins(Map<String, String> data) {
+    fixture
+        .client()
+        .secrets()
+        .inNamespace("zoo")
+        .withName("zk-sasl-users")
+        .accept(secret -> secret.setData(data));
+  }
+
+  @Test
+  void revokedPasswordIsRemovedFromARestoredSecretOfTheMembers() {
+    var leaked = createOrders();
+    var saved = fixture.client().secrets().inNamespace("zoo").withName("zk-sasl-users").get();
+    fixture.annotate(fixture.user("shop", "orders"), Labels.REVOKE_AT, "1");
+    awaitOtherPassword(leaked);
+    var renewed = password("shop", "orders");
+
+    replaceLogins(saved.getData());
+    fixture.reconcileAll();
+
+    fixture.await(() -> assertThat(acceptedPasswords("orders.shop")).containsExactly(renewed));
+  }
+
   @Test
   void revokedPasswordFromASecretIsRejectedUntilItIsReplaced() {
     var secret =
@@ -363,7 +386,18 @@ class SaslUsersTest {
             .containsExactly("digest:hbase.zoo:revoked");
       }
     });
+    fixture.stopOperator();
+    fixture.client().resource(fixture.user("zoo", "hbase")).delete();
+    fixture.await(() -> assertThat(fixture.secret("zoo", "hbase")).isNull());
+    replaceLogins(null);
+    fixture.user("zoo", "hbase", "Sasl, login: hbase");
+    fixture.startOperator();
+    awaitReadyText("zoo", "hbase", "CredentialsInvalid", "hbase@EXAMPLE.COM is revoked");
+
     fixture.rotate("zoo", "hbase", "1");
+    fixture.await(() -> assertThat(fixture.revocations().isRevoked("sasl:hbase")).isFalse());
+    // The test server has no SASL, so the Secret would wait for the ACL.
+    fixture.client().resource(fixture.znode("zoo", "hbase")).delete();
     fixture.await(() ->
         assertThat(fixture.user("zoo", "hbase").getStatus().identity()).isEqualTo("sasl:hbase"));
   }

@@ -1,9 +1,12 @@
 package dev.quorate.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.application.tree.OperatorZnodes;
 import dev.quorate.model.Labels;
 import dev.quorate.model.SecretData;
+import dev.quorate.testing.EmbeddedZooKeeper;
 import dev.quorate.zookeeper.AclEntry;
 import dev.quorate.zookeeper.Permission;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -12,6 +15,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,6 +137,63 @@ class TenantInputTest extends UserZnodeTestBase {
     delete(fixture.znode("zookeeper", "taker"));
     assertThat(identities("/zookeeper.apps")).containsExactly("digest:legacy:a");
     assertThat(identities("/zookeeper.apps/data")).containsExactly("digest:legacy:a");
+  }
+
+  @Test
+  void forgedConfigMapAboveAZnodeOfTheAdministratorDoesNotAllowItsDeletion() throws Exception {
+    createUser("zoo", "above");
+    fixture.znode("zoo", "above", "path: /bi/above/db, owner: above");
+    fixture.awaitReady("zoo", "above");
+    createUser("bi", "above");
+
+    forgeZnode("bi", "above", "/bi/above", "above.zoo");
+
+    try (var tenant = fixture.connectAs("bi", "above")) {
+      fixture.await(() -> assertThat(tenant.mayRead("/bi/above")).isTrue());
+      assertThatThrownBy(() -> tenant.client().delete("/bi/above/db", -1))
+          .isInstanceOf(KeeperException.NoAuthException.class);
+      assertThat(tenant.mayRead("/bi/above/db")).isFalse();
+    }
+  }
+
+  @Test
+  void recordsThatAClientHasCreatedAreIgnoredAndReplaced() throws Exception {
+    try (var server = EmbeddedZooKeeper.start();
+        var session = server.superuserSession();
+        var client = ApplicationClient.anonymous(server)) {
+      client.create("/zookeeper/quorate", ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      client.create(
+          "/zookeeper/quorate/forged", ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      client.client().setACL("/zookeeper/quorate", ZooDefs.Ids.READ_ACL_UNSAFE, -1);
+      var records = new OperatorZnodes(session);
+      assertThat(records.read("forged")).isEmpty();
+
+      records.write("real", "text");
+
+      assertThat(records.read("forged")).isEmpty();
+      assertThat(records.read("real")).contains("text");
+      assertThat(client.mayRead("/zookeeper/quorate/real")).isFalse();
+    }
+  }
+
+  @Test
+  void nestedPathOfAnEarlierReleaseIsRecorded() throws Exception {
+    fixture.znode("bi", "older", "path: /bi/upgraded/older");
+    fixture.awaitReady("bi", "older");
+    // A new user takes some seconds, so the next resource has a later creation time.
+    createUser("zoo", "upgraded");
+    fixture.znode("zoo", "upgraded", "path: /bi/upgraded, owner: upgraded, adopt: true");
+    fixture.awaitReady("zoo", "upgraded");
+    fixture.stopOperator();
+    try (var session = fixture.server().superuserSession()) {
+      session.deleteRecursively("/zookeeper/quorate");
+
+      fixture.startOperator();
+
+      fixture.await(() ->
+          assertThat(session.read("/zookeeper/quorate/tenant-paths-%2Fbi%2Fupgraded"))
+              .contains("/bi/upgraded/older"));
+    }
   }
 
   @Test

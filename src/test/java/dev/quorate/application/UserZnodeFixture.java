@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperZnode;
+import dev.quorate.application.revocation.RevocationStore;
+import dev.quorate.application.revocation.Revocations;
 import dev.quorate.ensemble.certificate.CertificateReader;
 import dev.quorate.ensemble.certificate.EnsembleCas;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
@@ -27,6 +29,7 @@ import dev.quorate.testing.EmbeddedZooKeeper;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Topologies;
+import dev.quorate.zookeeper.RequestFailedException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -285,6 +288,22 @@ final class UserZnodeFixture implements AutoCloseable {
   /** Reports the end of a ZookeeperRestore, as its controller does. */
   void finishSubtreeRestore(String path) {
     ensembles.onSubtreeRestored(new ResourceID("zk", "zoo"), path);
+  }
+
+  /** Replaces the entries of the Secret with the revocations, and deletes their copy. */
+  void replaceRevocations(Map<String, String> entries) throws RequestFailedException {
+    client
+        .secrets()
+        .inNamespace("zoo")
+        .withName("zk-revoked-users")
+        .accept(secret -> secret.setData(SecretData.encode(entries)));
+    try (var session = server.superuserSession()) {
+      session.deleteRecursively("/zookeeper/quorate/revocations");
+    }
+  }
+
+  Revocations revocations() {
+    return new RevocationStore(client, ensemble().ensemble()).read();
   }
 
   void stopOperator() {

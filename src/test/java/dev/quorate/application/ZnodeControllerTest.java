@@ -320,14 +320,14 @@ class ZnodeControllerTest extends UserZnodeTestBase {
   }
 
   @Test
-  void worldReadableZnodeStillCountsAsProtected() throws Exception {
+  void worldReadableZnodeIsNotProtected() throws Exception {
     try (var applicationClient = startApplication("readable", "Password", "")) {
       applicationClient.create(
           "/shop/readable/public", ZooDefs.Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
       fixture.advanceClock(Duration.ofMinutes(10));
       fixture.await(() ->
           assertThat(fixture.conditionText("shop", "readable", "Protected"))
-              .startsWith("True AsExpected 1 znode is readable by any client"));
+              .startsWith("False OpenNodes 1 znode is readable by any client"));
     }
   }
 

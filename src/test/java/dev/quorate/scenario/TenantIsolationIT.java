@@ -13,6 +13,7 @@ import dev.quorate.scenario.TenantModel.User;
 import dev.quorate.scenario.TenantModel.Validity;
 import dev.quorate.testing.Manifests;
 import dev.quorate.zookeeper.ZnodeBrowser;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.ArrayList;
@@ -35,7 +36,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -100,16 +100,21 @@ class TenantIsolationIT extends TenantTestBase {
     var orders = createTree("default", "orders", "/orders", "Password");
     var tenant = createTree("shop", "neighbor", "/shop/neighbor", "Password");
     await(() -> assertThat(condition("default", "orders", "Protected")).doesNotContain("Waiting"));
+    var cli = CliRunner.using(cluster.local().kubeconfig());
     var protection = condition("default", "orders", "Protected");
     try (var session = awaitLogin(tenant.owner).connect(cluster)) {
       assertThat(session.canReplace("/orders")).isTrue();
       assertThat(protection).startsWith("False");
 
       var remedy = protection.substring(protection.indexOf("shell zk")).split(" ");
-      var result = CliRunner.using(cluster.local().kubeconfig()).run(remedy);
+      var result = cli.run(remedy);
 
       assertThat(result.exitCode()).as(result.err()).isZero();
       assertThat(session.canReplace("/orders")).isFalse();
+    }
+    for (var path : List.of("/zookeeper", "/zookeeper/quota")) {
+      assertThat(cli.run("shell", ZK, "--superuser", "setAcl", path, "world:anyone:r").exitCode())
+          .isZero();
     }
     awaitAclScan(orders);
     await(() -> assertThat(condition("default", "orders", "Protected")).startsWith("True"));
@@ -264,30 +269,38 @@ class TenantIsolationIT extends TenantTestBase {
     await(() -> assertThat(permissions(awaitLogin(tree.owner), tree.path)).isEqualTo("rw"));
   }
 
-  @ParameterizedTest
-  @CsvSource({"Password, true", "Certificate, true", "Sasl, true", "Certificate, false"})
+  @Test
   @Tag("sasl")
   @Order(9)
-  void restoredSecretDoesNotBringRevokedCredentialsBack(String type, boolean isSecretFirst)
-      throws Exception {
-    var name = "restored-" + ++counter;
-    var tree = createTree("shop", name, "/shop/" + name, type);
-    awaitLogin(tree.owner);
-    var saved = secret(tree.owner).get();
-    var leaked = revokeAndAwait(tree.owner);
-    delete(tree.owner);
-
-    if (!isSecretFirst) {
-      apply(tree.owner);
+  void restoredSecretsDoNotBringRevokedCredentialsBack() throws Exception {
+    var trees =
+        Stream.of("Certificate", "Password", "Sasl", "Certificate")
+            .map(type ->
+                createTree("shop", "restored-" + ++counter, "/shop/restored-" + counter, type))
+            .toList();
+    var saved = new ArrayList<Secret>();
+    for (var tree : trees) {
       awaitLogin(tree.owner);
+      saved.add(secret(tree.owner).get());
+      tree.owner.copies.add(new Copy(revokeAndAwait(tree.owner), Validity.NONE));
+      delete(tree.owner);
     }
-    restoreObject(saved);
-    apply(tree.owner);
+    // One user returns before its Secret, and the others after theirs.
+    apply(trees.getLast().owner);
+    awaitLogin(trees.getLast().owner);
+    // A running reconciliation could overwrite a restored Secret without reading it.
+    cluster.operator().close();
 
-    await(
-        () -> assertThat(secret(tree.owner).get().getMetadata().getOwnerReferences()).isNotEmpty());
-    await(() -> assertThat(permissions(awaitLogin(tree.owner), tree.path)).isEqualTo("rw"));
-    assertThat(permissions(leaked, tree.path)).isEmpty();
+    saved.forEach(this::restoreObject);
+    trees.forEach(tree -> apply(tree.owner));
+    cluster.startOperator();
+
+    for (var tree : trees) {
+      await(() -> assertThat(permissions(awaitLogin(tree.owner), tree.path)).isEqualTo("rw"));
+      assertThat(permissions(tree.owner.copies.getFirst().login(), tree.path))
+          .as(tree.owner.type)
+          .isEmpty();
+    }
   }
 
   /** The secondary site has the backup and the CA, but no current copy of the revocations. */

@@ -3,6 +3,7 @@ package dev.quorate.application.sasl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.quorate.api.ZookeeperUser;
+import dev.quorate.application.revocation.Revocations;
 import dev.quorate.application.sasl.SaslUserSpec.RejectedException;
 import dev.quorate.application.tree.SubtreeOwnership;
 import dev.quorate.application.tree.UserIdentity;
@@ -38,6 +39,7 @@ record LoginUpdate(
     Ensemble ensemble,
     PublishedSecret userSecret,
     Optional<String> provided,
+    Revocations revocations,
     Instant now) {
   private static final int MAX_TENANT_PASSWORD_BYTES = 256;
 
@@ -75,7 +77,7 @@ record LoginUpdate(
     if (ensemble.auth().kerberos().isEmpty()) {
       old = isRecreated(old) ? withoutPasswordsOfPredecessor(old) : old;
       password = Optional.of(choosePassword(old, passwordGenerator));
-    } else if (old.lifecycle().state() == State.REVOKED && !isRotationRequested(old)) {
+    } else if (isPrincipalRevoked(old) && !isRotationRequested(old)) {
       throw RejectedException.invalidCredentials(
           ("the principal %s is revoked; set spec.login to a different principal, or change its"
                   + " key, wait until its tickets have expired, and set the annotation %s")
@@ -94,6 +96,19 @@ record LoginUpdate(
             isUnchanged ? old.lifecycle().state() : State.PENDING,
             old.lifecycle().revocationId(),
             old.lifecycle().revoked()));
+  }
+
+  /**
+   * Returns the entry of a revoked principal that has none. {@link #apply} rejects it, but it must
+   * be stored, so that a later rotation request is recognized as new.
+   */
+  Optional<SaslLogin> findUnstoredRevocation(Map<String, SaslLogin> logins) {
+    var entry = newEntry(logins);
+    return ensemble.auth().kerberos().isPresent()
+            && !logins.containsKey(entry.name())
+            && isPrincipalRevoked(entry)
+        ? Optional.of(entry.withState(State.REVOKED))
+        : Optional.empty();
   }
 
   private Optional<SaslLogin> findOwnEntry(Map<String, SaslLogin> logins) throws RejectedException {
@@ -146,6 +161,18 @@ record LoginUpdate(
         : old.revoke(old.lifecycle().revocationId());
   }
 
+  private boolean isPrincipalRevoked(SaslLogin old) {
+    return old.lifecycle().state() == State.REVOKED
+        || revocations.isRevoked(UserIdentity.saslLogin(spec.aclName()));
+  }
+
+  private boolean isRevoked(String password, SaslLogin old) {
+    return old.wasRevoked(password)
+        || revocations.isPasswordRevoked(spec.aclName(), password)
+        || revocations.isPasswordRevoked(
+            UserIdentity.nameOf(ResourceID.fromResource(user)), password);
+  }
+
   private boolean isRotationRequested(SaslLogin old) {
     var id = requestId(user, Labels.ROTATE_AT);
     return !id.isEmpty() && !id.equals(SaslLogin.requestId(old.rotationId()));
@@ -163,7 +190,7 @@ record LoginUpdate(
     var edited =
         publishedPassword()
             .filter(password -> !old.password().equals(Optional.of(password)))
-            .filter(password -> !old.previous().containsKey(password) && !old.wasRevoked(password));
+            .filter(password -> !old.previous().containsKey(password) && !isRevoked(password, old));
     if (edited.isPresent()) {
       return checked(edited.get(), old, "the password in Secret " + OwnedObjectMetadata.name(user));
     }
@@ -183,11 +210,11 @@ record LoginUpdate(
   }
 
   private Optional<String> findProblem(String password, SaslLogin old) {
+    if (isRevoked(password, old)) {
+      return Optional.of("is revoked");
+    }
     if (old.password().equals(Optional.of(password))) {
       return Optional.empty();
-    }
-    if (old.wasRevoked(password)) {
-      return Optional.of("is revoked");
     }
     return isTenant() && password.getBytes(UTF_8).length > MAX_TENANT_PASSWORD_BYTES
         ? Optional.of("is longer than " + MAX_TENANT_PASSWORD_BYTES + " bytes")

@@ -1,6 +1,8 @@
 package dev.quorate.application.sasl;
 
 import dev.quorate.api.ZookeeperUser;
+import dev.quorate.application.revocation.RevocationStore;
+import dev.quorate.application.revocation.Revocations;
 import dev.quorate.application.sasl.SaslUserSpec.RejectedException;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
@@ -28,6 +30,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Registers the logins of the Sasl users with the members, and rotates their passwords. A client
@@ -108,7 +111,9 @@ public record SaslLogins(
     var secretName = SaslUserSpec.text(user.getSpec().passwordSecretName());
     var provided =
         secretName.isEmpty() ? secretName : Optional.of(readPassword(user, secretName.get()));
-    return new LoginUpdate(user, spec, ensemble.ensemble(), userSecret, provided, clock.instant());
+    var revocations = new RevocationStore(client, ensemble.ensemble()).read();
+    return new LoginUpdate(
+        user, spec, ensemble.ensemble(), userSecret, provided, revocations, clock.instant());
   }
 
   private Optional<String> findDelay(SaslLogin login, CachedEnsemble ensemble) {
@@ -140,6 +145,9 @@ public record SaslLogins(
       throws RejectedException {
     var secret = SaslUsersSecret.read(client, ensemble);
     long revision = secret.nextRevision(update.now());
+    update
+        .findUnstoredRevocation(secret.logins())
+        .ifPresent(ended -> secret.put(List.of(ended), revision));
     var login = update.apply(secret.logins(), revision, passwordGenerator);
     var namespace = update.user().getMetadata().getNamespace();
     if (login.revision() == revision && update.isTenant() && !secret.hasRoomFor(login, namespace)) {
@@ -147,6 +155,12 @@ public record SaslLogins(
           ("ZookeeperCluster %s has no space for more SASL passwords of the namespace %s; delete"
                   + " unused users, or wait until replaced passwords have expired")
               .formatted(ensemble.ensemble().names().qualifiedName(), namespace));
+    }
+    var principal = UserIdentity.saslLogin(login.name());
+    if (update.revocations().isRevoked(principal)) {
+      // The update would have rejected a principal that was not rotated.
+      new RevocationStore(client, ensemble.ensemble())
+          .update(all -> all.withoutPrincipal(principal));
     }
     secret.put(List.of(login), revision);
     return login;
@@ -197,6 +211,41 @@ public record SaslLogins(
             login.owner().equals(LoginUpdate.ownerOf(user))
                 && !login.lifecycle().revocationId().equals(id),
         login -> login.revoke(id));
+  }
+
+  /**
+   * Returns the user's revoked passwords and principals, as logins for the record of revocations.
+   *
+   * @param isRequested whether to include those that {@link #revoke} is about to end
+   */
+  public List<String> findRevoked(
+      ZookeeperUser user, CachedEnsemble ensemble, boolean isRequested) {
+    var id = LoginUpdate.requestId(user, Labels.REVOKE_AT);
+    boolean isKerberos = ensemble.ensemble().auth().kerberos().isPresent();
+    return SaslUsersSecret.find(client, ensemble).stream()
+        .flatMap(secret -> secret.logins().values().stream())
+        .filter(login -> login.owner().equals(LoginUpdate.ownerOf(user)))
+        .map(login ->
+            isRequested && !login.lifecycle().revocationId().equals(id) ? login.revoke(id) : login)
+        .flatMap(login ->
+            isKerberos && login.lifecycle().state() == State.REVOKED
+                ? Stream.of(UserIdentity.saslLogin(login.name()))
+                : login.lifecycle().revoked().stream()
+                    .map(digest -> Revocations.saslPassword(login.name(), digest)))
+        .toList();
+  }
+
+  /** Ends the user's logins with revoked credentials, which an older Secret can bring back. */
+  public void endRevoked(ZookeeperUser user, CachedEnsemble ensemble, Revocations revocations) {
+    Predicate<SaslLogin> isRevoked =
+        login ->
+            revocations.isRevoked(UserIdentity.saslLogin(login.name()))
+                || Stream.concat(login.password().stream(), login.previous().keySet().stream())
+                    .anyMatch(password -> revocations.isPasswordRevoked(login.name(), password));
+    change(
+        ensemble,
+        login -> login.owner().equals(LoginUpdate.ownerOf(user)) && isRevoked.test(login),
+        login -> login.withState(State.REVOKED));
   }
 
   /**

@@ -15,6 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -296,6 +297,16 @@ public record AclPolicy(
         || (otherUsers.areRemoved() && !admits(name) && isUserEntry(entry, userIdentities));
   }
 
+  /** Removes all other permissions from each entry. */
+  static List<AclEntry> limit(List<AclEntry> acl, Set<Permission> allowed) {
+    return acl.stream()
+        .map(entry ->
+            AclEntry.of(
+                entry.identity(),
+                entry.permissions().stream().filter(allowed::contains).collect(Collectors.toSet())))
+        .toList();
+  }
+
   /** Returns whether two ACLs grant the same permissions. */
   static boolean isEquivalent(List<AclEntry> first, List<AclEntry> second) {
     return AclBuilder.permissionsById(first).equals(AclBuilder.permissionsById(second));
@@ -336,7 +347,13 @@ public record AclPolicy(
 
     /** Keeps an existing entry and grants the same permissions to all valid logins of its user. */
     void retain(AclEntry entry, Set<Permission> granted) {
-      var user = userIdentities.findUserName(entry).flatMap(userIdentities::find);
+      var name = userIdentities.findUserName(entry);
+      var user = name.flatMap(userIdentities::find);
+      if (user.isEmpty() && userIdentities.isRevoked().test(entry.identity())) {
+        // A restore has brought back the entry of a user that was revoked and then deleted.
+        add(UserIdentity.revoked(name.orElse(entry.id())).currentLogin(), granted);
+        return;
+      }
       if (user.map(identity -> keepsLogin(identity, entry.identity())).orElse(true)) {
         add(entry.identity(), granted);
       }

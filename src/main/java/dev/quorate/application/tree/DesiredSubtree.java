@@ -1,11 +1,11 @@
 package dev.quorate.application.tree;
 
+import dev.quorate.zookeeper.AclEntry;
+import dev.quorate.zookeeper.Permission;
 import dev.quorate.zookeeper.ZnodeBrowser;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
 
 /**
  * The validated desired state of the subtree that a ZookeeperZnode manages.
@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * @param adopt whether the resource may take over znodes that already exist
  * @param isCrossNamespace whether the resource is outside the ensemble's namespace; such a
  *     namespace has one top-level znode for all its subtrees
- * @param nestedPaths the paths below this subtree that belong to other resources
+ * @param neighbors what other resources own above and below the path
  * @param history identifies the lineage of the ensemble's data, which changes with a restore or
  *     recovery, so that all ACLs are then checked again
  */
@@ -26,10 +26,29 @@ public record DesiredSubtree(
     DesiredQuota quota,
     boolean adopt,
     boolean isCrossNamespace,
-    SortedSet<String> nestedPaths,
+    Neighbors neighbors,
     String history) {
-  public DesiredSubtree {
-    nestedPaths = Collections.unmodifiableSortedSet(new TreeSet<>(nestedPaths));
+  /**
+   * The effects of other resources on a subtree.
+   *
+   * @param nestedPaths the paths below this subtree that belong to other resources
+   * @param guardedParents the znodes of a tenant that have a child of the ensemble's namespace
+   * @param foreignAncestors the ancestors whose ACLs a different resource decides
+   */
+  public record Neighbors(
+      Set<String> nestedPaths, Set<String> guardedParents, Set<String> foreignAncestors) {
+    public Neighbors {
+      nestedPaths = Set.copyOf(nestedPaths);
+      guardedParents = Set.copyOf(guardedParents);
+      foreignAncestors = Set.copyOf(foreignAncestors);
+    }
+  }
+
+  /** Servers check a deletion against the parent's ACL, so a guarded parent must not allow one. */
+  List<AclEntry> restrict(String znode, List<AclEntry> acl) {
+    return neighbors.guardedParents().contains(znode)
+        ? AclPolicy.limit(acl, Set.of(Permission.READ, Permission.WRITE, Permission.CREATE))
+        : acl;
   }
 
   DesiredSubtree withOwnership(SubtreeOwnership newOwnership, Instant now) {
@@ -40,7 +59,7 @@ public record DesiredSubtree(
         quota,
         adopt,
         isCrossNamespace,
-        nestedPaths,
+        neighbors,
         history);
   }
 

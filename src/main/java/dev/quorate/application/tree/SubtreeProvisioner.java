@@ -2,13 +2,16 @@ package dev.quorate.application.tree;
 
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ResourceNames;
 import dev.quorate.zookeeper.AclEntry;
 import dev.quorate.zookeeper.Permission;
 import dev.quorate.zookeeper.RequestFailedException;
 import dev.quorate.zookeeper.TreeQuota;
 import dev.quorate.zookeeper.TreeSession;
+import dev.quorate.zookeeper.ZnodeBrowser;
 import dev.quorate.zookeeper.ZnodeWithAcl;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +31,8 @@ public record SubtreeProvisioner(
     Instant now) {
   private static final Set<Permission> READ = Set.of(Permission.READ);
   private static final Set<Permission> CREATE = Set.of(Permission.CREATE);
+  private static final Set<Permission> DELETE_OR_ADMIN =
+      Set.of(Permission.DELETE, Permission.ADMIN);
 
   /**
    * Many clients start by creating each segment of their path, and servers check the permission
@@ -62,6 +67,50 @@ public record SubtreeProvisioner(
         .map(root ->
             UngrantedEntries.find(tree.path(), root.acl(), tree.aclPolicy(), userIdentities))
         .orElse(UngrantedEntries.NONE);
+  }
+
+  /**
+   * Returns a Protected condition if a client other than the owner can delete the root znode and
+   * create it again. Higher ancestors allow no more, because servers delete no znode with children.
+   */
+  public Optional<ConditionValue> findParentGap(DesiredSubtree tree, ResourceNames names)
+      throws RequestFailedException {
+    var parent = tree.ancestors().isEmpty() ? "/" : tree.ancestors().getLast();
+    var owner = Optional.of(tree.ownership().owner());
+    var others =
+        session.readAcl(parent).stream()
+            .flatMap(node -> node.acl().stream())
+            .filter(entry -> !Collections.disjoint(entry.permissions(), DELETE_OR_ADMIN))
+            .filter(entry -> !userIdentities.findUserName(entry).equals(owner))
+            .toList();
+    if (others.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean isOpen = others.stream().anyMatch(AclEntry::isForAnyone);
+    var remedy =
+        isOpen && parent.equals("/")
+            ? "if no client has to delete top-level znodes, run: kubectl zk shell %s -n %s --superuser setAcl / world:anyone:cr"
+                .formatted(names.cluster(), names.namespace())
+            : "remove its permissions Delete and Admin there, or use a path with a different parent";
+    return Optional.of(
+        ConditionValue.ofFalse(
+            isOpen ? Reason.OPEN_NODES : Reason.UNGRANTED_ACCESS,
+            "the ACL of %s lets %s delete and replace %s whenever it has no children; %s"
+                .formatted(
+                    parent,
+                    isOpen
+                        ? "any client"
+                        : UngrantedEntries.describe(
+                            others.getFirst(), tree.aclPolicy(), userIdentities),
+                    tree.path(),
+                    remedy)));
+  }
+
+  /** Creates the top znode for the paths of a tenant, unless it exists. */
+  public void createNamespaceRoot(String path) throws RequestFailedException {
+    if (session.readAcl(path).isEmpty()) {
+      session.create(path, List.of(AclEntry.forAnyone(READ)), MANAGED_ANCESTOR_MARKER);
+    }
   }
 
   /** Provisions a subtree for the first time. */
@@ -183,15 +232,22 @@ public record SubtreeProvisioner(
 
   /**
    * Only owners may create children in an ancestor. Any other client could otherwise occupy the
-   * paths of other resources.
+   * paths of other resources. In the subtree of a different resource, a new ancestor gets no
+   * identity that its parent lacks.
    */
   private void createAncestors(DesiredSubtree tree) throws RequestFailedException {
-    var readOnly = List.of(AclEntry.forAnyone(READ));
+    var acl =
+        AclPolicy.aclForAncestor(
+            List.of(), tree.ownership().owner(), READ_AND_CREATE, isDeletedUser, userIdentities);
     for (var path : tree.ancestors()) {
-      var acl =
-          AclPolicy.aclForAncestor(
-              List.of(), tree.ownership().owner(), READ_AND_CREATE, isDeletedUser, userIdentities);
-      session.create(path, acl.isEmpty() ? readOnly : acl, MANAGED_ANCESTOR_MARKER);
+      session.create(
+          path, acl.isEmpty() ? List.of(AclEntry.forAnyone(READ)) : acl, MANAGED_ANCESTOR_MARKER);
+      if (tree.neighbors().foreignAncestors().contains(path)) {
+        var entries = session.readAcl(path).stream().flatMap(node -> node.acl().stream());
+        acl =
+            AclPolicy.limit(
+                entries.filter(entry -> !entry.isForAnyone()).toList(), READ_AND_CREATE);
+      }
     }
   }
 
@@ -201,7 +257,7 @@ public record SubtreeProvisioner(
    */
   public static boolean hasUnmanagedRoot(TreeSession session, String path)
       throws RequestFailedException {
-    var data = session.read(path.substring(0, path.indexOf('/', 1)));
+    var data = session.read(ZnodeBrowser.pathAndAncestors(path).first());
     return data.isPresent() && !data.get().equals(MANAGED_ANCESTOR_MARKER);
   }
 
@@ -211,6 +267,9 @@ public record SubtreeProvisioner(
   public void updateAncestorAcls(DesiredSubtree tree) throws RequestFailedException {
     var owner = tree.ownership().owner();
     for (var path : tree.ancestors()) {
+      if (tree.neighbors().foreignAncestors().contains(path)) {
+        continue;
+      }
       if (session.read(path).filter(MANAGED_ANCESTOR_MARKER::equals).isPresent()) {
         updateAcl(
             path,
@@ -264,7 +323,13 @@ public record SubtreeProvisioner(
         TreeQuota.removeIfManaged(session, tree.path());
         yield Optional.of(condition);
       }
-      case DesiredQuota.Limited(TreeQuota limits) -> applyQuota(tree.path(), limits);
+      case DesiredQuota.Limited(TreeQuota limits) -> {
+        // A tenant's resource may be rejected or deleted, and then does not remove its own quota.
+        if (!tree.isCrossNamespace() && !hasUnmanagedRoot(session, tree.path())) {
+          TreeQuota.removeManagedAboveAndBelow(session, tree.path());
+        }
+        yield applyQuota(tree.path(), limits);
+      }
     };
   }
 

@@ -57,7 +57,7 @@ final class TreeWalk {
     tree.aclPolicy().grantedUsers().forEach(walk::recordUser);
     walk.walkDescendants(tree.path());
     walk.updateAcls(session.readAcl(List.of(tree.path())), walk.tree.aclPolicy()::aclForRoot);
-    walk.checkParent();
+
     return new TreeWalkResult(
         tree,
         walk.aclUsers,
@@ -85,7 +85,7 @@ final class TreeWalk {
     var managedPaths =
         paths.stream()
             .filter(path ->
-                tree.nestedPaths().stream()
+                tree.neighbors().nestedPaths().stream()
                     .noneMatch(other -> path.equals(other) || path.startsWith(other + "/")))
             .filter(path -> !path.equals(tree.path()))
             .toList();
@@ -93,28 +93,11 @@ final class TreeWalk {
         .updateAcls(session.readAcl(managedPaths), tree.aclPolicy()::aclForDescendant);
   }
 
-  /**
-   * A client that may delete children of the parent could recreate the subtree as its own. The root
-   * {@code /} is not checked, because it is open in every ensemble.
-   */
-  private void checkParent() throws RequestFailedException {
-    if (!tree.ancestors().isEmpty()) {
-      var parent = tree.ancestors().getLast();
-      boolean isOpen =
-          session.readAcl(parent).stream()
-              .flatMap(node -> node.acl().stream())
-              .anyMatch(e -> e.isForAnyone() && e.permissions().contains(Permission.DELETE));
-      if (isOpen) {
-        worldWritable = worldWritable.plus(parent);
-      }
-    }
-  }
-
   private void walkDescendants(String path) throws RequestFailedException {
     var children =
         session.children(path).stream()
             .map(child -> path + "/" + child)
-            .filter(child -> !tree.nestedPaths().contains(child))
+            .filter(child -> !tree.neighbors().nestedPaths().contains(child))
             .toList();
     descendants += children.size();
     for (int from = 0; from < children.size(); from += BATCH_SIZE) {
@@ -141,7 +124,7 @@ final class TreeWalk {
       var changes = new HashMap<String, TreeSession.AclChange>();
       for (var node : pending.entrySet()) {
         var current = node.getValue().acl();
-        var desired = rule.apply(current, userIdentities);
+        var desired = tree.restrict(node.getKey(), rule.apply(current, userIdentities));
         desired.forEach(this::recordUser);
         if (attempt == 0) {
           countIfOpen(node.getKey(), desired);

@@ -152,22 +152,35 @@ public record TreeWalkResult(
   public ConditionValue protectedCondition() {
     var condition = openZnodesCondition();
     var remaining = ungranted.remaining();
-    if (remaining.isEmpty()) {
+    var previousOwners =
+        tree.aclPolicy().previousOwners().stream()
+            .filter(name ->
+                SubtreeOwnership.isUser(name) && !tree.aclPolicy().access().containsKey(name))
+            .toList();
+    if (remaining.isEmpty() && previousOwners.isEmpty()) {
       return condition;
     }
-    var text = "ACLs contain identities that the spec does not name: " + remaining.describe();
+    var text =
+        remaining.isEmpty()
+            ? "previous owners keep their access for one day: %s; to limit it now, add them to spec.access"
+                .formatted(String.join(", ", previousOwners))
+            : "ACLs contain identities that the spec does not name: %s; add them to spec.access, or remove their entries"
+                .formatted(remaining.describe());
+    return withGap(condition, ConditionValue.ofFalse(Reason.UNGRANTED_ACCESS, text));
+  }
+
+  /** Adds a further cause to a Protected condition. */
+  public static ConditionValue withGap(ConditionValue condition, ConditionValue gap) {
     return condition.isTrue()
-            && tree.aclPolicy().otherUsers().areRemoved()
-            && remaining.containsUser()
-        ? ConditionValue.ofFalse(Reason.UNGRANTED_ACCESS, text)
-        : condition.withMessage(condition.message() + "; " + text);
+        ? gap
+        : condition.withMessage(condition.message() + "; " + gap.message());
   }
 
   private ConditionValue openZnodesCondition() {
     if (worldWritable.count() > 0) {
       return ConditionValue.ofFalse(
           Reason.OPEN_NODES,
-          "%s writable by any client (world:anyone), for example %s"
+          "%s writable by any client (world:anyone), for example %s; set spec.protect to Everything"
               .formatted(worldWritable.describeCount(), worldWritable.example()));
     }
     return worldReadable.count() == 0
@@ -177,10 +190,9 @@ public record TreeWalkResult(
                     ? "at the last check, the path had no children, and its ACL granted nothing to world:anyone"
                     : "at the last check, no ACL granted access to world:anyone")
                 + "; znodes that clients have created since then may be open")
-        : ConditionValue.ofTrue(
-            Reason.AS_EXPECTED,
-            ("%s readable by any client (world:anyone), for example %s; no znode is writable by"
-                    + " world:anyone")
+        : ConditionValue.ofFalse(
+            Reason.OPEN_NODES,
+            "%s readable by any client (world:anyone), for example %s; set spec.protect to Everything"
                 .formatted(worldReadable.describeCount(), worldReadable.example()));
   }
 }

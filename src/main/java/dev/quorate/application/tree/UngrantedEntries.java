@@ -39,7 +39,7 @@ public record UngrantedEntries(SortedMap<String, String> paths) {
   }
 
   /** Omits the digest of a password. */
-  private static String describe(AclEntry entry, AclPolicy policy, UserIdentities users) {
+  static String describe(AclEntry entry, AclPolicy policy, UserIdentities users) {
     return shorten(
         users
             .findUserName(entry)
@@ -64,10 +64,6 @@ public record UngrantedEntries(SortedMap<String, String> paths) {
 
   public boolean isEmpty() {
     return paths.isEmpty();
-  }
-
-  boolean containsUser() {
-    return paths.keySet().stream().anyMatch(identity -> identity.startsWith(USER_PREFIX));
   }
 
   /** Returns the identities and their paths for a message. */

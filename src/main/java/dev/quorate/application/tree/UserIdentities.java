@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -17,21 +18,27 @@ import java.util.stream.Stream;
  * @param saslOwners the user of each SASL name in the members' Secret, also if the login has ended
  * @param hasDefaultSaslNames whether any other SASL name is the name of a user; the name of a
  *     Kerberos principal only looks like one
+ * @param isRevoked whether a login is in the record of revocations
  */
 public record UserIdentities(
     SortedMap<String, UserIdentity> byName,
     Set<String> existing,
     Map<String, String> saslOwners,
-    boolean hasDefaultSaslNames) {
+    boolean hasDefaultSaslNames,
+    Predicate<String> isRevoked) {
   public UserIdentities {
-    byName = Collections.unmodifiableSortedMap(new TreeMap<>(byName));
+    // A user with a revoked login has no login until it is reconciled again.
+    var valid = new TreeMap<>(byName);
+    valid.replaceAll((name, user) ->
+        user.logins().stream().anyMatch(isRevoked) ? UserIdentity.revoked(name) : user);
+    byName = Collections.unmodifiableSortedMap(valid);
     existing = Set.copyOf(existing);
     saslOwners = Map.copyOf(saslOwners);
   }
 
   /** Returns the users of an ensemble without SASL in which every user has credentials. */
   static UserIdentities of(SortedMap<String, UserIdentity> byName) {
-    return new UserIdentities(byName, byName.keySet(), Map.of(), false);
+    return new UserIdentities(byName, byName.keySet(), Map.of(), false, _ -> false);
   }
 
   Optional<UserIdentity> find(String name) {

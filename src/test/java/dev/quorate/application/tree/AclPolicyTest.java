@@ -139,8 +139,9 @@ class AclPolicyTest {
   void saslEntryBelongsToTheUserThatHasRegisteredIt() {
     var acl = List.of(new AclEntry("sasl", "next.shop", Permission.ALL));
     var byName = CERTIFICATES.byName();
-    var kerberos = new UserIdentities(byName, byName.keySet(), Map.of(), false);
-    var chosen = new UserIdentities(byName, byName.keySet(), Map.of("next.shop", OWNER), true);
+    var kerberos = new UserIdentities(byName, byName.keySet(), Map.of(), false, _ -> false);
+    var chosen =
+        new UserIdentities(byName, byName.keySet(), Map.of("next.shop", OWNER), true, _ -> false);
 
     assertThat(policy(OWNER, false).aclForDescendant(acl, kerberos)).isEqualTo(acl);
     assertThat(policy(OWNER, false).aclForDescendant(acl, chosen)).containsExactly(CERTIFICATE);

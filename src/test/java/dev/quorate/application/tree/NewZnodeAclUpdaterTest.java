@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.zookeeper.CreateMode;
@@ -46,7 +47,7 @@ class NewZnodeAclUpdaterTest {
         new DesiredQuota.None(),
         false,
         false,
-        new TreeSet<>(List.of(TREE + "/others")),
+        new DesiredSubtree.Neighbors(Set.of(TREE + "/others"), Set.of(), Set.of()),
         "");
   }
 

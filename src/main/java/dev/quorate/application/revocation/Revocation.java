@@ -1,0 +1,93 @@
+package dev.quorate.application.revocation;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.quorate.application.tree.UserIdentity;
+import dev.quorate.model.PasswordDigest;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The revoked credentials of one ZookeeperUser. The record of revocations stores this as JSON.
+ *
+ * @param subjectSuffix what distinguishes the certificates and Secrets issued after the last
+ *     revocation
+ * @param revokedAt the time of the last revocation, in milliseconds since the epoch
+ * @param request the fingerprint of the annotation that requested it
+ * @param logins the fingerprints of the revoked passwords and certificate subjects, newest first
+ * @param principals the fingerprints of the Kerberos principals that have not been rotated since
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record Revocation(
+    String subjectSuffix,
+    long revokedAt,
+    String request,
+    List<String> logins,
+    List<String> principals) {
+  /**
+   * Stands for an entry that is absent, or that has only the user's name, as in earlier releases.
+   */
+  public static final Revocation UNKNOWN = new Revocation("", 0, "", List.of(), List.of());
+
+  /** Between two revocations, principals are only released. */
+  private static final Comparator<Revocation> OLDEST_FIRST =
+      Comparator.comparingLong(Revocation::revokedAt)
+          .thenComparingInt(entry -> -entry.principals().size());
+
+  public Revocation {
+    Objects.requireNonNull(subjectSuffix);
+    logins = logins.stream().distinct().toList();
+    principals = principals.stream().distinct().toList();
+  }
+
+  static String fingerprint(String text) {
+    return PasswordDigest.of("", text).substring(1, 17);
+  }
+
+  public boolean answers(String annotation) {
+    return fingerprint(annotation).equals(request);
+  }
+
+  /** Returns the entry for a further revocation. */
+  public Revocation next(String suffix, Instant time, String annotation) {
+    return new Revocation(
+        suffix,
+        Math.max(revokedAt + 1, time.toEpochMilli()),
+        fingerprint(annotation),
+        logins,
+        principals);
+  }
+
+  /** Adds logins in the form {@code scheme:id}. A SASL login stands for a Kerberos principal. */
+  public Revocation plus(List<String> revoked) {
+    return with(
+        prepend(revoked.stream().filter(login -> !UserIdentity.isSasl(login)), logins),
+        prepend(revoked.stream().filter(UserIdentity::isSasl), principals));
+  }
+
+  private static List<String> prepend(Stream<String> revoked, List<String> known) {
+    var added = revoked.map(Revocation::fingerprint).filter(each -> !known.contains(each));
+    return Stream.concat(added, known.stream()).toList();
+  }
+
+  Revocation withoutPrincipal(String login) {
+    return with(
+        logins, principals.stream().filter(Predicate.not(fingerprint(login)::equals)).toList());
+  }
+
+  /** Returns the newer entry, with the newest logins of both. */
+  Revocation merge(Revocation other, int maxLogins) {
+    if (OLDEST_FIRST.compare(this, other) < 0) {
+      return other.merge(this, maxLogins);
+    }
+    var all = Stream.concat(logins.stream(), other.logins.stream()).distinct();
+    return with(all.limit(maxLogins).toList(), principals);
+  }
+
+  private Revocation with(List<String> newLogins, List<String> newPrincipals) {
+    return new Revocation(subjectSuffix, revokedAt, request, newLogins, newPrincipals);
+  }
+}

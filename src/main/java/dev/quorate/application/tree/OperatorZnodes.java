@@ -1,0 +1,50 @@
+package dev.quorate.application.tree;
+
+import dev.quorate.zookeeper.AclEntry;
+import dev.quorate.zookeeper.Permission;
+import dev.quorate.zookeeper.RequestFailedException;
+import dev.quorate.zookeeper.TreeSession;
+import dev.quorate.zookeeper.ZnodeWithAcl;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Stores facts in the ensemble's data, so that they survive the loss of Kubernetes objects and are
+ * part of every backup. Only the superuser can read or write them.
+ */
+public record OperatorZnodes(TreeSession session) {
+  private static final String PARENT = "/zookeeper/quorate";
+  private static final List<AclEntry> READ_ONLY =
+      List.of(AclEntry.forAnyone(Set.of(Permission.READ)));
+
+  /** No password has this digest. */
+  private static final List<AclEntry> SUPERUSER_ONLY =
+      List.of(AclEntry.of("digest:super:none", Set.of(Permission.READ)));
+
+  public Optional<String> read(String name) throws RequestFailedException {
+    return isParentTrusted() ? session.read(PARENT + "/" + name) : Optional.empty();
+  }
+
+  public void write(String name, String text) throws RequestFailedException {
+    if (session.readAcl(PARENT).filter(parent -> !isTrusted(parent)).isPresent()) {
+      session.deleteRecursively(PARENT);
+    }
+    session.create(PARENT, READ_ONLY, "");
+    if (!session.create(PARENT + "/" + name, SUPERUSER_ONLY, text)) {
+      session.write(PARENT + "/" + name, text);
+    }
+  }
+
+  private boolean isParentTrusted() throws RequestFailedException {
+    return session.readAcl(PARENT).filter(OperatorZnodes::isTrusted).isPresent();
+  }
+
+  /**
+   * By default, any client can create the parent. If it has always been read-only, only the
+   * superuser can have created its children, and they keep others from deleting it.
+   */
+  private static boolean isTrusted(ZnodeWithAcl parent) {
+    return parent.aclVersion() == 0 && parent.acl().equals(READ_ONLY) && !parent.ephemeral();
+  }
+}
