@@ -9,6 +9,7 @@ import dev.quorate.ensemble.diagnosis.sample.MetricValues;
 import dev.quorate.ensemble.diagnosis.sample.PerformanceProbeSummary;
 import dev.quorate.ensemble.diagnosis.sample.ServerReport;
 import dev.quorate.ensemble.diagnosis.sample.Thresholds;
+import dev.quorate.ensemble.state.DataComparisonResult.Evidence;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.PerformanceProbeResult;
@@ -152,9 +153,10 @@ final class EnsembleSampleBuilder {
   EnsembleSampleBuilder withDivergence(double transactions, int... ids) {
     Map<MemberId, DataComparison.Difference> others = new HashMap<>();
     for (int id : ids) {
-      others.put(new MemberId(id), new DataComparison.Difference(transactions, 0, "", ""));
+      var evidence = new Evidence("", "");
+      others.put(new MemberId(id), new DataComparison.Difference(transactions, 0, evidence, ""));
     }
-    comparison = new DataComparison(others, Map.of());
+    comparison = new DataComparison(others, Map.of(), 0);
     return this;
   }
 
