@@ -86,6 +86,7 @@ public final class ObservedMemberBuilder {
   public Optional<Instant> unreadySince = Optional.empty();
   public Optional<Instant> readySince = Optional.empty();
   public boolean canaryAccepted;
+  public boolean evicted;
   public boolean hasSyncGuard = true;
   public boolean hasStableAddresses = true;
   public TlsStage tls = TlsStage.PLAIN;
@@ -360,6 +361,9 @@ public final class ObservedMemberBuilder {
     }
     if (rejectsPlaintext) {
       flags.add(PodFacts.Flag.REJECTS_PLAINTEXT);
+    }
+    if (evicted) {
+      flags.add(PodFacts.Flag.EVICTED);
     }
     return Set.copyOf(flags);
   }

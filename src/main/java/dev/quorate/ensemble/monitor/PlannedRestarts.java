@@ -8,6 +8,7 @@ import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Role;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
 record PlannedRestarts(Map<MemberId, Restart> inProgress) {
   static final PlannedRestarts NONE = new PlannedRestarts(Map.of());
   static final Duration MAX_DURATION = Duration.ofMinutes(3);
+  private static final Duration TIME_TO_NOTICE_EVICTION = Duration.ofSeconds(20);
 
   PlannedRestarts {
     inProgress = Map.copyOf(inProgress);
@@ -53,7 +55,23 @@ record PlannedRestarts(Map<MemberId, Restart> inProgress) {
     if (!result.state().formedInStatus()) {
       addRecreatedVoters(result.state(), updated);
     }
+    addDrainedSingleVoter(result.state(), updated);
     return new PlannedRestarts(updated);
+  }
+
+  /** The outage is planned, unless the voter had failed before its eviction. */
+  private static void addDrainedSingleVoter(ObservedState state, Map<MemberId, Restart> restarts) {
+    if (state.replicas(Role.VOTER) != 1) {
+      return;
+    }
+    var recently = state.now().minus(TIME_TO_NOTICE_EVICTION);
+    for (var member : state.members().values()) {
+      member
+          .pod()
+          .filter(pod -> member.id().isInRangeOf(Role.VOTER) && pod.has(PodFacts.Flag.EVICTED))
+          .filter(pod -> pod.readiness().unreadySince().filter(recently::isAfter).isEmpty())
+          .ifPresent(pod -> restarts.putIfAbsent(member.id(), new Restart(pod.uid(), state.now())));
+    }
   }
 
   /** The PVCs of a new resource name voters only if a deleted resource has left them. */

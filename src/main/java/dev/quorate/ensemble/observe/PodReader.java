@@ -124,7 +124,17 @@ final class PodReader {
     if (AdminServerAddress.isLoopback(pod.getSpec())) {
       flags.add(PodFacts.Flag.ADMIN_ON_LOOPBACK);
     }
+    if (isEvicted(pod)) {
+      flags.add(PodFacts.Flag.EVICTED);
+    }
     return Set.copyOf(flags);
+  }
+
+  private static boolean isEvicted(Pod pod) {
+    return pod.isMarkedForDeletion()
+        && pod.getStatus() != null
+        && pod.getStatus().getConditions().stream()
+            .anyMatch(condition -> "EvictionByEvictionAPI".equals(condition.getReason()));
   }
 
   /**

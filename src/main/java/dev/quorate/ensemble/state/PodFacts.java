@@ -122,13 +122,15 @@ public record PodFacts(
         new StartDelay(Optional.empty(), Optional.empty(), Optional.empty());
   }
 
-  /** A property that the spec or an annotation of the pod has. */
+  /** A property that the spec, the status or an annotation of the pod has. */
   public enum Flag {
     /**
      * The user allows the rolling restart to continue, regardless of how this pod performs as the
      * canary (the first voter with the change).
      */
     CANARY_ACCEPTED,
+    /** The pod was evicted through the Eviction API, for example by a node drain. */
+    EVICTED,
     /**
      * The pod has host aliases with the IP addresses of the voters' per-member Services; otherwise
      * it uses DNS.

@@ -50,6 +50,21 @@ class OutageTest {
         .isEqualTo("QuorumLost");
   }
 
+  @Test
+  void drainOfTheOnlyVoterIsPlanned() {
+    observe(formed(1).terminating(1).change(1, m -> m.evicted = true), Reason.QUORUM_LOST);
+
+    assertThat(observe(formed(1).podMissing(1), Reason.QUORUM_LOST)).isEqualTo("Restarting");
+  }
+
+  @Test
+  void drainDoesNotHideAnEarlierFailure() {
+    var state = formed(1).unreachable(1).terminating(1).change(1, m -> m.evicted = true);
+    state.change(1, m -> m.unreadySince = Optional.of(ObservedStates.NOW));
+
+    assertThat(observe(state.at(LATER), Reason.QUORUM_LOST)).isEqualTo("QuorumLost");
+  }
+
   private static ObservedStates formed(int voters) {
     return ObservedStates.healthy(voters).formedInStatus(true);
   }
