@@ -418,7 +418,7 @@ write_configuration() {
       ! speaks_tls || tls_configuration
       client_port_configuration
       # With a negative number of tokens, the server rejects every session, but still votes and answers four-letter words.
-      [[ ! -e $quarantine_marker ]] || printf '%s\n' connection_throttle_tokens=-1
+      [[ ! -e $quarantine_marker ]] || printf '%s\n' connection_throttle_tokens=-1 quorate.quarantined=true
       printf '%s\n' "DigestAuthenticationProvider.superDigest=$digest"
       printf '%s\n' "dynamicConfigFile=$list" # last line: the previous operator expects it there if an adoption is rolled back
     } | write_atomically "$conf/zoo.cfg"

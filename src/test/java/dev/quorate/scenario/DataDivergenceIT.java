@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ProblemStatus;
 import dev.quorate.model.Labels;
-import dev.quorate.testing.Manifests;
 import dev.quorate.testing.SessionProbe;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
@@ -32,7 +31,7 @@ class DataDivergenceIT extends EnsembleTestBase {
 
   @BeforeAll
   void startEnsembleWithData() throws Exception {
-    startEnsembleWithFastDiagnosis("divergence", Manifests.ensemble(ZK, 3));
+    startEnsembleWithFastDiagnosis("divergence", threeVoters("config: {snapshotSizeFactor: -1}"));
     write();
     victim = liveMembers.followers().getLast();
   }
@@ -89,10 +88,7 @@ class DataDivergenceIT extends EnsembleTestBase {
   @Test
   @Order(2)
   void quarantinedVoterKeepsTheQuorumButDoesNotStayTheLeader() throws Exception {
-    var leader = liveMembers.awaitLeader();
-    memberFaultInjector.suspendDns(leader);
-    memberFaultInjector.deletePod(leader);
-    cluster.await("it leads", () -> liveMembers.leader().filter(victim::equals).isPresent());
+    var leader = keepLeaderDown();
     cluster.awaitThroughout(
         RECONCILES,
         "it is not restarted",
@@ -103,8 +99,33 @@ class DataDivergenceIT extends EnsembleTestBase {
     awaitQuarantineOf(victim);
   }
 
+  /** Returns the previous leader. Its new pod waits for its DNS name. */
+  private String keepLeaderDown() {
+    var leader = liveMembers.awaitLeader();
+    memberFaultInjector.suspendDns(leader);
+    memberFaultInjector.deletePod(leader);
+    cluster.await("it leads", () -> liveMembers.leader().filter(victim::equals).isPresent());
+    return leader;
+  }
+
+  /** With a negative snapshotSizeFactor, a voter that misses over 500 writes needs a snapshot. */
   @Test
   @Order(3)
+  void quarantinedLeaderDoesNotSeedAReturningVoter() throws Exception {
+    var returning = keepLeaderDown();
+    write();
+    write();
+    memberFaultInjector.resumeDns(returning);
+    cluster.await(() ->
+        assertThat(liveMembers.log(victim))
+            .anyMatch(line -> line.contains("Not sending a snapshot")));
+
+    memberFaultInjector.deletePod(victim);
+    awaitQuarantineOf(victim);
+  }
+
+  @Test
+  @Order(4)
   void noMemberIsReportedAfterDivergentMemberIsReplaced() throws Exception {
     user.annotatePod(victim, Labels.REPLACE, "true");
     cluster.await("nobody is named", () -> reportedMembers().isEmpty());
@@ -121,7 +142,7 @@ class DataDivergenceIT extends EnsembleTestBase {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void additionalZnodeIsDetectedWithoutWrites() throws Exception {
     var follower = liveMembers.followers().getFirst();
     memberFaultInjector.replaceOnDivergentData(follower);
@@ -135,7 +156,7 @@ class DataDivergenceIT extends EnsembleTestBase {
    * The only transactions happened before the operator started, and are too few to record a digest.
    */
   @Test
-  @Order(5)
+  @Order(6)
   void differentValueIsDetectedOnIdleEnsemble() throws Exception {
     var follower = liveMembers.followers().getFirst();
     var before = liveMembers.uids();

@@ -2,6 +2,8 @@ package dev.quorate.member.sync;
 
 import java.io.IOException;
 import java.util.Iterator;
+import java.util.function.BooleanSupplier;
+import org.apache.jute.OutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.server.DataTree.ProcessTxnResult;
 import org.apache.zookeeper.server.Request;
@@ -25,8 +27,20 @@ import org.slf4j.LoggerFactory;
 final class GuardedDatabase extends ZKDatabase {
   private final AppliedOrder order = new AppliedOrder();
 
-  GuardedDatabase(FileTxnSnapLog files) {
+  private final BooleanSupplier withholdsSnapshots;
+
+  GuardedDatabase(FileTxnSnapLog files, BooleanSupplier withholdsSnapshots) {
     super(files);
+    this.withholdsSnapshots = withholdsSnapshots;
+  }
+
+  /** ZooKeeper calls this to send a snapshot. The learner keeps its files, and tries again. */
+  @Override
+  public void serializeSnapshot(OutputArchive learner) throws IOException, InterruptedException {
+    if (withholdsSnapshots.getAsBoolean()) {
+      throw new IOException("Not sending a snapshot, because this member is quarantined");
+    }
+    super.serializeSnapshot(learner);
   }
 
   @Override

@@ -65,7 +65,13 @@ public final class GuardedMain extends QuorumPeerMain {
     @Override
     public void setZKDatabase(ZKDatabase unguarded) {
       unguarded.getDataTree().shutdownWatcher();
-      super.setZKDatabase(new GuardedDatabase(getTxnFactory()));
+      super.setZKDatabase(new GuardedDatabase(getTxnFactory(), this::withholdsSnapshots));
+    }
+
+    /** A quarantined leader sends its data only until it has a quorum, which may depend on that. */
+    private boolean withholdsSnapshots() {
+      return Boolean.getBoolean("zookeeper.quorate.quarantined")
+          && getZabState() == ZabState.BROADCAST;
     }
   }
 }

@@ -57,7 +57,8 @@ public final class DivergenceGate {
           Reason.QUARANTINING_MEMBER,
           pod,
           finding
-              + "it still leads or serves clients, and restarts as soon as all voters are synced");
+              + "it still leads or serves clients, and restarts as soon as all voters are synced; if"
+              + " a voter does not sync, follow: kubectl zk explain DataDivergence");
     }
     return Blocker.of(
         Reason.DATA_DIVERGED,
