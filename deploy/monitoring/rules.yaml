@@ -736,10 +736,11 @@ spec:
     - alert: "ZookeeperDataDivergence"
       annotations:
         description: "Clients of this member may read data that was never written,\
-          \ or miss data that was written. Save the member's log and any data that\
-          \ only this member has. Then replace the member, which deletes its PVCs:\
-          \ kubectl annotate pod <pod> -n {{ $labels.namespace }} --overwrite zookeeper.quorate.dev/replace=true.\
-          \ For the evidence and the next command, run kubectl describe zkc."
+          \ or miss data that was written. The operator rebuilds an observer. For\
+          \ a voter, save its log and any data that only it has. Then replace the\
+          \ member, which deletes its PVCs: kubectl annotate pod <pod> -n {{ $labels.namespace\
+          \ }} --overwrite zookeeper.quorate.dev/replace=true. For the evidence and\
+          \ the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/DataDivergence.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has data\
           \ that differs from the majority of the voters"
@@ -1023,6 +1024,20 @@ spec:
           \ limit that is too low for its JVM heap"
       expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
         MemoryLimit\"}[2m])) > 0"
+      labels:
+        severity: "warning"
+    - alert: "ZookeeperVotersNotSpread"
+      annotations:
+        description: "Clients are not affected yet, but the failure of that node would\
+          \ stop all writes. Make another node schedulable, and restart a follower\
+          \ on the shared node with kubectl zk restart --member. If its volume cannot\
+          \ move, replace the follower instead. For the evidence and the next command,\
+          \ run kubectl describe zkc."
+        runbook_url: "docs/runbooks/VotersNotSpread.md"
+        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
+          \ a majority of its voters on one node, although they were spread before"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        VotersNotSpread\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperRulesNotEvaluated"

@@ -2765,6 +2765,11 @@ spec:
                     maximum: 86400
                     minimum: 60
                     type: integer
+                  spreadVoters:
+                    description: 'If true, the operator restarts a follower when voters
+                      that were spread over nodes share one, for example after node
+                      drains. Default: true.'
+                    type: boolean
                   windows:
                     description: Maintenance windows in which the operator may restart,
                       add, remove or replace members or expand volumes to apply a
@@ -5082,6 +5087,8 @@ spec:
                     maximum: 86400
                     minimum: 60
                     type: integer
+                  spreadVoters:
+                    type: boolean
                   windows:
                     items:
                       properties:

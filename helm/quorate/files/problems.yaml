@@ -415,7 +415,7 @@
   annotations:
     runbook_url: DataDivergence.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has data that differs from the majority of the voters"
-    description: "Clients of this member may read data that was never written, or miss data that was written. Save the member's log and any data that only this member has. Then replace the member, which deletes its PVCs: kubectl annotate pod <pod> -n {{ $labels.namespace }} --overwrite zookeeper.quorate.dev/replace=true. For the evidence and the next command, run kubectl describe zkc."
+    description: "Clients of this member may read data that was never written, or miss data that was written. The operator rebuilds an observer. For a voter, save its log and any data that only it has. Then replace the member, which deletes its PVCs: kubectl annotate pod <pod> -n {{ $labels.namespace }} --overwrite zookeeper.quorate.dev/replace=true. For the evidence and the next command, run kubectl describe zkc."
 - alert: ZookeeperCorruptData
   expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule="CorruptData"}[2m])) > 0
   labels:
@@ -584,6 +584,14 @@
     runbook_url: MemoryLimit.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a memory limit that is too low for its JVM heap"
     description: "The kernel kills the member (OOMKilled) when the JVM uses its heap. Raise the pod's memory limit. If a Vertical Pod Autoscaler (VPA) has lowered it, set controlledValues: RequestsOnly in the VPA. For the evidence and the next command, run kubectl describe zkc."
+- alert: ZookeeperVotersNotSpread
+  expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule="VotersNotSpread"}[2m])) > 0
+  labels:
+    severity: warning
+  annotations:
+    runbook_url: VotersNotSpread.md
+    summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has a majority of its voters on one node, although they were spread before"
+    description: "Clients are not affected yet, but the failure of that node would stop all writes. Make another node schedulable, and restart a follower on the shared node with kubectl zk restart --member. If its volume cannot move, replace the follower instead. For the evidence and the next command, run kubectl describe zkc."
 - alert: ZookeeperRulesNotEvaluated
   expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule="RulesNotEvaluated"}[2m])) > 0
   labels:

@@ -1449,6 +1449,9 @@ spec:
                     maximum: 86400
                     minimum: 60
                     type: integer
+                  spreadVoters:
+                    description: "If true, the operator restarts a follower when voters that were spread over nodes share one, for example after node drains. Default: true."
+                    type: boolean
                   windows:
                     description: "Maintenance windows in which the operator may restart, add, remove or replace members or expand volumes to apply a change. A step that has started is completed. Automatic repairs never wait. If unset, changes start at any time."
                     items:
@@ -3532,6 +3535,8 @@ spec:
                     maximum: 86400
                     minimum: 60
                     type: integer
+                  spreadVoters:
+                    type: boolean
                   windows:
                     items:
                       properties:

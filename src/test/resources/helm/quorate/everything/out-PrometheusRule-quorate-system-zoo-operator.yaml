@@ -113,10 +113,10 @@ spec:
         severity: "critical"
     - alert: "ZookeeperMemberMissing"
       annotations:
-        description: "While this voter is missing, the ensemble tolerates one failure\
-          \ fewer. Fix the cause that status.members shows for this member. The operator\
-          \ repairs a member automatically if that is safe. For the evidence and the\
-          \ next command, run kubectl describe zkc."
+        description: "The member serves no clients. If it is a voter, the ensemble\
+          \ tolerates one failure fewer. Fix the cause that status.members shows for\
+          \ this member. The operator repairs a member automatically if that is safe.\
+          \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "https://git.example.com/quorate/docs/runbooks/MemberMissing.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member is down\
           \ or not synced"
@@ -744,10 +744,11 @@ spec:
     - alert: "ZookeeperDataDivergence"
       annotations:
         description: "Clients of this member may read data that was never written,\
-          \ or miss data that was written. Save the member's log and any data that\
-          \ only this member has. Then replace the member, which deletes its PVCs:\
-          \ kubectl annotate pod <pod> -n {{ $labels.namespace }} --overwrite zookeeper.quorate.dev/replace=true.\
-          \ For the evidence and the next command, run kubectl describe zkc."
+          \ or miss data that was written. The operator rebuilds an observer. For\
+          \ a voter, save its log and any data that only it has. Then replace the\
+          \ member, which deletes its PVCs: kubectl annotate pod <pod> -n {{ $labels.namespace\
+          \ }} --overwrite zookeeper.quorate.dev/replace=true. For the evidence and\
+          \ the next command, run kubectl describe zkc."
         runbook_url: "https://git.example.com/quorate/docs/runbooks/DataDivergence.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has data\
           \ that differs from the majority of the voters"
@@ -987,7 +988,7 @@ spec:
           \ describe zkc."
         runbook_url: "https://git.example.com/quorate/docs/runbooks/HeapFilling.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon\
-          \ have too little JVM heap for its znodes and watches"
+          \ have too little JVM heap for its znodes, watches and recent transactions"
       expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
         HeapFilling\"}[2m])) == 1"
       labels:
@@ -1001,7 +1002,7 @@ spec:
           \ describe zkc."
         runbook_url: "https://git.example.com/quorate/docs/runbooks/HeapFilling.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon\
-          \ have too little JVM heap for its znodes and watches"
+          \ have too little JVM heap for its znodes, watches and recent transactions"
       expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
         HeapFilling\"}[2m])) == 2"
       labels:
@@ -1031,6 +1032,33 @@ spec:
           \ limit that is too low for its JVM heap"
       expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
         MemoryLimit\"}[2m])) > 0"
+      labels:
+        severity: "warning"
+    - alert: "ZookeeperVotersNotSpread"
+      annotations:
+        description: "Clients are not affected yet, but the failure of that node would\
+          \ stop all writes. Make another node schedulable, and restart a follower\
+          \ on the shared node with kubectl zk restart --member. If its volume cannot\
+          \ move, replace the follower instead. For the evidence and the next command,\
+          \ run kubectl describe zkc."
+        runbook_url: "https://git.example.com/quorate/docs/runbooks/VotersNotSpread.md"
+        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
+          \ a majority of its voters on one node, although they were spread before"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        VotersNotSpread\"}[2m])) > 0"
+      labels:
+        severity: "warning"
+    - alert: "ZookeeperRulesNotEvaluated"
+      annotations:
+        description: "These rules and their alerts cannot report a problem. Check\
+          \ that the operator can reach every member, and that the members report\
+          \ all metrics. For the evidence and the next command, run kubectl describe\
+          \ zkc."
+        runbook_url: "https://git.example.com/quorate/docs/runbooks/RulesNotEvaluated.md"
+        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
+          \ provided no data for some diagnostic rules for 15 minutes"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        RulesNotEvaluated\"}[2m])) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperQuorumUnknown"
