@@ -142,6 +142,10 @@ final class SyncGuardBench implements Benchmark {
       var start = Instant.now();
       for (var server : order) {
         server.kill();
+        // A loading server accepts connections, and would hold the clients that look for a leader.
+        int before = writes.get();
+        BenchAwait.until("the load", () -> writes.get() > before + WRITES_PER_SECOND / 10);
+        writer.awaitWrite();
         launcher.accept(server, JVM_OPTIONS);
         awaitAllServing();
         writer.awaitWrite();
