@@ -22,7 +22,8 @@ public final class Benchmarks {
               Map.entry("heap", HeapPerZnodeBench::new),
               Map.entry("rest", IdleOperatorBench::new),
               Map.entry("server-start", ServerStartBench::new),
-              Map.entry("sync-guard", SyncGuardBench::new),
+              Map.entry("snapshot-sync", () -> SyncGuardBench::measureSetting),
+              Map.entry("sync-guard", () -> SyncGuardBench::measureGuard),
               Map.entry("tls", TlsOverheadBench::new)));
 
   private Benchmarks() {}

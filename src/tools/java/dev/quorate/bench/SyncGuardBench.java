@@ -28,11 +28,11 @@ import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares a rolling restart of a large ensemble under load: without protection from
- * ZOOKEEPER-2846, with the sync guard, and with {@code snapshotSizeFactor=-1}. The three ensembles
- * take turns. They run without the operator, whose fixed waits would hide a difference.
+ * Compares a rolling restart of a large ensemble under load with and without a protection from
+ * ZOOKEEPER-2846. The two ensembles take turns. They run without the operator, whose fixed waits
+ * would hide a difference.
  */
-final class SyncGuardBench implements Benchmark {
+final class SyncGuardBench {
   private static final int RUNS = Integer.getInteger("quorate.bench.runs", 5);
   private static final int ZNODES = Integer.getInteger("quorate.bench.znodes", 1_000_000);
   private static final int WRITES_PER_SECOND = 200;
@@ -51,18 +51,25 @@ final class SyncGuardBench implements Benchmark {
 
   private record Run(Duration time, Duration pause, long snapshots, int writes) {}
 
-  @Override
-  public void measure(ResultTable table) throws Exception {
+  private SyncGuardBench() {}
+
+  static void measureGuard(ResultTable table) throws Exception {
+    compare(new Variant("sync guard", "0.33", SyncGuard::start), table);
+  }
+
+  static void measureSetting(ResultTable table) throws Exception {
+    compare(new Variant("snapshotSizeFactor=-1", "-1", ZooKeeperProcess::start), table);
+  }
+
+  private static void compare(Variant protection, ResultTable table) throws Exception {
     ((Logger) LoggerFactory.getLogger(ClientCnxn.class)).setLevel(Level.ERROR);
-    try (var plain = new Variant("unprotected", "0.33", ZooKeeperProcess::start);
-        var guard = new Variant("sync guard", "0.33", SyncGuard::start);
-        var setting = new Variant("snapshotSizeFactor=-1", "-1", ZooKeeperProcess::start)) {
-      var variants = List.of(plain, guard, setting);
+    try (protection;
+        var plain = new Variant("unprotected", "0.33", ZooKeeperProcess::start)) {
+      var variants = List.of(plain, protection);
       writeSnapshots(variants);
       variants.forEach(Variant::start);
       for (int run = 0; run < RUNS; run++) {
-        // The order alternates. The slow third variant runs only in every second round.
-        for (var variant : run % 2 == 0 ? variants : List.of(guard, plain)) {
+        for (var variant : run % 2 == 0 ? variants : variants.reversed()) {
           variant.measureRestart();
         }
       }
