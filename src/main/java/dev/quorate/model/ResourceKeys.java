@@ -167,5 +167,8 @@ public final class ResourceKeys {
   /** Credentials Secret: the prefix of the keys with additional CAs of client certificates. */
   public static final String CLIENT_CA_PREFIX = "client-ca.";
 
+  /** The last accepted spec, in its ConfigMap. */
+  public static final String ACCEPTED_SPEC = "spec.json";
+
   private ResourceKeys() {}
 }

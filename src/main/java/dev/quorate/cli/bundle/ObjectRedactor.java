@@ -1,11 +1,13 @@
 package dev.quorate.cli.bundle;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.quorate.cli.text.OutputFormat;
+import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.SecretRedactor;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +31,20 @@ public final class ObjectRedactor {
         annotations.remove(LAST_APPLIED);
       }
     }
+    // Inside a text, the names of fields and environment variables would not be recognized.
+    if (tree.path("data") instanceof ObjectNode data && data.has(ResourceKeys.ACCEPTED_SPEC)) {
+      data.set(ResourceKeys.ACCEPTED_SPEC, parse(data.get(ResourceKeys.ACCEPTED_SPEC).asText()));
+    }
     redact(tree);
     return OutputFormat.toYaml(tree);
+  }
+
+  private static JsonNode parse(String json) {
+    try {
+      return MAPPER.readTree(json);
+    } catch (JsonProcessingException _) {
+      return TextNode.valueOf("invalid JSON");
+    }
   }
 
   private static void redact(JsonNode node) {

@@ -12,6 +12,7 @@ import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.Violation;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
+import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -30,7 +31,7 @@ import java.util.regex.Pattern;
  * @param stored the live ConfigMap with the name of the record
  */
 record AcceptedSpec(ZookeeperCluster cluster, Optional<ConfigMap> stored) {
-  private static final String KEY = "spec.json";
+  private static final String KEY = ResourceKeys.ACCEPTED_SPEC;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** The parts of a resource that decide neither who can connect nor which members exist. */

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.cli.bundle.ObjectRedactor;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.planner.PlannerFixture;
@@ -136,5 +137,17 @@ class AcceptedSpecTest {
                 .recordIn(plan(paused), paused)
                 .actions())
         .isEmpty();
+  }
+
+  @Test
+  void supportBundleMasksSecretsInTheRecord() {
+    var stored =
+        recordOf(
+                "pod: {template: {spec: {containers: [{name: agent, env: [{name: API_TOKEN, value: hunter2}]}]}}}")
+            .orElseThrow();
+    assertThat(stored.getData().get("spec.json")).contains("hunter2");
+    assertThat(ObjectRedactor.toRedactedYaml(stored))
+        .contains("API_TOKEN")
+        .doesNotContain("hunter2");
   }
 }
