@@ -32,7 +32,7 @@ class AllFeaturesSimulationTest {
           "UnmanagedVoterRule",
           "AddressDriftRule",
           "VolumeExpansionRule",
-          "SuperuserSecretRule",
+          "QuarantineRule", "waitForRepair", "SpreadVotersRule", "SuperuserSecretRule",
           "CertificateRule",
           "AuthRule",
           "UnmanagedServerRule",

@@ -92,7 +92,7 @@ final class SampledCluster {
   }
 
   DataComparisonResult comparisonResult() {
-    return digestCheck.comparison().toResult(latestState.quorum().knownLeader());
+    return digestCheck.comparison().toResult(latestState.quorum().leader());
   }
 
   /** Keeps the quarantined members divergent until a new comparison clears them. */

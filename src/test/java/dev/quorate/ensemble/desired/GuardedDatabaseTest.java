@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.desired;
 
+import java.util.function.BooleanSupplier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -36,10 +37,10 @@ class GuardedDatabaseTest {
     var constructor =
         extension
             .loadClass("dev.quorate.member.sync.GuardedDatabase")
-            .getDeclaredConstructor(FileTxnSnapLog.class);
-    constructor.setAccessible(true);
+            .getDeclaredConstructor(FileTxnSnapLog.class, BooleanSupplier.class);
+    constructor.setAccessible(true); BooleanSupplier withholdsSnapshots = () -> false;
     database =
-        (ZKDatabase) constructor.newInstance(new FileTxnSnapLog(folder.toFile(), folder.toFile()));
+        (ZKDatabase) constructor.newInstance(new FileTxnSnapLog(folder.toFile(), folder.toFile()), withholdsSnapshots);
     database.loadDataBase();
   }
 

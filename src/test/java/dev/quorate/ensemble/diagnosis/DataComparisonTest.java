@@ -87,7 +87,7 @@ class DataComparisonTest {
   }
 
   private boolean isCleared(int id) {
-    return comparison.toResult(Optional.empty()).cleared().contains(new MemberId(id));
+    return comparison.toResult(Probed.unknown("not needed")).cleared().contains(new MemberId(id));
   }
 
   @Test
@@ -243,7 +243,7 @@ class DataComparisonTest {
   }
 
   private Verdict verdict() {
-    return comparison.toResult(Optional.of(new MemberId(2))).verdict();
+    return comparison.toResult(Probed.known(new MemberId(2))).verdict();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.monitor;
 
+import dev.quorate.ensemble.state.Probed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.diagnosis.sample.DiagnosisContext;
@@ -80,7 +81,7 @@ class DigestCheckSchedulerTest {
     mismatches = 7;
     takeSamples(41);
     assertThat(transactions).isEqualTo(1);
-    assertThat(scheduler.comparison().toResult(Optional.empty()).cleared()).hasSize(3);
+    assertThat(scheduler.comparison().toResult(Probed.unknown("not needed")).cleared()).hasSize(3);
   }
 
   @Test

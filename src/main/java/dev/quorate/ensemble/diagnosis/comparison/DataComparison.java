@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.diagnosis.comparison;
 
+import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.diagnosis.comparison.MemberDigestProgress.Reading;
 import dev.quorate.ensemble.diagnosis.comparison.MemberDigestProgress.Step;
 import dev.quorate.ensemble.diagnosis.sample.EnsembleSample;
@@ -109,7 +110,7 @@ public record DataComparison(
   }
 
   /** Returns the result in the form that the planner uses. */
-  public DataComparisonResult toResult(Optional<MemberId> leader) {
+  public DataComparisonResult toResult(Probed<MemberId> leader) {
     Map<MemberId, Evidence> evidence = new HashMap<>();
     divergent.forEach((id, difference) -> evidence.put(id, difference.evidence()));
     return new DataComparisonResult(
@@ -117,7 +118,7 @@ public record DataComparison(
             .filter(id -> progress.get(id).explained() && !divergent.containsKey(id))
             .collect(Collectors.toSet()),
         evidence,
-        verdict(leader));
+        verdict(leader.ifKnown()));
   }
 
   private Verdict verdict(Optional<MemberId> leader) {
