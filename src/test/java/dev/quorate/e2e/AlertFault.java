@@ -11,7 +11,6 @@ enum AlertFault {
   POWER_OFF(1),
   HUNG_DISK(1),
   SEPARATE(3),
-  DISCONNECT(1),
   UNSCHEDULABLE(1),
   FULL_VOLUME(1),
   CORRUPT_DATA(1),
@@ -22,7 +21,8 @@ enum AlertFault {
   /** The followers' packets do not reach the leader. */
   PARTITION_TOWARDS_LEADER,
   PARTITION_FROM_LEADER,
-  KILL;
+  KILL,
+  DISCONNECT(1);
 
   private final int minVotersForOutage;
 
@@ -139,6 +139,8 @@ enum AlertFault {
   }
 
   private static Repair breakVolume(MonitoredEnsemble ensemble, String pod) {
+    // The error would discard files that an earlier repair has just written.
+    ensemble.runInVolume(pod, "sync -f .");
     Command.run("dev/node/break-volume", ensemble.volume(pod));
     return () -> {
       Command.run("dev/node/repair-volume", ensemble.volume(pod));

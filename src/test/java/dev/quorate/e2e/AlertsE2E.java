@@ -226,14 +226,22 @@ class AlertsE2E {
       if (verdict.longestPause().duration().compareTo(AlertVerdict.OUTAGE) < 0) {
         violations.add("the fault caused no outage");
       }
-      if (verdict.alerts().stream()
-              .filter(alert -> alert.name().equals("ZookeeperNoQuorum"))
-              .count()
-          > 1) {
+      if (verdict.pauses().stream().anyMatch(pause -> countPages(verdict, pause) > 1)) {
         violations.add("the alert resolved during the outage");
       }
     }
     return violations;
+  }
+
+  /**
+   * A fault can cause two outages: a node that returns serves briefly before it deletes its pods.
+   */
+  private static long countPages(AlertVerdict verdict, WritePause pause) {
+    return verdict.alerts().stream()
+        .filter(alert -> alert.name().equals("ZookeeperNoQuorum"))
+        .map(AlertVerdict.Alert::firstSeen)
+        .filter(time -> time.isAfter(pause.start()) && time.isBefore(pause.end()))
+        .count();
   }
 
   private String format(Row row) {
