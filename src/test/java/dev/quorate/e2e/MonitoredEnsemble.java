@@ -31,27 +31,25 @@ record MonitoredEnsemble(
    */
   static final List<String> MAJORITY_NODES = List.of("worker-1", "worker-2");
 
-  private static final String MANIFEST =
-      """
-      apiVersion: zookeeper.quorate.dev/v1beta1
-      kind: ZookeeperCluster
-      metadata: {name: %s}
-      spec:
-        replicas: %d
-        version: 3.9.5
-        jvm: {heap: 128Mi, options: ["-XX:TieredStopAtLevel=1"]}
-        storage: {data: {size: 1Gi, storageClassName: local}}
-        pod:
-          nodeSelector: {%s}
-          resources: {requests: {cpu: 100m, memory: 384Mi}, limits: {memory: 384Mi}}
-      """;
-
   static MonitoredEnsemble start(RealCluster cluster, int voters, AlertWatch alerts)
       throws Exception {
     var name = "zk" + voters;
     var zk = new EnsembleOnCluster(cluster, cluster.client().getNamespace(), name);
     zk.apply(
-        MANIFEST.formatted(name, voters, voters == 1 ? "kubernetes.io/hostname: worker-1" : ""));
+        """
+        apiVersion: zookeeper.quorate.dev/v1beta1
+        kind: ZookeeperCluster
+        metadata: {name: %s}
+        spec:
+          replicas: %d
+          version: 3.9.5
+          jvm: {heap: 128Mi, options: ["-XX:TieredStopAtLevel=1"]}
+          storage: {data: {size: 1Gi, storageClassName: local}}
+          pod:
+            nodeSelector: {%s}
+            resources: {requests: {cpu: 100m, memory: 384Mi}, limits: {memory: 384Mi}}
+        """
+            .formatted(name, voters, voters == 1 ? "kubernetes.io/hostname: worker-1" : ""));
     zk.awaitReady();
     assertThat(zk.nodes()).hasSize(voters);
     alerts.awaitMonitored(name);

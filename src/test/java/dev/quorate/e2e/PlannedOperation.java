@@ -16,19 +16,6 @@ enum PlannedOperation {
   STOP,
   DRAIN;
 
-  private static final String BACKUP =
-      """
-      apiVersion: v1
-      kind: PersistentVolumeClaim
-      metadata: {name: %1$s-backups}
-      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-      ---
-      apiVersion: zookeeper.quorate.dev/v1beta1
-      kind: ZookeeperBackup
-      metadata: {name: %1$s}
-      spec: {clusterRef: {name: %1$s}, storage: {claimName: %1$s-backups}}
-      """;
-
   void perform(MonitoredEnsemble ensemble) {
     switch (this) {
       case ROLLING_RESTART ->
@@ -68,7 +55,21 @@ enum PlannedOperation {
 
   private static void restore(MonitoredEnsemble ensemble) {
     var name = ensemble.name();
-    ensemble.zk().apply(BACKUP.formatted(name));
+    ensemble
+        .zk()
+        .apply(
+            """
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: %1$s-backups}
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+            ---
+            apiVersion: zookeeper.quorate.dev/v1beta1
+            kind: ZookeeperBackup
+            metadata: {name: %1$s}
+            spec: {clusterRef: {name: %1$s}, storage: {claimName: %1$s-backups}}
+            """
+                .formatted(name));
     ensemble.cluster().kubectl("wait", "--for=condition=Ready", "--timeout=5m", "zkbackup/" + name);
     ensemble.change(
         "{\"restoreFrom\": {\"storage\": {\"claimName\": \"%s-backups\"}}}".formatted(name));

@@ -1,6 +1,5 @@
 package dev.quorate.ensemble.desired;
 
-import java.util.function.BooleanSupplier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.TxnLogProposalIterator;
@@ -38,9 +38,12 @@ class GuardedDatabaseTest {
         extension
             .loadClass("dev.quorate.member.sync.GuardedDatabase")
             .getDeclaredConstructor(FileTxnSnapLog.class, BooleanSupplier.class);
-    constructor.setAccessible(true); BooleanSupplier withholdsSnapshots = () -> false;
+    constructor.setAccessible(true);
+    BooleanSupplier withholdsSnapshots = () -> false;
     database =
-        (ZKDatabase) constructor.newInstance(new FileTxnSnapLog(folder.toFile(), folder.toFile()), withholdsSnapshots);
+        (ZKDatabase)
+            constructor.newInstance(
+                new FileTxnSnapLog(folder.toFile(), folder.toFile()), withholdsSnapshots);
     database.loadDataBase();
   }
 

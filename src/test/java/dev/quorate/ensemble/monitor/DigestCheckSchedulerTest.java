@@ -1,6 +1,5 @@
 package dev.quorate.ensemble.monitor;
 
-import dev.quorate.ensemble.state.Probed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.diagnosis.sample.DiagnosisContext;
@@ -9,6 +8,7 @@ import dev.quorate.ensemble.diagnosis.sample.EnsembleSample;
 import dev.quorate.ensemble.diagnosis.sample.MetricValues;
 import dev.quorate.ensemble.diagnosis.sample.ServerReport;
 import dev.quorate.ensemble.diagnosis.sample.Thresholds;
+import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.MemberId;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;

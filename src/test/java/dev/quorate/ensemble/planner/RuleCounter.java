@@ -16,7 +16,12 @@ import java.util.function.BiFunction;
 public final class RuleCounter {
   /** The rules that are method references have no class name. These are their names, in order. */
   private static final List<String> METHOD_REFERENCES =
-      List.of("waitForRepair", "reportIfUnneeded", "RestoreTrialRule", "warnIfCaLost", "warnIfRestoreSkipped");
+      List.of(
+          "waitForRepair",
+          "reportIfUnneeded",
+          "RestoreTrialRule",
+          "warnIfCaLost",
+          "warnIfRestoreSkipped");
 
   private final Map<String, Long> counts = new LinkedHashMap<>();
   private final List<PlanningRule> rules = new ArrayList<>();

@@ -1,6 +1,5 @@
 package dev.quorate.ensemble.diagnosis.comparison;
 
-import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.diagnosis.comparison.MemberDigestProgress.Reading;
 import dev.quorate.ensemble.diagnosis.comparison.MemberDigestProgress.Step;
 import dev.quorate.ensemble.diagnosis.sample.EnsembleSample;
@@ -9,6 +8,7 @@ import dev.quorate.ensemble.state.DataComparisonResult;
 import dev.quorate.ensemble.state.DataComparisonResult.Evidence;
 import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.model.MemberId;
 import dev.quorate.zookeeper.HashReport;

@@ -99,7 +99,7 @@ public final class NextSpread {
     return current.nodes().keySet().stream()
         .filter(id -> !state.quorum().knownLeader().equals(Optional.of(id)))
         .max(
-            Comparator.comparing(current::countOnNodeOf)
+            Comparator.comparingInt(current::countOnNodeOf)
                 .thenComparing(id -> hasMovedWithVolume(state, id)))
         .orElseThrow();
   }
