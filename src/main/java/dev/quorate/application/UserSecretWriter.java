@@ -373,7 +373,9 @@ final class UserSecretWriter {
             new CredentialIssuer.Request(
                 user.getSpec().type(),
                 OwnedObjectMetadata.annotation(user, Labels.ROTATE_AT),
-                readCaMaterial(ensemble),
+                user.getSpec().type() == UserType.CERTIFICATE
+                    ? readCaMaterial(ensemble)
+                    : new ClientCertificateIssuer.CaMaterial(Map.of(), "", false),
                 sasl),
             current,
             index.aclsOf(user),
