@@ -51,6 +51,11 @@ class StatusPropertiesTest {
       ZookeeperClusterStatus previous,
       ReconcileSummary summary,
       ZookeeperClusterStatus status) {
+    private boolean losesEphemeralData() {
+      return summary instanceof ReconcileSummary.Planned planned
+          && planned.plan().stage().reason() == Reason.EPHEMERAL_DATA_LOST;
+    }
+
     private void check(Consumer<Run> property) {
       try {
         property.accept(this);
@@ -239,8 +244,11 @@ class StatusPropertiesTest {
   }
 
   @Test
-  void formedNeverChangesOnceSet() {
-    var runs = RUNS.stream().filter(run -> run.previous().formed() != null).toList();
+  void formedChangesOnlyIfEphemeralDataIsLost() {
+    var runs =
+        RUNS.stream()
+            .filter(run -> run.previous().formed() != null && !run.losesEphemeralData())
+            .toList();
     assertThat(runs).hasSizeGreaterThan(SEEDS / 4);
     checkAll(runs, run -> assertThat(run.status().formed()).isEqualTo(run.previous().formed()));
   }
