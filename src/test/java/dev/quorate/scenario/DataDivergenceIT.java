@@ -138,7 +138,11 @@ class DataDivergenceIT extends EnsembleTestBase {
                 "the operator's own actions are not reported as problems; leaders: %s",
                 user.leaderHistory(ZK))
             .extracting(ProblemStatus::rule)
-            .isSubsetOf("FewVoters"));
+            .isSubsetOf("FewVoters", "LeaderFlapping"));
+    assertThat(user.leaderHistory(ZK))
+        .as("LeaderFlapping counts the leaders that the earlier tests have deleted")
+        .filteredOn(election -> election.contains("pod was deleted"))
+        .hasSize(3);
   }
 
   @Test
