@@ -368,12 +368,15 @@ final class UserSecretWriter {
                     : annotationsOfLostSecret(user, claimed),
                 claimed.revocations());
     var current = source.accepted(saslLogins.loginsOf(user, ensemble), clock.instant());
+    boolean needsCertificate =
+        user.getSpec().type() == UserType.CERTIFICATE
+            || sasl.filter(SaslCredentials::needsCertificate).isPresent();
     return issue(user)
         .issue(
             new CredentialIssuer.Request(
                 user.getSpec().type(),
                 OwnedObjectMetadata.annotation(user, Labels.ROTATE_AT),
-                user.getSpec().type() == UserType.CERTIFICATE
+                needsCertificate
                     ? readCaMaterial(ensemble)
                     : new ClientCertificateIssuer.CaMaterial(Map.of(), "", false),
                 sasl),
