@@ -101,8 +101,13 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
       return report(user, Optional.empty(), violation.get(), context);
     }
     return switch (ensembles.find(user, user.getSpec().clusterRef())) {
-      case EnsembleLookup.Result.Found(CachedEnsemble ensemble) ->
-          provideSecret(user, ensemble, context);
+      case EnsembleLookup.Result.Found(CachedEnsemble ensemble) -> {
+        // The ensemble may have just been resumed. The revocation must precede new credentials.
+        if (!cached.equals(Optional.of(ensemble))) {
+          revoker.enforce(user, ensemble);
+        }
+        yield provideSecret(user, ensemble, context);
+      }
       case EnsembleLookup.Result.Paused _ when isReady(user) && !revoker.isPending(user) ->
           UpdateControl.<ZookeeperUser>noUpdate()
               .rescheduleAfter(ResourceRequeueDelays.STEADY_STATE);
