@@ -79,7 +79,6 @@ record ClaimedCredentials(
 
   /** Without the record, any password that the operator has not accepted yet may be revoked. */
   boolean hasRejectedPassword() {
-
     boolean isFrozen = isRecordMissing() && UserIdentity.typeOf(login()) == UserType.PASSWORD;
     return password(ResourceKeys.PASSWORD)
         .anyMatch(text ->

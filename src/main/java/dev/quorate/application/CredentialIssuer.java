@@ -33,6 +33,11 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
   private static final Set<String> PASSWORD_KEYS =
       Set.of(ResourceKeys.USERNAME, ResourceKeys.PASSWORD);
 
+  /** Reads the CAs. Only a Secret with a certificate needs them, which may be the previous type. */
+  interface CaReader {
+    CaMaterial read() throws GeneralSecurityException;
+  }
+
   /**
    * The requested credentials.
    *
@@ -40,8 +45,7 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
    *     is absent
    * @param sasl the login of a Sasl user, which the members already accept
    */
-  record Request(
-      UserType type, String rotationId, CaMaterial caMaterial, Optional<SaslCredentials> sasl) {
+  record Request(UserType type, String rotationId, CaReader cas, Optional<SaslCredentials> sasl) {
     private boolean isPassword() {
       return type == UserType.PASSWORD;
     }
@@ -266,6 +270,6 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
         !request.isPassword()
             && !desired.completedRotationId().equals(secret.completedRotationId());
     return new ClientCertificateIssuer(subjectName(secret), passwordGenerator)
-        .buildSecretData(secret.data(), isRotationRequested, request.caMaterial(), now);
+        .buildSecretData(secret.data(), isRotationRequested, request.cas().read(), now);
   }
 }

@@ -368,17 +368,12 @@ final class UserSecretWriter {
                     : annotationsOfLostSecret(user, claimed),
                 claimed.revocations());
     var current = source.accepted(saslLogins.loginsOf(user, ensemble), clock.instant());
-    boolean needsCertificate =
-        user.getSpec().type() == UserType.CERTIFICATE
-            || sasl.filter(SaslCredentials::needsCertificate).isPresent();
     return issue(user)
         .issue(
             new CredentialIssuer.Request(
                 user.getSpec().type(),
                 OwnedObjectMetadata.annotation(user, Labels.ROTATE_AT),
-                needsCertificate
-                    ? readCaMaterial(ensemble)
-                    : new ClientCertificateIssuer.CaMaterial(Map.of(), "", false),
+                () -> readCaMaterial(ensemble),
                 sasl),
             current,
             index.aclsOf(user),

@@ -66,7 +66,7 @@ class CredentialIssuerTest {
       Instant now)
       throws GeneralSecurityException {
     return issuer.issue(
-        new CredentialIssuer.Request(type, rotationId, caMaterial, Optional.empty()),
+        new CredentialIssuer.Request(type, rotationId, () -> caMaterial, Optional.empty()),
         new CredentialIssuer.CurrentSecret(data, annotations),
         acls,
         now);
