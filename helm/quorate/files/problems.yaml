@@ -113,17 +113,9 @@
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot keep up with client requests"
     description: "Requests take longer. When the queue is full, the server stops reading from client connections. Find the busiest clients, and check the member's disk and CPU. For read-heavy load, add observers. For the evidence and the next command, run kubectl describe zkc."
 - alert: ZookeeperSlowLogDisk
-  expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule="SlowLogDisk"}[2m])) == 1
+  expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule="SlowLogDisk"}[2m])) > 0
   labels:
     severity: warning
-  annotations:
-    runbook_url: SlowLogDisk.md
-    summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a slow disk for its transaction log"
-    description: "If this member is the leader, its disk can delay every write. A voter that is too slow drops out of the quorum. Check what else uses the disk, or move to faster storage. A dedicated transaction log volume (spec.storage.log) helps most, but you can set it only when you create an ensemble. For the evidence and the next command, run kubectl describe zkc."
-- alert: ZookeeperSlowLogDisk
-  expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule="SlowLogDisk"}[2m])) == 2
-  labels:
-    severity: critical
   annotations:
     runbook_url: SlowLogDisk.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a slow disk for its transaction log"
@@ -185,17 +177,9 @@
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has little free JVM heap left"
     description: "Garbage collection (GC) pauses get longer, until the JVM runs out of memory. Increase the memory limit in spec.pod.resources, and spec.jvm.heap if you have set it. Alternatively, store less data and set fewer watches. For the evidence and the next command, run kubectl describe zkc."
 - alert: ZookeeperLongPauses
-  expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule="LongPauses"}[2m])) == 1
+  expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule="LongPauses"}[2m])) > 0
   labels:
     severity: warning
-  annotations:
-    runbook_url: LongPauses.md
-    summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member had long pauses, caused by garbage collection (GC) or by its node"
-    description: "A paused member responds to no requests. If it is the leader, the other members elect a new leader, and sessions may expire. Check the JVM heap usage and the CPU limit, and check whether the node is swapping. For the evidence and the next command, run kubectl describe zkc."
-- alert: ZookeeperLongPauses
-  expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule="LongPauses"}[2m])) == 2
-  labels:
-    severity: critical
   annotations:
     runbook_url: LongPauses.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member had long pauses, caused by garbage collection (GC) or by its node"

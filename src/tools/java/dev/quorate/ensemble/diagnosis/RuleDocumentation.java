@@ -39,11 +39,17 @@ final class RuleDocumentation {
   }
 
   /**
-   * Whether the rule counts past failures. Its problem outlasts the repair by ten minutes, so it
-   * must not page.
+   * Whether the rule counts past failures or delays. Its problem outlasts the repair by up to ten
+   * minutes, and a restart on a busy node can cause it, so it must not page.
    */
   static boolean alertsOnlyAsWarning(DiagnosticRule rule) {
-    return Set.of("ContainerRestarted", "LeaderFlapping", "SlowElection", "UnrecoverableError")
+    return Set.of(
+            "ContainerRestarted",
+            "LeaderFlapping",
+            "LongPauses",
+            "SlowElection",
+            "SlowLogDisk",
+            "UnrecoverableError")
         .contains(rule.name());
   }
 
