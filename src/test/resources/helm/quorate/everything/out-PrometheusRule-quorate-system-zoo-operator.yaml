@@ -257,24 +257,9 @@ spec:
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a slow\
           \ disk for its transaction log"
       expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        SlowLogDisk\"}[2m])) == 1"
+        SlowLogDisk\"}[2m])) > 0"
       labels:
         severity: "warning"
-    - alert: "ZookeeperSlowLogDisk"
-      annotations:
-        description: "If this member is the leader, its disk can delay every write.\
-          \ A voter that is too slow drops out of the quorum. Check what else uses\
-          \ the disk, or move to faster storage. A dedicated transaction log volume\
-          \ (spec.storage.log) helps most, but you can set it only when you create\
-          \ an ensemble. For the evidence and the next command, run kubectl describe\
-          \ zkc."
-        runbook_url: "https://git.example.com/quorate/docs/runbooks/SlowLogDisk.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a slow\
-          \ disk for its transaction log"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        SlowLogDisk\"}[2m])) == 2"
-      labels:
-        severity: "critical"
     - alert: "ZookeeperSlowWrites"
       annotations:
         description: "Writes take longer, and clients with short session timeouts\
@@ -375,22 +360,9 @@ spec:
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member had long\
           \ pauses, caused by garbage collection (GC) or by its node"
       expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        LongPauses\"}[2m])) == 1"
+        LongPauses\"}[2m])) > 0"
       labels:
         severity: "warning"
-    - alert: "ZookeeperLongPauses"
-      annotations:
-        description: "A paused member responds to no requests. If it is the leader,\
-          \ the other members elect a new leader, and sessions may expire. Check the\
-          \ JVM heap usage and the CPU limit, and check whether the node is swapping.\
-          \ For the evidence and the next command, run kubectl describe zkc."
-        runbook_url: "https://git.example.com/quorate/docs/runbooks/LongPauses.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member had long\
-          \ pauses, caused by garbage collection (GC) or by its node"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        LongPauses\"}[2m])) == 2"
-      labels:
-        severity: "critical"
     - alert: "ZookeeperContainerRestarted"
       annotations:
         description: "Clients of this member had to reconnect. If the member was the\
