@@ -21,8 +21,8 @@ import org.apache.zookeeper.txn.TxnDigest;
 import org.apache.zookeeper.txn.TxnHeader;
 
 /**
- * The database of a backup observer. The leader sends a fuzzy snapshot, which ZooKeeper does not
- * always complete correctly. Usually the result can be shown to be exact, and then a backup needs
+ * The database of a backup observer, which completes the leader's fuzzy snapshot with the
+ * transactions that follow it. Usually the result can be shown to be exact, and then a backup needs
  * no snapshot file from the observer.
  */
 public class ObservedDatabase extends ZKDatabase {
@@ -43,6 +43,11 @@ public class ObservedDatabase extends ZKDatabase {
     return ((CheckedTree) dataTree).isExact();
   }
 
+  /** Returns whether the transactions have supplied all ACLs that the snapshot lacked. */
+  public boolean hasAllAcls() {
+    return ((CheckedTree) dataTree).findPathWithUnknownAcl().isEmpty();
+  }
+
   /** Like {@link OfflineDatabase#writeBackup}, but the file need not survive a power failure. */
   public DataSummary writeBackup(Path file) throws IOException {
     var summary = DataSummary.of(dataTree);
@@ -50,8 +55,8 @@ public class ObservedDatabase extends ZKDatabase {
     return summary;
   }
 
-  private final class CheckedTree extends DataTree {
-    private volatile boolean isSnapshotUsable;
+  private final class CheckedTree extends FuzzyDataTree {
+    private volatile boolean hasSnapshot;
     private volatile long newestSnapshotZxid;
     private volatile boolean matchesLastDigest = true;
     private boolean hasMatchedOnce;
@@ -59,20 +64,15 @@ public class ObservedDatabase extends ZKDatabase {
     /** A write can replace all that the missed writes have changed, so that its digest matches. */
     private boolean skipsVersion;
 
-    /**
-     * A snapshot lacks the ACLs that were first used while it was written. No digest shows that.
-     */
     @Override
     public void deserialize(InputArchive archive, String tag) throws IOException {
       super.deserialize(archive, tag);
-      isSnapshotUsable = true;
-      PortableDataTree.forEachZnode(this, this::checkLoadedZnode);
+      hasSnapshot = true;
+      markUnknownAcls();
+      forEachZnode(this, this::recordNewestZxid);
     }
 
-    private void checkLoadedZnode(String path, DataNode node) {
-      if (!PortableDataTree.hasKnownAcl(this, node)) {
-        isSnapshotUsable = false;
-      }
+    private void recordNewestZxid(String path, DataNode node) {
       long zxid = Math.max(node.stat.getMzxid(), node.stat.getPzxid());
       if (zxid > newestSnapshotZxid && !path.equals(ZooDefs.CONFIG_NODE)) {
         newestSnapshotZxid = zxid;
@@ -123,33 +123,30 @@ public class ObservedDatabase extends ZKDatabase {
       skipsVersion |= node != null && next > current.applyAsInt(node.stat) + 1L;
     }
 
-    /** The children belong to a later znode with the same path, and would be detached from it. */
-    @Override
-    public void deleteNode(String path, long zxid) throws NoNodeException {
-      var node = getNode(path);
-      if (node != null && !node.getChildren().isEmpty()) {
-        isSnapshotUsable = false;
-      }
-      super.deleteNode(path, zxid);
-    }
-
     /**
      * ZooKeeper calls this after each transaction, and logs a mismatch as an error. Mismatches are
      * normal until the transactions have completed the fuzzy snapshot.
      */
     @Override
     public boolean compareDigest(TxnHeader header, Record transaction, TxnDigest digest) {
-      matchesLastDigest =
+      boolean matches =
           digest != null
-              && digest.getVersion() == PortableDataTree.DIGEST_VERSION
+              && digest.getVersion() == DIGEST_VERSION
               && digest.getTreeDigest() == getTreeDigest();
-      epochChanges.afterTransaction(header, digest, matchesLastDigest && !skipsVersion);
-      hasMatchedOnce |= matchesLastDigest;
+      // A failed request changes nothing, and has no digest.
+      if (header.getType() != ZooDefs.OpCode.error) {
+        matchesLastDigest = matches;
+      }
+      epochChanges.afterTransaction(header, digest, matches && !skipsVersion);
+      hasMatchedOnce |= matches;
       return !hasMatchedOnce || super.compareDigest(header, transaction, digest);
     }
 
     boolean isExact() {
-      return isSnapshotUsable && newestSnapshotZxid <= lastProcessedZxid && matchesLastDigest;
+      return hasSnapshot
+          && newestSnapshotZxid <= lastProcessedZxid
+          && matchesLastDigest
+          && hasAllAcls();
     }
   }
 }

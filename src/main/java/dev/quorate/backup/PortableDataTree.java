@@ -124,14 +124,6 @@ class PortableDataTree extends DataTree {
     return EphemeralType.get(node.stat.getEphemeralOwner()) == EphemeralType.NORMAL;
   }
 
-  static boolean hasKnownAcl(DataTree tree, DataNode node) {
-    try {
-      return tree.getACL(node) != null;
-    } catch (RuntimeException _) {
-      return false;
-    }
-  }
-
   private boolean readDigest(InputArchive archive) throws IOException {
     try {
       long zxid = archive.readLong("zxid");

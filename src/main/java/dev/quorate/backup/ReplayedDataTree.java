@@ -1,7 +1,6 @@
 package dev.quorate.backup;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -12,7 +11,6 @@ import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.KeeperException.NodeExistsException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.DataNode;
 import org.apache.zookeeper.server.TxnLogEntry;
@@ -28,11 +26,7 @@ import org.apache.zookeeper.txn.TxnDigest;
  * digest. A log without digests, as before ZooKeeper 3.6, is checked for transactions that do not
  * fit the znodes, which are then the only sign that the end of an epoch is missing.
  */
-final class ReplayedDataTree extends PortableDataTree {
-  private static final List<ACL> UNKNOWN_ACL = List.of(new ACL(0, new Id("unknown", "")));
-
-  private final List<String> pathsWithUnknownAcl = new ArrayList<>();
-
+final class ReplayedDataTree extends FuzzyDataTree {
   /** A fuzzy snapshot may lack a parent only if a later transaction deletes it. */
   private final SortedSet<String> missingParents = new TreeSet<>();
 
@@ -62,35 +56,14 @@ final class ReplayedDataTree extends PortableDataTree {
   }
 
   /**
-   * Prepares a loaded snapshot for the replay of its log. A snapshot starts with the table of ACLs,
-   * so it lacks those that were first used while it was written. Their numbers would be confused
-   * with those that the replay assigns, so they are replaced with a placeholder.
+   * Prepares a loaded snapshot for the replay of its log.
    *
    * @param endZxid the last transaction that the snapshot is known to contain
    */
   void prepareReplay(long endZxid) throws IOException {
     snapshotEndZxid = endZxid;
     compare(recordedZxid() == lastProcessedZxid ? recordedDigest() : null, false);
-    forEachZnode(
-        this,
-        (path, node) -> {
-          if (!hasKnownAcl(this, node)) {
-            pathsWithUnknownAcl.add(path);
-          }
-        });
-    // All unknown numbers must be released before the placeholder is assigned one of them.
-    replaceUnknownAcls(null);
-    replaceUnknownAcls(UNKNOWN_ACL);
-  }
-
-  private void replaceUnknownAcls(List<ACL> acl) throws IOException {
-    try {
-      for (var path : pathsWithUnknownAcl) {
-        setACL(path, acl, getNode(path).stat.getAversion());
-      }
-    } catch (NoNodeException e) {
-      throw new IOException(e);
-    }
+    markUnknownAcls();
   }
 
   void requireSuccessor(TxnLogEntry entry) throws MissingTransactionsException {
@@ -165,10 +138,7 @@ final class ReplayedDataTree extends PortableDataTree {
     if (!missingParents.isEmpty()) {
       return Optional.of("the znode " + missingParents.first());
     }
-    return pathsWithUnknownAcl.stream()
-        .filter(path -> getNode(path) != null && getACL(getNode(path)).equals(UNKNOWN_ACL))
-        .findFirst()
-        .map(path -> "the ACL of " + path);
+    return findPathWithUnknownAcl().map(path -> "the ACL of " + path);
   }
 
   @Override
@@ -206,20 +176,10 @@ final class ReplayedDataTree extends PortableDataTree {
     return super.setData(path, data, version, zxid, time);
   }
 
-  /**
-   * Also deletes the children. They can only stem from a fuzzy snapshot of a later znode with the
-   * same path, and ZooKeeper would not attach them to that znode when the log creates it.
-   */
   @Override
   public void deleteNode(String path, long zxid) throws NoNodeException {
     missingParents.remove(path);
     checkCounter(getNode(path.substring(0, path.lastIndexOf('/'))));
-    var node = getNode(path);
-    if (node != null) {
-      for (var child : List.copyOf(node.getChildren())) {
-        deleteNode(path + "/" + child, zxid);
-      }
-    }
     super.deleteNode(path, zxid);
   }
 

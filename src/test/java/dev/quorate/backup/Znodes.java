@@ -7,11 +7,11 @@ import java.util.stream.Collectors;
 import org.apache.zookeeper.server.DataTree;
 
 /** Describes the znodes of a tree as text, so that a failed comparison shows the difference. */
-final class Znodes {
+public final class Znodes {
   private Znodes() {}
 
   /** Returns the data, ACL and stat of each znode outside {@code /zookeeper}, by path. */
-  static Map<String, String> of(DataTree tree) {
+  public static Map<String, String> of(DataTree tree) {
     var znodes = new TreeMap<String, String>();
     collect(tree, "", znodes);
     return znodes;

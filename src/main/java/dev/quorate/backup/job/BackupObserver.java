@@ -156,6 +156,10 @@ final class BackupObserver implements AutoCloseable {
             .filter(QuorumPeer::isAlive)
             .ifPresent(QuorumPeer::shutdown);
       }
+      // A peer that has crashed keeps its ports, which the next observer needs.
+      peer()
+          .filter(peer -> peer.getState() == Thread.State.TERMINATED && peer.isRunning())
+          .ifPresent(QuorumPeer::shutdown);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while waiting for the temporary observer to stop", e);

@@ -22,6 +22,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.apache.zookeeper.Version;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,8 @@ record EnsembleCopier(
     Duration syncTimeout,
     InstantSource clock) {
   private static final Logger LOG = LoggerFactory.getLogger(EnsembleCopier.class);
+
+  private static final int MAX_COPIES_THROUGH_FILES = 3;
 
   /** A stored backup, and the warnings about its data. */
   record Result(StoredBackup backup, List<String> warnings) {}
@@ -104,12 +107,33 @@ record EnsembleCopier(
     return Optional.empty();
   }
 
-  /** Works for any fuzzy snapshot, and leaves the files from which a log archive continues. */
+  /**
+   * Also accepts data without digests, or with those that a leader has miscalculated. Leaves the
+   * files from which a log archive continues.
+   */
   private Copy copyThroughFiles(Path dataDir) throws IOException, InterruptedException {
-    var observed = observe(dataDir, true);
+    for (int copy = 0; copy < MAX_COPIES_THROUGH_FILES; copy++) {
+      var observed = observe(dataDir, true);
+      try {
+        return loadFiles(observed, dataDir);
+      } catch (IOException e) {
+        LOG.warn("discarding a copy of the data that cannot be verified", e);
+        Directories.deleteRecursively(dataDir);
+      }
+    }
+    throw new IOException(
+        "none of %d copies of the leader's data could be verified, so nothing was stored; read the log of this pod, and run kubectl zk doctor to check that the members have the same data"
+            .formatted(MAX_COPIES_THROUGH_FILES));
+  }
+
+  private Copy loadFiles(ObservedDatabase observed, Path dataDir) throws IOException {
     var taken = now();
     int znodes = observed.getNodeCount();
+    boolean hasAllAcls = observed.hasAllAcls();
     observed.clear();
+    if (!hasAllAcls) {
+      throw new IOException("the leader has not sent the ACL of every znode");
+    }
     try (var _ = new BackupProgress(BackupStep.LOAD, () -> znodes + " znodes")) {
       return new Copy(OfflineDatabase.loadFromMember(dataDir)::writeBackup, taken);
     }
@@ -130,15 +154,23 @@ record EnsembleCopier(
     }
   }
 
-  /** Uploads the file while it is verified. The backup exists only after both have succeeded. */
+  /**
+   * Encrypts and uploads the file while it is verified. The backup exists only after both have
+   * succeeded.
+   */
   private Result verifyAndStore(
       BackupRepository backupRepository, String name, Path plain, Contents contents)
       throws IOException {
     var summary = contents.summary();
-    var data = encrypt(plain);
-    var size = sizeOf(data);
-    try (var upload =
-        BackgroundTask.start(() -> backupRepository.upload(name, data, describe(data, contents)))) {
+    var data = key.isPresent() ? work.resolve("encrypted") : plain;
+    Callable<StoredBackup> encryptAndUpload =
+        () -> {
+          if (key.isPresent()) {
+            key.get().encrypt(plain, data);
+          }
+          return backupRepository.upload(name, data, describe(data, contents));
+        };
+    try (var upload = BackgroundTask.start(encryptAndUpload)) {
       List<String> warnings;
       try (var _ = new BackupProgress(BackupStep.VERIFY, () -> summary.znodeCount() + " znodes")) {
         warnings = BackupFile.verify(plain, summary);
@@ -148,7 +180,7 @@ record EnsembleCopier(
           "verified the backup: {} znodes, last zxid 0x{}",
           summary.znodeCount(),
           Long.toHexString(summary.zxid()));
-      try (var _ = new BackupProgress(BackupStep.UPLOAD, () -> size)) {
+      try (var _ = new BackupProgress(BackupStep.UPLOAD, () -> sizeOf(data))) {
         var backup = upload.await();
         if (key.isPresent()) {
           Files.delete(plain);
@@ -159,20 +191,6 @@ record EnsembleCopier(
         return new Result(backup, warnings);
       }
     }
-  }
-
-  /** Returns the file to store. */
-  private Path encrypt(Path plain) throws IOException {
-    if (key.isEmpty()) {
-      return plain;
-    }
-    var encrypted = work.resolve("encrypted");
-    try (var _ =
-        new BackupProgress(
-            BackupStep.WRITE, () -> sizeOf(encrypted) + " of " + sizeOf(plain) + " encrypted")) {
-      key.get().encrypt(plain, encrypted);
-    }
-    return encrypted;
   }
 
   /** A file that does not exist yet has the size 0. */

@@ -71,7 +71,7 @@ final class RestoreJobFixture {
   private void run(Optional<BackupKey> key, String history) throws IOException {
     var task =
         new RestoreTask(
-            new RestoreParameters(location, null, until, false),
+            new RestoreParameters(location, null, until, true),
             SERVER,
             volume.toString(),
             volume.toString(),
