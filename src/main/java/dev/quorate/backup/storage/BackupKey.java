@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.security.Provider;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -40,11 +40,17 @@ public final class BackupKey {
   private static final int PIECE_BYTES = 512;
   private static final Pattern HEXADECIMAL = Pattern.compile("[0-9A-Fa-f]{64}");
 
-  /** The JDK's AES-GCM cannot encrypt 2 GiB or more. */
+  /** The JDK's AES-GCM cannot process 2 GiB or more. Bouncy Castle's can, but is much slower. */
   private static final long MAX_BYTES_FOR_JDK = 2_000_000_000;
 
-  /** The JDK's provider is much faster, but keeps a whole file in memory to decrypt it. */
-  private final Provider provider = new BouncyCastleProvider();
+  /** A file is encrypted with a key that this one does not include. */
+  static final class UnknownKeyException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private UnknownKeyException(String message) {
+      super(message);
+    }
+  }
 
   /** The keys by fingerprint, the current key first. */
   private final SequencedMap<String, SecretKey> keys;
@@ -118,13 +124,13 @@ public final class BackupKey {
   /** Both providers write the same format. */
   void encrypt(Path plain, Path encrypted, boolean usesJdk) throws IOException {
     var message = new CMSAuthEnvelopedDataStreamGenerator();
+    message.setBufferSize(BUFFER_BYTES);
     message.addRecipientInfoGenerator(
         new JceKEKRecipientInfoGenerator(
-                HexFormat.of().parseHex(fingerprint()), keys.firstEntry().getValue())
-            .setProvider(provider));
+            HexFormat.of().parseHex(fingerprint()), keys.firstEntry().getValue()));
     var encryptor = new JceCMSContentEncryptorBuilder(CMSAlgorithm.AES256_GCM);
     if (!usesJdk) {
-      encryptor.setProvider(provider);
+      encryptor.setProvider(new BouncyCastleProvider());
     }
     try (var file = new BufferedOutputStream(Files.newOutputStream(encrypted), BUFFER_BYTES);
         var out = message.open(file, (OutputAEADEncryptor) encryptor.build())) {
@@ -145,23 +151,30 @@ public final class BackupKey {
   }
 
   /**
-   * Decrypts a file into another one.
+   * Decrypts a file into a new one, which exists afterward only if the data is authentic.
    *
    * @throws IOException also if the file was encrypted with a different key or has been modified
    */
   public void decrypt(Path encrypted, Path plain) throws IOException {
-    try (var file = new BufferedInputStream(Files.newInputStream(encrypted))) {
+    decrypt(encrypted, plain, Files.size(encrypted) <= MAX_BYTES_FOR_JDK);
+  }
+
+  void decrypt(Path encrypted, Path plain, boolean usesJdk) throws IOException {
+    try (var file = new BufferedInputStream(Files.newInputStream(encrypted), BUFFER_BYTES)) {
       var message = new CMSAuthEnvelopedDataParser(file);
       var recipient = message.getRecipientInfos().getRecipients().iterator().next();
-      try (var in =
-          recipient
-              .getContentStream(
-                  new JceKEKAuthEnvelopedRecipient(findKey(recipient.getRID()))
-                      .setProvider(provider))
-              .getContentStream()) {
-        Files.copy(in, plain);
+      var key = findKey(recipient.getRID());
+      if (usesJdk) {
+        new InPlaceDecryption(key).decrypt(recipient, plain);
+      } else {
+        var decryption =
+            new JceKEKAuthEnvelopedRecipient(key).setProvider(new BouncyCastleProvider());
+        Files.copy(recipient.getContentStream(decryption).getContentStream(), plain);
       }
-    } catch (CMSException | IOException e) {
+    } catch (UnknownKeyException e) {
+      throw e;
+    } catch (CMSException | GeneralSecurityException | IOException | RuntimeException e) {
+      // The parser reports some damaged headers with unchecked exceptions.
       Files.deleteIfExists(plain);
       throw new IOException(
           "the file cannot be decrypted with this encryption key: " + e.getMessage(), e);
@@ -175,7 +188,7 @@ public final class BackupKey {
             : "";
     var key = keys.get(fingerprint);
     if (key == null) {
-      throw new IOException(
+      throw new UnknownKeyException(
           ("the file is encrypted with the key %s, but the provided key is %s; add the matching"
                   + " key to the Secret in keySecretName")
               .formatted(fingerprint, String.join(", ", keys.keySet())));

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupKeyTest {
@@ -75,11 +76,24 @@ class BackupKeyTest {
     assertThat(read).hasSameBinaryContentAs(plain);
   }
 
-  @Test
-  void wrongKeyOrFlippedBitIsRejectedAndLeavesNoOutput() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+  void eachProviderDecryptsTheFilesOfBoth(boolean encryptsWithJdk, boolean decryptsWithJdk)
+      throws IOException {
+    var read = folder.resolve("read");
+    BackupKey.parse(HEX).encrypt(plain, encrypted, encryptsWithJdk);
+    BackupKey.parse(HEX).decrypt(encrypted, read, decryptsWithJdk);
+
+    assertThat(Files.mismatch(read, plain)).isNegative();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void wrongKeyOrFlippedBitIsRejectedAndLeavesNoOutput(boolean usesJdk) throws IOException {
     var read = folder.resolve("read");
     var other = BackupKey.parse(HEX.replace('0', '1'));
-    assertThatThrownBy(() -> other.decrypt(encrypted, read)).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> other.decrypt(encrypted, read, usesJdk))
+        .isInstanceOf(IOException.class);
 
     try (var file = new RandomAccessFile(encrypted.toFile(), "rw")) {
       file.seek(file.length() / 2);
@@ -87,7 +101,7 @@ class BackupKeyTest {
       file.seek(file.length() / 2);
       file.write(original ^ 1);
     }
-    assertThatThrownBy(() -> BackupKey.parse(HEX).decrypt(encrypted, read))
+    assertThatThrownBy(() -> BackupKey.parse(HEX).decrypt(encrypted, read, usesJdk))
         .isInstanceOf(IOException.class);
     assertThat(read).doesNotExist();
   }
