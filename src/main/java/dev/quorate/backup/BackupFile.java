@@ -60,6 +60,17 @@ public final class BackupFile {
     return counters.warnings();
   }
 
+  /**
+   * Reads a whole file, and returns the zxid of its last transaction.
+   *
+   * @throws IOException if the file is damaged or is not a backup
+   */
+  public static long readZxid(Path file) throws IOException {
+    var scan = new Scan((_, _, _, _, _) -> {});
+    scan.readBackup(file);
+    return scan.lastProcessedZxid;
+  }
+
   public DataSummary summary() {
     return summary;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperUser;
+import dev.quorate.backup.storage.TestBackups;
 import dev.quorate.cli.CliRunner;
 import dev.quorate.model.Labels;
 import dev.quorate.testing.Manifests;
@@ -83,13 +84,12 @@ class RevocationIT extends EnsembleTestBase {
     cluster.await(
         () -> assertThat(Serialization.asJson(schedules.list())).contains("is archived within"));
     // The first minute after a backup is not a valid target time.
-    var taken = Instant.now().minusSeconds(600).toString();
+    var taken = Instant.now().minusSeconds(600);
     var store =
         cluster.local().kubelet().volumeDirectory("default", "backups").resolve("default/zk");
     try (var files = Files.list(store)) {
       for (var file : files.filter(one -> one.toString().endsWith(".json")).toList()) {
-        Files.writeString(
-            file, Files.readString(file).replaceFirst("(?<=\"taken\" : \")[^\"]+", taken));
+        TestBackups.backdate(file, taken);
       }
     }
     user.apply(Manifests.backup("default", "before"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperRestore;
+import dev.quorate.backup.storage.TestBackups;
 import dev.quorate.cli.CliRunner;
 import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.model.job.ChangeReport;
@@ -65,11 +66,10 @@ class SubtreeRestoreIT extends EnsembleTestBase {
     var store =
         cluster.local().kubelet().volumeDirectory("default", "backups").resolve("default/zk");
     // The first minute after a backup is not a valid target time.
-    var taken = Instant.now().minusSeconds(600).toString();
+    var taken = Instant.now().minusSeconds(600);
     try (var files = Files.list(store)) {
       for (var file : files.filter(one -> one.toString().endsWith(".json")).toList()) {
-        Files.writeString(
-            file, Files.readString(file).replaceFirst("(?<=\"taken\" : \")[^\"]+", taken));
+        TestBackups.backdate(file, taken);
       }
     }
   }

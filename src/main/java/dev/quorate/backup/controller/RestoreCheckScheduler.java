@@ -153,6 +153,12 @@ record RestoreCheckScheduler(
     if (result.dataTime() == null) {
       return ConditionValue.ofFalse(Reason.DATA_NOT_RESTORABLE, result.message());
     }
+    if (result.hasDamagedFiles() && !isTooOld) {
+      return ConditionValue.ofFalse(
+          Reason.DATA_NOT_RESTORABLE,
+          "the newest data can be restored, but the storage has damaged files; replace them with copies, or delete them together with their manifests: "
+              + result.message());
+    }
     return isTooOld
         ? ConditionValue.ofFalse(
             Reason.DATA_NOT_RESTORABLE,
@@ -163,7 +169,9 @@ record RestoreCheckScheduler(
 
   private static RestoreCheckResult readResult(Pod pod) {
     return JobPodStatus.result(pod, RestoreCheckResult.class)
-        .map(result -> new RestoreCheckResult(result.dataTime(), String.valueOf(result.message())))
+        .map(result ->
+            new RestoreCheckResult(
+                result.dataTime(), String.valueOf(result.message()), result.hasDamagedFiles()))
         .orElseGet(() -> new RestoreCheckResult(null, describeCrash(pod)));
   }
 

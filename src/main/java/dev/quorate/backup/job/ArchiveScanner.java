@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -77,9 +78,11 @@ record ArchiveScanner(BackupTask task, Path work, InstantSource clock) {
     boolean hasGap = false;
     var directory = Files.createTempDirectory(work, "scan");
     try (var storage = BackupStorageFactory.open(task.place())) {
+      var files = Set.copyOf(storage.list());
       var histories =
           new BackupRepository(storage, Optional.empty(), directory)
-              .list().stream()
+              .scan("").backups().stream()
+                  .filter(backup -> files.contains(BackupRepository.dataName(backup)))
                   .filter(backup -> task.uid().equals(backup.backupManifest().uid()))
                   .collect(Collectors.groupingBy(StoredBackup::logArchiveName));
       for (var history : histories.entrySet()) {
@@ -108,7 +111,7 @@ record ArchiveScanner(BackupTask task, Path work, InstantSource clock) {
    * Lists twice, because one listing can miss both a merged segment and its parts. Leaves out the
    * files of earlier releases, which do not record where they end.
    */
-  private static List<Segment> list(TransactionLogArchive log) throws IOException {
+  static List<Segment> list(TransactionLogArchive log) throws IOException {
     var segments = new HashSet<>(log.listSegments());
     segments.addAll(log.listSegments());
     return segments.stream()

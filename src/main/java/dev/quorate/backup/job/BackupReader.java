@@ -7,7 +7,6 @@ import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.BackupStorageBackend;
 import dev.quorate.backup.storage.StoredBackup;
-import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.model.RestoreSource;
 import dev.quorate.model.Sleeper;
 import dev.quorate.model.job.RestoreParameters;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -38,9 +38,9 @@ public record BackupReader(
    */
   private static final Duration MAX_ARCHIVE_DELAY = Duration.ofMinutes(3);
 
-  private static final Duration MAX_GAP_WAIT = Duration.ofSeconds(30);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final int MAX_POLLS_PER_ATTEMPT = 10;
+  private static final int MAX_POLLS_WITH_GAP = 30;
 
   /**
    * The loaded data.
@@ -48,9 +48,13 @@ public record BackupReader(
    * @param backup the backup that the data is based on
    * @param lacksLog whether the end of the archive was requested, but no segment continues the
    *     backup
+   * @param damage the damaged files that the data did not need
    */
   public record LoadedBackup(
-      StoredBackup backup, OfflineDatabase offlineDatabase, boolean lacksLog) {
+      StoredBackup backup,
+      OfflineDatabase offlineDatabase,
+      boolean lacksLog,
+      StorageDamage damage) {
 
     /**
      * Describes the data. Call this before the data starts a new history, which changes its zxid.
@@ -61,7 +65,8 @@ public record BackupReader(
           backup.takenAt(),
           offlineDatabase.zxid(),
           offlineDatabase.lastReplayedTime().orElse(null),
-          lacksLog);
+          lacksLog,
+          damage.describe().orElse(null));
     }
 
     @Override
@@ -82,18 +87,22 @@ public record BackupReader(
    * @throws IOException if the data cannot be restored
    */
   public LoadedBackup read(Path work) throws IOException {
+    var damage = new StorageDamage();
+    LoadedBackup loaded;
     try (var store = BackupStorageFactory.open(request.place())) {
       var backupRepository = new BackupRepository(store, key, work);
-      var selector = selector();
-      var loaded =
-          request.until() == null
-              ? read(backupRepository, selector.selectNewest(backupRepository))
-              : request.until().equals(RestoreSource.LATEST)
-                  ? readLatest(backupRepository, selector)
-                  : readAtTargetTime(backupRepository, selector);
-      loaded.offlineDatabase().measure(request.limits()).check(request.keepsTimedNodes());
-      return loaded;
+      if (request.until() == null) {
+        loaded = readNewest(backupRepository, damage);
+      } else if (request.until().equals(RestoreSource.LATEST)) {
+        loaded = readLatest(backupRepository, damage);
+      } else {
+        loaded = readAtTargetTime(backupRepository, damage);
+      }
+    } catch (IOException e) {
+      throw damage.explain(e);
     }
+    loaded.offlineDatabase().measure(request.limits()).check(request.keepsTimedNodes());
+    return loaded;
   }
 
   /**
@@ -122,53 +131,83 @@ public record BackupReader(
           database.snapshotSize(),
           database::writeNewHistory);
     }
+    var damage = new StorageDamage();
     try (var store = BackupStorageFactory.open(request.place())) {
       var backupRepository = new BackupRepository(store, key, work);
-      var backup = selector().selectNewest(backupRepository);
-      var capacity = new MemberCapacityCheck(request.limits());
-      var file = backupRepository.fetch(backup, data -> BackupFile.open(data, capacity));
-      capacity.check(request.keepsTimedNodes());
-      return new Restorable(
-          new RestoreResult(backup.name(), backup.takenAt(), file.summary().zxid(), null, false),
-          file.summary().znodeCount(),
-          file.snapshotSize(),
-          file::writeNewHistory);
+      var selector = new BackupSelector(backupRepository, request, damage);
+      var newest = selector.selectNewest();
+      selector.requireNoLostManifest(newest.getFirst(), newest.getFirst().zxid());
+      return damage.loadFirstIntact(newest, backup -> prepare(backupRepository, backup, damage));
+    } catch (IOException e) {
+      throw damage.explain(e);
     }
   }
 
-  private BackupSelector selector() {
-    return new BackupSelector(request.backup(), request.place().path());
+  private Restorable prepare(
+      BackupRepository backupRepository, StoredBackup backup, StorageDamage damage)
+      throws IOException {
+    var capacity = new MemberCapacityCheck(request.limits());
+    var file = backupRepository.fetch(backup, data -> BackupFile.open(data, capacity));
+    capacity.check(request.keepsTimedNodes());
+    var warning = damage.describe().orElse(null);
+    return new Restorable(
+        new RestoreResult(
+            backup.name(), backup.takenAt(), file.summary().zxid(), null, false, warning),
+        file.summary().znodeCount(),
+        file.snapshotSize(),
+        file::writeNewHistory);
+  }
+
+  private LoadedBackup readNewest(BackupRepository backupRepository, StorageDamage damage)
+      throws IOException {
+    var selector = new BackupSelector(backupRepository, request, damage);
+    var newest = selector.selectNewest();
+    selector.requireNoLostManifest(newest.getFirst(), newest.getFirst().zxid());
+    return loadFirstIntact(backupRepository, newest, damage);
   }
 
   /**
    * A gap may be temporary, for example in a replicated bucket. A lasting gap fails the restore, so
    * that it never loses writes silently.
    */
-  private LoadedBackup readLatest(BackupRepository backupRepository, BackupSelector selector)
+  private LoadedBackup readLatest(BackupRepository backupRepository, StorageDamage damage)
       throws IOException {
-    var backup = selector.selectNewestOfEnsemble(backupRepository);
-    var loaded = read(backupRepository, backup);
-    var log = log(backupRepository.storage(), backup, backupRepository.work());
-    var deadline = clock.instant().plus(MAX_GAP_WAIT);
-    while (!new PointInTimeReplayer(log, log.listSegments(), backupRepository.work())
-        .replayAvailable(loaded.offlineDatabase(), (_, _, _) -> {})) {
-      if (clock.instant().isAfter(deadline)) {
+    var selector = new BackupSelector(backupRepository, request, damage);
+    var loaded = loadFirstIntact(backupRepository, selector.selectNewestOfEnsemble(), damage);
+    var backup = loaded.backup();
+    var database = loaded.offlineDatabase();
+    var log = backupRepository.logOf(backup);
+    for (int polls = 0;
+        !new PointInTimeReplayer(log, log.listSegments(), damage)
+            .replayAvailable(database, (_, _, _) -> {});
+        polls++) {
+      if (polls == MAX_POLLS_WITH_GAP) {
+        damage.addGap(log, log.listSegments(), database.zxid());
         throw new IOException(
             "the transaction log archive has a gap after zxid 0x%x, so its end cannot be restored; wait until the storage has all files, or set spec.restoreFrom.until to a time before the gap"
-                .formatted(loaded.offlineDatabase().zxid()));
+                .formatted(database.zxid()));
       }
       pause();
     }
+    selector.requireNoLostManifest(backup, database.zxid());
     boolean lacksLog =
         log.listSegments().stream()
             .allMatch(segment -> Long.compareUnsigned(segment.lastZxid(), backup.zxid()) < 0);
-    return new LoadedBackup(backup, loaded.offlineDatabase(), lacksLog);
+    return new LoadedBackup(backup, database, lacksLog, damage);
   }
 
-  private LoadedBackup read(BackupRepository backupRepository, StoredBackup backup)
+  /** Loads the first of the backups whose data file is intact, without replaying anything. */
+  public static LoadedBackup loadFirstIntact(
+      BackupRepository backupRepository, List<StoredBackup> backups, StorageDamage damage)
       throws IOException {
-    return new LoadedBackup(
-        backup, backupRepository.read(backup, OfflineDatabase::loadFromBackup), false);
+    return damage.loadFirstIntact(
+        backups,
+        backup ->
+            new LoadedBackup(
+                backup,
+                backupRepository.read(backup, OfflineDatabase::loadFromBackup),
+                false,
+                damage));
   }
 
   /** The log archive does not reach the target time. */
@@ -184,13 +223,13 @@ public record BackupReader(
    * Retries only while recent transactions may still be arriving in the archive. Other errors, such
    * as a wrong key, are permanent.
    */
-  private LoadedBackup readAtTargetTime(BackupRepository backupRepository, BackupSelector selector)
+  private LoadedBackup readAtTargetTime(BackupRepository backupRepository, StorageDamage damage)
       throws IOException {
     while (true) {
       var isLastAttempt = !clock.instant().isBefore(request.until().plus(MAX_ARCHIVE_DELAY));
       var files = Set.copyOf(backupRepository.storage().list());
       try {
-        return replayToTargetTime(backupRepository, selector);
+        return replayToTargetTime(backupRepository, damage);
       } catch (TimeNotArchivedException e) {
         if (isLastAttempt) {
           throw e;
@@ -221,26 +260,24 @@ public record BackupReader(
   }
 
   /** Tries each base backup that may lead to the target time, because the archive can have gaps. */
-  private LoadedBackup replayToTargetTime(
-      BackupRepository backupRepository, BackupSelector selector) throws IOException {
+  private LoadedBackup replayToTargetTime(BackupRepository backupRepository, StorageDamage damage)
+      throws IOException {
+    var selector = new BackupSelector(backupRepository, request, damage);
     var until = request.until();
     var end = Instant.EPOCH;
-    for (var backup : selector.selectBaseBackups(backupRepository, until)) {
-      var loaded = read(backupRepository, backup);
-      var log = log(backupRepository.storage(), backup, backupRepository.work());
+    for (var backups : selector.selectBaseBackups(until)) {
+      var loaded = loadFirstIntact(backupRepository, backups, damage);
+      var log = backupRepository.logOf(loaded.backup());
       var archiveEnd =
-          new PointInTimeReplayer(log, log.listSegments(), backupRepository.work())
+          new PointInTimeReplayer(log, log.listSegments(), damage)
               .replayUntil(loaded.offlineDatabase(), until);
       if (archiveEnd.isEmpty()) {
+        selector.requireNoLostManifest(loaded.backup(), loaded.offlineDatabase().zxid());
         return loaded;
       }
       end = archiveEnd.filter(end::isBefore).orElse(end);
+      damage.addGap(log, log.listSegments(), loaded.offlineDatabase().zxid());
     }
-    throw new TimeNotArchivedException(
-        selector.describeUnreachableTime(backupRepository, until, end));
-  }
-
-  private TransactionLogArchive log(BackupStorageBackend store, StoredBackup backup, Path work) {
-    return new TransactionLogArchive(store, backup.logArchiveName(), key, work);
+    throw new TimeNotArchivedException(selector.describeUnreachableTime(until, end));
   }
 }

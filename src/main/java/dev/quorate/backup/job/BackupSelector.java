@@ -1,46 +1,117 @@
 package dev.quorate.backup.job;
 
+import dev.quorate.backup.storage.BackupListing;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.StoredBackup;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.backup.storage.TransactionLogArchive.Segment;
+import dev.quorate.model.RestoreSource;
+import dev.quorate.model.job.RestoreParameters;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
  * Selects the backup to restore from a path in the backup storage (decision 42). Several ensembles
  * may write to the same path, so an ambiguous request is rejected instead of being resolved to the
  * newest backup.
- *
- * @param name the requested backup name; null for the newest backup
  */
-public record BackupSelector(String name, String path) {
+public final class BackupSelector {
   /** A container's termination message holds only 4096 bytes. */
   private static final int MAX_LISTED_ENSEMBLES = 8;
 
   private static final Comparator<StoredBackup> BY_ZXID =
       Comparator.comparing(StoredBackup::zxid, Long::compareUnsigned);
 
-  /** Returns the matching backup with the highest zxid. */
-  StoredBackup selectNewest(BackupRepository backupRepository) throws IOException {
-    return findMatching(backupRepository, Instant.MAX).stream().max(BY_ZXID).orElseThrow();
-  }
+  private final BackupRepository backupRepository;
+  private final BackupListing listing;
+  private final RestoreParameters request;
 
-  /** Returns the backup with the highest zxid of the ensemble that the name identifies. */
-  StoredBackup selectNewestOfEnsemble(BackupRepository backupRepository) throws IOException {
-    return candidates(backupRepository, Instant.MAX).stream().max(BY_ZXID).orElseThrow();
-  }
+  /** The requested backup name; null for the newest backup. */
+  private final String name;
 
-  private List<StoredBackup> findMatching(BackupRepository backupRepository, Instant until)
+  private final String path;
+  private final Map<String, List<Segment>> segmentsByArchive = new HashMap<>();
+
+  /** Lists the storage. */
+  BackupSelector(BackupRepository backupRepository, RestoreParameters request, StorageDamage damage)
       throws IOException {
-    var found = name == null ? backupRepository.list() : backupRepository.find(name);
+    this.backupRepository = backupRepository;
+    this.request = request;
+    this.name = request.backup();
+    this.path = request.place().path();
+    boolean needsOneBackup = name != null && request.until() == null;
+    this.listing = damage.scan(backupRepository, needsOneBackup ? name + "." : "");
+  }
+
+  /** Returns the matching backups with the highest zxid, which all have the same data. */
+  List<StoredBackup> selectNewest() throws IOException {
+    var matching = findMatching(Instant.MAX);
+    long zxid = matching.stream().max(BY_ZXID).orElseThrow().zxid();
+    return matching.stream().filter(backup -> backup.zxid() == zxid).toList();
+  }
+
+  /**
+   * Returns the newest backup of the ensemble that the name identifies, and then the older ones
+   * from which the log archive leads to its data.
+   */
+  List<StoredBackup> selectNewestOfEnsemble() throws IOException {
+    var candidates = candidates(Instant.MAX);
+    var chosen = new ArrayList<StoredBackup>();
+    for (var backup : candidates) {
+      if (Long.compareUnsigned(lastReachableZxid(backup), candidates.getFirst().zxid()) >= 0) {
+        chosen.add(backup);
+      }
+    }
+    return chosen;
+  }
+
+  /**
+   * Fails if a backup whose manifest is lost would have been selected, or would have made the
+   * request ambiguous. Its data file shows whether it is a backup at all, and how new it is.
+   *
+   * @param zxid the last transaction that was loaded from the used backup and the archive
+   */
+  void requireNoLostManifest(StoredBackup used, long zxid) throws IOException {
+    for (var unlisted : listing.unlisted()) {
+      boolean isOwn = unlisted.belongsTo(used.backupManifest().uid());
+      if (isOwn ? !wantsNewestData() : !mayMatch(unlisted, used)) {
+        continue;
+      }
+      var found = backupRepository.readZxid(unlisted);
+      boolean isRelevant =
+          found.isPresent() && (!isOwn || Long.compareUnsigned(found.getAsLong(), zxid) > 0);
+      // A backup that was running has written its manifest by now.
+      if (isRelevant && backupRepository.scan(unlisted.file() + ".").backups().isEmpty()) {
+        throw new IOException(
+            "%s, and that backup %s; put the file back, or set spec.restoreFrom.backup to %s%s"
+                .formatted(
+                    unlisted.problem().getMessage(),
+                    isOwn ? "has newer data" : "may be the requested one",
+                    used.file(),
+                    isOwn && request.until() != null
+                        ? " and remove spec.restoreFrom.until or set it to an archived time"
+                        : ""));
+      }
+    }
+  }
+
+  private boolean wantsNewestData() {
+    return request.until() == null ? name == null : request.until().equals(RestoreSource.LATEST);
+  }
+
+  private boolean mayMatch(BackupListing.UnlistedBackup unlisted, StoredBackup used) {
+    return name == null || (!used.file().equals(name) && unlisted.mayBeNamed(name));
+  }
+
+  private List<StoredBackup> findMatching(Instant until) throws IOException {
+    var found = name == null ? listing.backups() : listing.named(name);
     if (found.isEmpty()) {
       throw new IOException(
           "found no backup %sunder the storage path %s; check spec.restoreFrom"
@@ -110,45 +181,35 @@ public record BackupSelector(String name, String path) {
    * reachable only from another of its backups, such as a base backup of the log archive, which has
    * no ZookeeperBackup resource.
    */
-  private List<StoredBackup> candidates(BackupRepository backupRepository, Instant until)
-      throws IOException {
-    var matching = findMatching(backupRepository, until);
-    return name == null || matching.getFirst().takenAt().isAfter(until)
-        ? matching
-        : backupRepository.list().stream()
-            .filter(backup -> isSameEnsemble(backup, matching.getFirst()))
-            .toList();
+  private List<StoredBackup> candidates(Instant until) throws IOException {
+    var matching = findMatching(until);
+    var backups =
+        name == null || matching.getFirst().takenAt().isAfter(until) ? matching : listing.backups();
+    return backups.stream()
+        .filter(backup -> isSameEnsemble(backup, matching.getFirst()))
+        .sorted(BY_ZXID.reversed())
+        .toList();
+  }
+
+  private long lastReachableZxid(StoredBackup backup) throws IOException {
+    var archive = backup.logArchiveName();
+    if (!segmentsByArchive.containsKey(archive)) {
+      segmentsByArchive.put(archive, backupRepository.logOf(backup).listSegments());
+    }
+    return TransactionLogArchive.lastReachableZxid(segmentsByArchive.get(archive), backup.zxid());
   }
 
   /**
-   * Returns the backups from which the log archive may reach the target time, newest first. Of
-   * several backups that lead to the same end of the log, only the newest is returned.
+   * Returns the backups from which the log archive may reach the target time, newest first. The
+   * backups in one group lead to the same end of the log, so any intact one of them is enough.
    */
-  List<StoredBackup> selectBaseBackups(BackupRepository backupRepository, Instant until)
-      throws IOException {
-    var logs = new HashMap<String, List<Segment>>();
-    var ends = new HashSet<String>();
-    var chosen = new ArrayList<StoredBackup>();
-    var candidates =
-        candidates(backupRepository, until).stream().sorted(BY_ZXID.reversed()).toList();
+  List<List<StoredBackup>> selectBaseBackups(Instant until) throws IOException {
+    var chosen = new LinkedHashMap<String, List<StoredBackup>>();
+    var candidates = candidates(until);
     for (var backup : candidates) {
-      if (earliestRestoreTime(backup).isAfter(until)) {
-        continue;
-      }
-      var log = backup.logArchiveName();
-      if (!logs.containsKey(log)) {
-        logs.put(
-            log,
-            new TransactionLogArchive(
-                    backupRepository.storage(),
-                    log,
-                    backupRepository.key(),
-                    backupRepository.work())
-                .listSegments());
-      }
-      if (ends.add(
-          log + " " + TransactionLogArchive.lastReachableZxid(logs.get(log), backup.zxid()))) {
-        chosen.add(backup);
+      if (!earliestRestoreTime(backup).isAfter(until)) {
+        var end = backup.logArchiveName() + " " + lastReachableZxid(backup);
+        chosen.computeIfAbsent(end, _ -> new ArrayList<>()).add(backup);
       }
     }
     if (chosen.isEmpty()) {
@@ -158,7 +219,7 @@ public record BackupSelector(String name, String path) {
                   + " later spec.restoreFrom.until, or use an older backup")
               .formatted(first.name(), first.takenAt(), earliestRestoreTime(first), until));
     }
-    return List.copyOf(chosen);
+    return List.copyOf(chosen.values());
   }
 
   /**
@@ -173,10 +234,9 @@ public record BackupSelector(String name, String path) {
    *
    * @param end the time up to which the log archive is complete
    */
-  String describeUnreachableTime(BackupRepository backupRepository, Instant until, Instant end)
-      throws IOException {
+  String describeUnreachableTime(Instant until, Instant end) throws IOException {
     var nextRestorable =
-        candidates(backupRepository, until).stream()
+        candidates(until).stream()
             .map(BackupSelector::earliestRestoreTime)
             .filter(time -> time.isAfter(until))
             .min(Comparator.naturalOrder());

@@ -75,7 +75,7 @@ record LogArchiveBootstrap(
   private Optional<StartPosition> load(List<Segment> segments, Segment lastSegment, Path dataDir)
       throws IOException {
     var backup =
-        backupRepository.list().stream()
+        backupRepository.scan("").backups().stream()
             .filter(candidate -> candidate.logArchiveName().equals(log.archiveName()))
             .filter(
                 candidate -> Long.compareUnsigned(candidate.zxid(), lastSegment.lastZxid()) <= 0)
@@ -87,7 +87,8 @@ record LogArchiveBootstrap(
       return Optional.empty();
     }
     var offlineDatabase = backupRepository.read(backup.get(), OfflineDatabase::loadFromBackup);
-    new PointInTimeReplayer(log, segments, log.work()).replay(offlineDatabase);
+    new PointInTimeReplayer(log, segments, new StorageDamage())
+        .replayAvailable(offlineDatabase, (_, _, _) -> {});
     var files = Files.createDirectories(dataDir.resolve("version-2"));
     offlineDatabase.writeMemberFiles(files, offlineDatabase.epoch());
     return Optional.of(

@@ -3,6 +3,7 @@ package dev.quorate.backup.job;
 import dev.quorate.backup.Directories;
 import dev.quorate.backup.OfflineDatabase;
 import dev.quorate.backup.TxnLogFiles;
+import dev.quorate.backup.storage.DamagedFileException;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.backup.storage.TransactionLogArchive.Segment;
 import java.io.IOException;
@@ -10,65 +11,70 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
  * Replays archived transactions on top of a backup, either up to a target time (point-in-time
- * recovery) or to the end of the archive.
- *
- * @param segments the segments of the archive
- * @param work a directory for temporary files
+ * recovery) or to the end of the archive. If a segment cannot be read, others may have its
+ * transactions: a merged one, or that of a second log pod. An instance replays once.
  */
-public record PointInTimeReplayer(TransactionLogArchive log, List<Segment> segments, Path work) {
+public final class PointInTimeReplayer {
   /**
    * The tolerated clock skew. Each leader stamps transactions with its own clock, so after a leader
    * change a later transaction may have an earlier time. A backup has the time of its pod's clock.
    */
   static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
-  /** Replays to the end of the archive. */
-  void replay(OfflineDatabase offlineDatabase) throws IOException {
-    for (var segment : segments) {
-      if (continuesFrom(segment, offlineDatabase.zxid())) {
-        var directory = download(segment);
-        offlineDatabase.replay(directory, TransactionLogArchive.MAX_ZXID);
-        Directories.deleteRecursively(directory);
-      }
-    }
+  private final TransactionLogArchive log;
+  private final StorageDamage damage;
+  private final Deque<Segment> remaining;
+  private final Map<Segment, DamagedFileException> unreadable = new LinkedHashMap<>();
+  private List<Segment> listed;
+
+  /**
+   * Creates a replayer.
+   *
+   * @param segments the segments of the archive
+   * @param damage receives the segments that are corrupt
+   */
+  public PointInTimeReplayer(
+      TransactionLogArchive log, List<Segment> segments, StorageDamage damage) {
+    this.log = log;
+    this.damage = damage;
+    this.listed = segments;
+    this.remaining = new ArrayDeque<>(segments);
   }
 
   /**
    * Replays the segments that continue the data, while the archive may still be written.
    *
-   * @return false if a listed segment was not reached, because the archive has a gap or the segment
-   *     has been merged into a different one
+   * @return false if a listed segment was not reached, because the archive has a gap
+   * @throws DamagedFileException if only a damaged segment has the next transactions
    */
   public boolean replayAvailable(
       OfflineDatabase offlineDatabase, OfflineDatabase.ReplayListener listener) throws IOException {
-    for (var segment : segments) {
-      if (continuesFrom(segment, offlineDatabase.zxid())) {
-        Path directory;
-        try {
-          directory = download(segment);
-        } catch (IOException e) {
-          if (log.listSegments().contains(segment)) {
-            throw e;
-          }
-          return false;
-        }
-        offlineDatabase.replay(directory, TransactionLogArchive.MAX_ZXID, listener);
-        Directories.deleteRecursively(directory);
+    while (!remaining.isEmpty()) {
+      var segment = remaining.remove();
+      var directory =
+          continuesFrom(segment, offlineDatabase.zxid())
+              ? download(segment)
+              : Optional.<Path>empty();
+      if (directory.isPresent()) {
+        offlineDatabase.replay(directory.get(), TransactionLogArchive.MAX_ZXID, listener);
+        Directories.deleteRecursively(directory.get());
       }
     }
-    return segments.stream()
-        .filter(segment -> !segment.isEmpty() || (int) segment.afterZxid() != 0)
-        .noneMatch(
-            segment -> Long.compareUnsigned(segment.afterZxid(), offlineDatabase.zxid()) > 0);
+    requireUnreadableSegmentsCovered(offlineDatabase.zxid());
+    return TransactionLogArchive.findSegmentAfterGap(listed, offlineDatabase.zxid()).isEmpty();
   }
 
   /**
@@ -96,22 +102,27 @@ public record PointInTimeReplayer(TransactionLogArchive log, List<Segment> segme
   Optional<Instant> replayUntil(OfflineDatabase offlineDatabase, Instant until) throws IOException {
     var scan = new ScanState(offlineDatabase.zxid(), until);
     var pending = new ArrayList<Path>();
-    for (var segment : segments) {
-      if (Long.compareUnsigned(segment.afterZxid(), scan.lastZxid) > 0
-          || scan.isBeyondClockSkew()) {
-        break;
-      }
-      scan.add(segment);
+    while (!remaining.isEmpty()
+        && Long.compareUnsigned(remaining.element().afterZxid(), scan.lastZxid) <= 0
+        && !scan.isBeyondClockSkew()) {
+      var segment = remaining.remove();
       if (Long.compareUnsigned(segment.lastZxid(), scan.lastZxid) > 0) {
         var directory = download(segment);
-        scan.add(TxnLogFiles.scan(directory, scan.lastZxid, until));
-        pending.add(directory);
+        if (directory.isEmpty()) {
+          continue;
+        }
+        scan.add(TxnLogFiles.scan(directory.get(), scan.lastZxid, until));
+        pending.add(directory.get());
       }
+      scan.add(segment);
       if (!scan.hasPassedTarget()) {
         // Replay immediately. Only the segments near the target time have to be scanned first and
         // replayed later.
         replay(offlineDatabase, pending, scan.lastZxid);
       }
+    }
+    if (!scan.coversTarget()) {
+      requireUnreadableSegmentsCovered(scan.lastZxid);
     }
     replay(offlineDatabase, pending, scan.targetZxid);
     return scan.coversTarget() ? Optional.empty() : Optional.of(scan.coveredUntil());
@@ -126,10 +137,33 @@ public record PointInTimeReplayer(TransactionLogArchive log, List<Segment> segme
     directories.clear();
   }
 
-  private Path download(Segment segment) throws IOException {
-    var directory = Files.createTempDirectory(work, "log");
-    log.download(segment, directory);
-    return directory;
+  /**
+   * Returns empty if the segment cannot be read. The replay then starts over with a new listing.
+   */
+  private Optional<Path> download(Segment segment) throws IOException {
+    var directory = Files.createTempDirectory(log.work(), "log");
+    try {
+      log.download(segment, directory);
+      return Optional.of(directory);
+    } catch (DamagedFileException e) {
+      Directories.deleteRecursively(directory);
+      unreadable.put(segment, e);
+      listed = log.listSegments();
+      if (listed.contains(segment)) {
+        damage.add(e);
+      }
+      remaining.clear();
+      listed.stream().filter(other -> !unreadable.containsKey(other)).forEach(remaining::add);
+      return Optional.empty();
+    }
+  }
+
+  private void requireUnreadableSegmentsCovered(long zxid) throws DamagedFileException {
+    for (var segment : unreadable.entrySet()) {
+      if (Long.compareUnsigned(segment.getKey().lastZxid(), zxid) > 0) {
+        throw segment.getValue();
+      }
+    }
   }
 
   /** What the segments that were scanned so far show about the target time. */

@@ -1,6 +1,7 @@
 package dev.quorate.backup.job;
 
 import dev.quorate.backup.storage.BackupKey;
+import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.model.Sleeper;
 import dev.quorate.model.job.RestoreCheckResult;
@@ -13,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Restores the newest data of a backup storage into memory, and reports its age. It needs no
- * ensemble and only reads the storage.
+ * Restores the newest data of a backup storage into memory, reports its age, and verifies the
+ * ensemble's other files. It needs no ensemble and only reads the storage.
  */
 public record RestoreCheckJob(
     RestoreParameters request, Optional<BackupKey> key, InstantSource clock, Sleeper sleeper) {
@@ -36,15 +37,23 @@ public record RestoreCheckJob(
                   .flatMap(segment -> Stream.ofNullable(segment.completeUntil()))
                   .reduce(
                       loaded.backup().takenAt(), (one, other) -> one.isAfter(other) ? one : other);
-      return new RestoreCheckResult(
-          dataTime,
+      var summary =
           "the check loaded %d znodes of %s (UID %s) up to zxid 0x%x in %d s"
               .formatted(
                   database.znodeCount(),
                   loaded.backup().backupManifest().cluster(),
                   loaded.backup().backupManifest().uid(),
                   database.zxid(),
-                  Duration.between(start, clock.instant()).toSeconds()));
+                  Duration.between(start, clock.instant()).toSeconds());
+      var damage = loaded.damage();
+      var coverage =
+          new StorageVerifier(new BackupRepository(store, key, work), damage, clock)
+              .verify(loaded.backup().backupManifest().uid());
+      return new RestoreCheckResult(
+          dataTime,
+          "%s, and %s%s"
+              .formatted(summary, coverage, damage.describe().map("; "::concat).orElse("")),
+          damage.isCertain());
     } catch (IOException e) {
       return new RestoreCheckResult(
           null,

@@ -1,7 +1,7 @@
 package dev.quorate.backup.storage;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.quorate.backup.BackgroundTask;
+import dev.quorate.backup.BackupFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -14,9 +14,10 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,9 +32,10 @@ import org.slf4j.LoggerFactory;
  * @param work a directory for temporary files
  */
 public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey> key, Path work) {
+  static final String MANIFEST_SUFFIX = ".json";
+
   private static final String DATA_SUFFIX = ".snapshot.gz";
   private static final String ENCRYPTED_SUFFIX = ".cms";
-  private static final String MANIFEST_SUFFIX = ".json";
   private static final String FETCHED_FILE = "backup";
   private static final Pattern DATA_NAME =
       Pattern.compile(
@@ -47,7 +49,6 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
   private static final Duration MAX_JOB_DURATION = Duration.ofHours(12);
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupRepository.class);
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   /** Returns the backup with this name that belongs to the given ensemble. */
   public Optional<StoredBackup> find(String name, String uid) throws IOException {
@@ -57,29 +58,44 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
         : read(name).filter(backup -> uid.equals(backup.backupManifest().uid()));
   }
 
-  /** Returns the backups with this name, of any ensemble. */
-  public List<StoredBackup> find(String name) throws IOException {
-    var exact = read(name);
-    return exact.isPresent()
-        ? List.of(exact.get())
-        : list(file -> file.startsWith(name + ".")).stream()
-            .filter(backup -> backup.name().equals(name))
-            .toList();
-  }
-
-  /** Returns all backups. */
+  /**
+   * Returns all backups, for callers that delete files.
+   *
+   * @throws DamagedFileException if the manifest of a backup is corrupt
+   */
   public List<StoredBackup> list() throws IOException {
-    return list(_ -> true);
-  }
-
-  private List<StoredBackup> list(Predicate<String> filter) throws IOException {
-    var all = new ArrayList<StoredBackup>();
-    for (var file : new TreeSet<>(storage.list())) {
-      if (file.endsWith(MANIFEST_SUFFIX) && filter.test(file)) {
-        read(file.substring(0, file.length() - MANIFEST_SUFFIX.length())).ifPresent(all::add);
+    var listing = scan("");
+    for (var unlisted : listing.unlisted()) {
+      if (unlisted.hasCorruptManifest()) {
+        throw unlisted.problem();
       }
     }
-    return List.copyOf(all);
+    return listing.backups();
+  }
+
+  /** Sorts the files whose names start with the prefix into backups and others. */
+  public BackupListing scan(String prefix) throws IOException {
+    var names = storage.list().stream().filter(name -> name.startsWith(prefix)).sorted().toList();
+    var backups = new TreeMap<String, StoredBackup>();
+    var invalid = new TreeSet<String>();
+    for (var name : names.stream().filter(name -> name.endsWith(MANIFEST_SUFFIX)).toList()) {
+      var file = name.substring(0, name.length() - MANIFEST_SUFFIX.length());
+      try {
+        read(file).ifPresent(backup -> backups.put(file, backup));
+      } catch (DamagedFileException _) {
+        invalid.add(name);
+      }
+    }
+    var unlisted = new ArrayList<BackupListing.UnlistedBackup>();
+    for (var name : names) {
+      var data = DATA_NAME.matcher(name);
+      if (data.matches() && !backups.containsKey(data.group("file"))) {
+        var file = data.group("file");
+        unlisted.add(
+            new BackupListing.UnlistedBackup(file, name, invalid.remove(file + MANIFEST_SUFFIX)));
+      }
+    }
+    return new BackupListing(List.copyOf(backups.values()), unlisted, List.copyOf(invalid));
   }
 
   private Optional<StoredBackup> read(String file) throws IOException {
@@ -87,14 +103,35 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
     if (!storage.get(file + MANIFEST_SUFFIX, target)) {
       return Optional.empty();
     }
+    var manifest = ManifestFile.read(target);
+    Files.delete(target);
+    if (manifest.isEmpty()) {
+      throw DamagedFileException.corrupt(file + MANIFEST_SUFFIX, "it is not a valid manifest");
+    }
+    return Optional.of(new StoredBackup(file, manifest.get()));
+  }
+
+  /** Returns the zxid of a data file; empty if that file is not an intact backup either. */
+  public OptionalLong readZxid(BackupListing.UnlistedBackup backup) throws IOException {
+    var scratch = work.resolve("unlisted");
+    var plain = work.resolve("unlisted.plain");
+    var stored = storage.locate(backup.dataName(), scratch);
     try {
-      return Optional.of(
-          new StoredBackup(file, JSON.readValue(target.toFile(), BackupManifest.class)));
+      if (stored.isEmpty()) {
+        return OptionalLong.empty();
+      }
+      if (key.isPresent() && backup.dataName().endsWith(ENCRYPTED_SUFFIX)) {
+        key.get().decrypt(stored.get(), plain);
+        return OptionalLong.of(BackupFile.readZxid(plain));
+      }
+      return OptionalLong.of(BackupFile.readZxid(stored.get()));
     } catch (IOException e) {
-      throw new IOException(
-          "file %s in the backup storage is corrupt".formatted(file + MANIFEST_SUFFIX), e);
+      LOG.warn(
+          "ignoring {}, which is not a readable backup: {}", backup.dataName(), e.getMessage());
+      return OptionalLong.empty();
     } finally {
-      Files.delete(target);
+      Files.deleteIfExists(scratch);
+      Files.deleteIfExists(plain);
     }
   }
 
@@ -120,7 +157,7 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
     }
     Files.deleteIfExists(scratch);
     var file = work.resolve("manifest");
-    JSON.writerWithDefaultPrettyPrinter().writeValue(file.toFile(), backup.backupManifest());
+    ManifestFile.write(backup.backupManifest(), file);
     storage.put(backup.file() + MANIFEST_SUFFIX, file);
     Files.delete(file);
     return backup;
@@ -129,15 +166,12 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
   private Path locate(StoredBackup backup, Path scratch) throws IOException {
     return storage
         .locate(dataName(backup), scratch)
-        .orElseThrow(() ->
-            new IOException(
-                "file %s is missing from the backup storage".formatted(dataName(backup))));
+        .orElseThrow(() -> DamagedFileException.missing(dataName(backup)));
   }
 
-  private static IOException corrupt(StoredBackup backup) {
-    return new IOException(
-        "file %s in the backup storage is corrupt: its size or checksum differs from the manifest"
-            .formatted(dataName(backup)));
+  private static DamagedFileException corrupt(StoredBackup backup) {
+    return DamagedFileException.corrupt(
+        dataName(backup), "its size or checksum differs from the manifest");
   }
 
   /** Reads the decrypted data of a backup. The file may be the stored one, and must not change. */
@@ -168,11 +202,13 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
       return readAndVerify(backup, locate(backup, target), reader);
     }
     var scratch = work.resolve("stored");
-    var stored = locate(backup, scratch);
-    if (!matchesManifest(backup, stored)) {
-      throw corrupt(backup);
-    }
-    decryptionKey.get().decrypt(stored, target);
+    readAndVerify(
+        backup,
+        locate(backup, scratch),
+        stored -> {
+          decryptionKey.get().decrypt(stored, target);
+          return target;
+        });
     Files.deleteIfExists(scratch);
     return reader.read(target);
   }
@@ -211,20 +247,40 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
     }
   }
 
-  /** Whether the data file exists and has the checksum of the manifest. */
-  public boolean isIntact(StoredBackup backup) throws IOException {
+  /**
+   * Compares the data file with the size and the checksum in its manifest.
+   *
+   * @throws DamagedFileException if they differ, or the file is missing
+   */
+  public void verify(StoredBackup backup) throws IOException {
     var scratch = work.resolve("verified");
     try {
-      var stored = storage.locate(dataName(backup), scratch);
-      return stored.isPresent() && matchesManifest(backup, stored.get());
+      if (!matchesManifest(backup, locate(backup, scratch))) {
+        throw corrupt(backup);
+      }
     } finally {
       Files.deleteIfExists(scratch);
+    }
+  }
+
+  /** Whether the data file exists and has the checksum of the manifest. */
+  public boolean isIntact(StoredBackup backup) throws IOException {
+    try {
+      verify(backup);
+      return true;
+    } catch (DamagedFileException _) {
+      return false;
     }
   }
 
   private static boolean matchesManifest(StoredBackup backup, Path stored) throws IOException {
     var manifest = backup.backupManifest();
     return Files.size(stored) == manifest.size() && sha256(stored).equals(manifest.sha256());
+  }
+
+  /** Returns the log archive that may continue from a backup. */
+  public TransactionLogArchive logOf(StoredBackup backup) {
+    return new TransactionLogArchive(storage, backup.logArchiveName(), key, work);
   }
 
   public void delete(StoredBackup backup) throws IOException {
@@ -249,7 +305,8 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
     }
   }
 
-  private static String dataName(StoredBackup backup) {
+  /** Returns the name of the file with the data of a backup. */
+  public static String dataName(StoredBackup backup) {
     return backup.file()
         + DATA_SUFFIX
         + (backup.backupManifest().key() == null ? "" : ENCRYPTED_SUFFIX);

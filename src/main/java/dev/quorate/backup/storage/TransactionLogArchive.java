@@ -2,9 +2,9 @@ package dev.quorate.backup.storage;
 
 import dev.quorate.backup.TxnLogFiles;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -105,12 +106,7 @@ public record TransactionLogArchive(
       var segment = SEGMENT_NAME.matcher(name);
       var file = LEGACY_FILE_NAME.matcher(name);
       if (segment.matches() && segment.group("owner").equals(archiveName)) {
-        segments.add(
-            new Segment(
-                name,
-                parseZxid(segment.group("after")),
-                parseZxid(segment.group("last")),
-                TIME_FORMAT.parse(segment.group("complete"), Instant::from)));
+        parseSegment(segment).ifPresent(segments::add);
       } else if (!segment.matches() && file.matches() && file.group("owner").equals(archiveName)) {
         legacyFiles.put(file.group("state") + file.group("first"), name);
       }
@@ -121,6 +117,20 @@ public record TransactionLogArchive(
     segments.addAll(toLegacySegments(List.copyOf(legacyFiles.values())));
     segments.sort(Comparator.comparing(Segment::afterZxid, Long::compareUnsigned));
     return List.copyOf(segments);
+  }
+
+  /** Returns empty for a foreign file whose name has no valid time. */
+  private static Optional<Segment> parseSegment(Matcher name) {
+    try {
+      return Optional.of(
+          new Segment(
+              name.group(),
+              parseZxid(name.group("after")),
+              parseZxid(name.group("last")),
+              TIME_FORMAT.parse(name.group("complete"), Instant::from)));
+    } catch (DateTimeException _) {
+      return Optional.empty();
+    }
   }
 
   /** Each legacy file ends just before the next file with the same start zxid. */
@@ -159,6 +169,26 @@ public record TransactionLogArchive(
   }
 
   /**
+   * Returns the first segment that does not continue the data with this zxid, but lies beyond it.
+   */
+  public static Optional<Segment> findSegmentAfterGap(List<Segment> segments, long zxid) {
+    return segments.stream()
+        // A marker at the start of an epoch follows no transaction.
+        .filter(segment -> !segment.isEmpty() || (int) segment.afterZxid() != 0)
+        .filter(segment -> Long.compareUnsigned(segment.afterZxid(), zxid) > 0)
+        .findFirst();
+  }
+
+  /** Names the file that would precede the segment. Only its last zxid is known. */
+  public String describeGapBefore(Segment segment) {
+    return "file %s.*.%016x.*.log.gz%s is missing or was never written"
+        .formatted(
+            archiveName,
+            segment.afterZxid(),
+            segment.name().endsWith(ENCRYPTED_SUFFIX) ? ENCRYPTED_SUFFIX : "");
+  }
+
+  /**
    * Uploads a segment.
    *
    * @param directory the directory with the log file; it may be empty if there are no transactions
@@ -191,26 +221,50 @@ public record TransactionLogArchive(
     return new Segment(name, afterZxid, lastZxid, completeUntil);
   }
 
-  /** Downloads a segment into an empty directory, as a ZooKeeper log file. */
+  /**
+   * Downloads a segment into an empty directory, as a ZooKeeper log file.
+   *
+   * @throws DamagedFileException if the file is missing, or lacks transactions that its name
+   *     promises
+   */
   public void download(Segment segment, Path directory) throws IOException {
-    var gzipped = work.resolve("log.packed");
-    if (!storage.get(segment.name(), gzipped)) {
-      throw new IOException("file %s is missing from the backup storage".formatted(segment.name()));
+    var stored = work.resolve("log.packed");
+    var decrypted = work.resolve("log.plain");
+    boolean isEncrypted = segment.name().endsWith(ENCRYPTED_SUFFIX);
+    if (isEncrypted && key.isEmpty()) {
+      throw new IOException(
+          segment.name() + " is encrypted, but no key was provided; set keySecretName");
     }
-    if (segment.name().endsWith(ENCRYPTED_SUFFIX)) {
-      var plain = work.resolve("log.plain");
-      Files.deleteIfExists(plain);
-      key.orElseThrow(() ->
-              new IOException(
-                  segment.name() + " is encrypted, but no key was provided; set keySecretName"))
-          .decrypt(gzipped, plain);
-      Files.delete(gzipped);
-      gzipped = plain;
+    if (!storage.get(segment.name(), stored)) {
+      throw DamagedFileException.missing(segment.name());
     }
-    try (InputStream in = new GZIPInputStream(Files.newInputStream(gzipped))) {
+    try {
+      if (isEncrypted) {
+        key.get().decrypt(stored, decrypted);
+      }
+      unpack(segment, isEncrypted ? decrypted : stored, directory);
+    } catch (BackupKey.UnknownKeyException e) {
+      throw new IOException("%s cannot be read: %s".formatted(segment.name(), e.getMessage()), e);
+    } catch (IOException e) {
+      throw DamagedFileException.corrupt(
+          segment.name(), Objects.requireNonNullElse(e.getMessage(), "it is truncated"));
+    } finally {
+      Files.deleteIfExists(stored);
+      Files.deleteIfExists(decrypted);
+    }
+  }
+
+  /** The files of earlier releases do not record where they end. */
+  private static void unpack(Segment segment, Path gzipped, Path directory) throws IOException {
+    try (var file = Files.newInputStream(gzipped);
+        var in = new GZIPInputStream(file)) {
       Files.copy(in, directory.resolve("log.1"));
     }
-    Files.delete(gzipped);
+    if (segment.completeUntil() != null
+        && TxnLogFiles.scan(directory, segment.afterZxid(), Instant.EPOCH).lastZxid()
+            != segment.lastZxid()) {
+      throw new IOException("it does not have the transactions that its name says");
+    }
   }
 
   /** Deletes the segments that end at or before the zxid. */

@@ -51,12 +51,17 @@ final class SubtreeHistory implements OfflineDatabase.ReplayListener {
    *
    * @param markerSession a session that was opened for this restore, so its first transaction marks
    *     the present
-   * @param backupTime when the backup was taken from which the replay starts
    */
-  SubtreeHistory(SubtreeTask.Request request, long markerSession, Instant backupTime) {
-    this.copiedTime = backupTime;
+  SubtreeHistory(SubtreeTask.Request request, long markerSession) {
     this.request = request;
     this.markerSession = markerSession;
+  }
+
+  /** Records when the backup was taken from which a replay starts. */
+  void startFrom(Instant backupTime) {
+    if (!hasPassedTargetTime()) {
+      copiedTime = backupTime;
+    }
   }
 
   /** Replaces the marker, because the session may have expired since the start. */

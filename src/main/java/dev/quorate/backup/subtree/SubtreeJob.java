@@ -1,9 +1,11 @@
 package dev.quorate.backup.subtree;
 
 import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.job.BackupReader;
 import dev.quorate.backup.job.BackupSelector;
 import dev.quorate.backup.job.BackupStorageFactory;
 import dev.quorate.backup.job.PointInTimeReplayer;
+import dev.quorate.backup.job.StorageDamage;
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.StoredBackup;
@@ -56,17 +58,26 @@ public record SubtreeJob(
    *     should try again
    */
   public SubtreeResult run() throws InterruptedException, RequestFailedException {
+    var damage = new StorageDamage();
     try (var session = openSession()) {
-      var history = replay(session);
-      if (!task.request().reportOnly()) {
-        return new SubtreeRestorer(session, task, sleeper).restore(history.source());
-      }
-      out.println(ChangeReport.LOG_PREFIX + TaskJson.write(history.changes()));
-      return SubtreeResult.of(
-          true, "the log of the pod has the change report; no znode was changed");
+      var result = restoreOrReport(session, replay(session, damage));
+      return damage
+          .describe()
+          .map(findings ->
+              result.withMessage(result.message() + "; warning: " + findings).shortened())
+          .orElse(result);
     } catch (IOException e) {
-      return SubtreeResult.of(false, String.valueOf(e.getMessage()));
+      return SubtreeResult.of(false, String.valueOf(damage.explain(e).getMessage()));
     }
+  }
+
+  private SubtreeResult restoreOrReport(SubtreeSession session, SubtreeHistory history)
+      throws IOException, InterruptedException, RequestFailedException {
+    if (!task.request().reportOnly()) {
+      return new SubtreeRestorer(session, task, sleeper).restore(history.source());
+    }
+    out.println(ChangeReport.LOG_PREFIX + TaskJson.write(history.changes()));
+    return SubtreeResult.of(true, "the log of the pod has the change report; no znode was changed");
   }
 
   private SubtreeSession openSession() throws IOException {
@@ -96,18 +107,17 @@ public record SubtreeJob(
     return data;
   }
 
-  private SubtreeHistory replay(SubtreeSession session)
+  private SubtreeHistory replay(SubtreeSession session, StorageDamage damage)
       throws IOException, InterruptedException, RequestFailedException {
     long markerSession = LogUploadRequest.send(session.session());
     try (var storage = BackupStorageFactory.open(task.place())) {
       var repository = new BackupRepository(storage, key, work);
-      var backup = selectBackup(repository);
-      var history = new SubtreeHistory(task.request(), markerSession, backup.takenAt());
-      var next = replayFrom(backup, repository, history);
+      var history = new SubtreeHistory(task.request(), markerSession);
+      var next = replayFrom(selectBackups(repository, damage), repository, history, damage);
       while (next.isPresent()) {
         // The first request may be within the gap.
         history.awaitMarker(LogUploadRequest.send(session.session()));
-        next = replayFrom(next.get(), repository, history);
+        next = replayFrom(List.of(next.get()), repository, history, damage);
       }
       if (!history.hasPassedTargetTime()) {
         throw new IOException(
@@ -118,15 +128,18 @@ public record SubtreeJob(
     }
   }
 
-  private List<StoredBackup> listBackups(BackupRepository repository) throws IOException {
-    return repository.list().stream()
+  private List<StoredBackup> listBackups(BackupRepository repository, StorageDamage damage)
+      throws IOException {
+    return damage.scan(repository, "").backups().stream()
         .filter(backup -> task.uid().equals(backup.backupManifest().uid()))
         .sorted(Comparator.comparing(StoredBackup::zxid, Long::compareUnsigned))
         .toList();
   }
 
-  private StoredBackup selectBackup(BackupRepository repository) throws IOException {
-    var backups = listBackups(repository);
+  /** Returns the backups from before the target time, newest first. */
+  private List<StoredBackup> selectBackups(BackupRepository repository, StorageDamage damage)
+      throws IOException {
+    var backups = listBackups(repository, damage);
     var earliest =
         backups.stream()
             .map(BackupSelector::earliestRestoreTime)
@@ -136,47 +149,55 @@ public record SubtreeJob(
                     "spec.storage: the path %s has no backup of this ensemble; copy spec.storage from a ZookeeperBackupSchedule with continuous: true"
                         .formatted(task.place().path())));
     var until = task.request().until();
-    return backups.stream()
+    if (earliest.isAfter(until)) {
+      throw new IOException(
+          "the transaction log archive does not cover %s; use a time after %s, within a range that kubectl zk backups lists as restorable"
+              .formatted(until, earliest));
+    }
+    return backups.reversed().stream()
         .filter(backup -> !BackupSelector.earliestRestoreTime(backup).isAfter(until))
-        .max(Comparator.comparing(StoredBackup::zxid, Long::compareUnsigned))
-        .orElseThrow(() ->
-            new IOException(
-                "the transaction log archive does not cover %s; use a time after %s, within a range that kubectl zk backups lists as restorable"
-                    .formatted(until, earliest)));
+        .toList();
   }
 
   /**
-   * Replays from a backup up to the present, because later transactions show the highest sequence
-   * numbers.
+   * Replays from the first intact backup up to the present, because later transactions show the
+   * highest sequence numbers.
    *
    * @return the backup to continue with after a gap; empty at the present
    */
   private Optional<StoredBackup> replayFrom(
-      StoredBackup backup, BackupRepository repository, SubtreeHistory history)
+      List<StoredBackup> backups,
+      BackupRepository repository,
+      SubtreeHistory history,
+      StorageDamage damage)
       throws IOException, InterruptedException {
-    var database = repository.read(backup, OfflineDatabase::loadFromBackup);
+    var loaded = BackupReader.loadFirstIntact(repository, backups, damage);
+    var backup = loaded.backup();
+    var database = loaded.offlineDatabase();
+    history.startFrom(backup.takenAt());
     if (history.hasPassedTargetTime()) {
       history.continueAfterGap(database.tree());
     }
-    var log = logOf(backup, repository);
+    var log = repository.logOf(backup);
     int idlePolls = 0;
     while (true) {
       long before = database.zxid();
       var segments = log.listSegments();
       boolean hasGap =
-          !new PointInTimeReplayer(log, segments, work).replayAvailable(database, history);
+          !new PointInTimeReplayer(log, segments, damage).replayAvailable(database, history);
       if (history.hasReachedMarker()) {
         return Optional.empty();
       }
       idlePolls = database.zxid() == before ? idlePolls + 1 : 0;
       if (idlePolls % MAX_POLLS_WITH_GAP == MAX_POLLS_WITH_GAP - 1) {
-        var next = findBackupAfterGap(repository, backup, database.zxid(), hasGap);
+        var next = findBackupAfterGap(repository, backup, database.zxid(), hasGap, damage);
         if (next.isPresent()) {
           copyBeforeGap(history, database, segments);
           return next;
         }
       }
       if (idlePolls > (hasGap ? MAX_POLLS_WITH_GAP : MAX_IDLE_POLLS)) {
+        damage.addGap(log, segments, database.zxid());
         throw new IOException(
             "the transaction log archive does not cover the period from %s to the present: it %s after zxid 0x%x; check the conditions and status.restorable of the schedule, use a later time, or restore into a new ensemble"
                 .formatted(task.request().until(), hasGap ? "has a gap" : "ends", database.zxid()));
@@ -185,30 +206,30 @@ public record SubtreeJob(
     }
   }
 
-  private TransactionLogArchive logOf(StoredBackup backup, BackupRepository repository) {
-    return new TransactionLogArchive(repository.storage(), backup.logArchiveName(), key, work);
-  }
-
   /**
    * Returns the first later backup from which the archive continues. Without a gap in the segments,
    * only the base backup of a new archive counts, because the log pod may just be slow. A change
    * report never crosses a gap, because it would omit changes.
    */
   private Optional<StoredBackup> findBackupAfterGap(
-      BackupRepository repository, StoredBackup current, long zxid, boolean hasGap)
+      BackupRepository repository,
+      StoredBackup current,
+      long zxid,
+      boolean hasGap,
+      StorageDamage damage)
       throws IOException {
     if (task.request().reportOnly()) {
       return Optional.empty();
     }
     var later =
-        listBackups(repository).stream()
+        listBackups(repository, damage).stream()
             .filter(backup -> Long.compareUnsigned(backup.zxid(), zxid) > 0)
             .toList();
     var segments = new HashMap<String, List<Segment>>();
     for (var backup : later) {
       var archive = backup.logArchiveName();
       if (!segments.containsKey(archive)) {
-        segments.put(archive, logOf(backup, repository).listSegments());
+        segments.put(archive, repository.logOf(backup).listSegments());
       }
       boolean isContinued =
           TransactionLogArchive.lastReachableZxid(segments.get(archive), backup.zxid())

@@ -11,13 +11,24 @@ import java.time.Instant;
  * @param lastTransactionTime the time of that transaction; null if no transaction was replayed,
  *     because a snapshot does not record it
  * @param lacksLog whether the end of the archive was requested, but no archive continues the backup
+ * @param warning the damaged or unexpected files that the restore did not need; null if there are
+ *     none
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RestoreResult(
-    String backup, Instant takenAt, long lastZxid, Instant lastTransactionTime, boolean lacksLog) {
+    String backup,
+    Instant takenAt,
+    long lastZxid,
+    Instant lastTransactionTime,
+    boolean lacksLog,
+    String warning) {
 
   /** Returns the result as a sentence for the status, the event and the log. */
   public String describe() {
+    return warning == null ? describeData() : describeData() + "; warning: " + warning;
+  }
+
+  private String describeData() {
     var data =
         lastTransactionTime == null
             ? "restored backup %s up to transaction 0x%x, the last one before the backup was taken at %s"

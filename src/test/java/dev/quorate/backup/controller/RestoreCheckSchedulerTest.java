@@ -129,6 +129,19 @@ class RestoreCheckSchedulerTest {
   }
 
   @Test
+  void damagedFileFailsTheCheckAlthoughTheNewestDataIsIntact() {
+    reconcileAt(0);
+    var result = new RestoreCheckResult(START, "file old.json is corrupt", true);
+    setStatus(
+        "drill-check",
+        "phase: Succeeded, containerStatuses: [{name: backup, state: {terminated: {exitCode: 0, message: '%s'}}}]"
+            .formatted(TaskJson.write(result)));
+
+    assertThat(reconcileAt(1)).startsWith("DataNotRestorable").contains("old.json");
+    assertThat(restore.getStatus().dataTime()).isEqualTo(START.toString());
+  }
+
+  @Test
   void firstPodThatDoesNotStartFailsTheCheck() {
     reconcileAt(0);
     assertThat(reconcileAt(4)).startsWith("RestoreRunning");

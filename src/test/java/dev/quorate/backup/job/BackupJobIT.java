@@ -11,6 +11,7 @@ import dev.quorate.backup.OfflineDatabase;
 import dev.quorate.backup.TxnLogFiles;
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.BackupRepository;
+import dev.quorate.backup.storage.TestBackups;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.model.job.BackupStep;
@@ -206,7 +207,6 @@ class BackupJobIT {
             "step 1 of 5, copying the data from the leader: N znodes so far",
             "step 2 of 5, checking the copied data: N znodes",
             "step 3 of 5, writing the backup file: NB so far",
-            "step 3 of 5, writing the backup file: NB of NB encrypted",
             "step 4 of 5, reading the backup file back: N znodes",
             "step 5 of 5, storing the backup file: NB");
   }
@@ -358,9 +358,7 @@ class BackupJobIT {
    */
   private void widenArchivedTimeRange() throws IOException {
     for (var file : storedFiles(".json")) {
-      var text = Files.readString(file);
-      Files.writeString(
-          file, text.replaceFirst("(?<=\"taken\" : \")[^\"]+", "2026-01-01T00:00:00Z"));
+      TestBackups.backdate(file, Instant.parse("2026-01-01T00:00:00Z"));
     }
     for (var file : storedFiles(".log.gz")) {
       var name = file.getFileName().toString();

@@ -1,6 +1,7 @@
 package dev.quorate.backup.job;
 
 import dev.quorate.backup.OfflineDatabase;
+import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.BackupManifest;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.TestBackups;
@@ -93,22 +94,27 @@ final class FakeServerLog {
             tree, sessions, files.resolve("snapshot." + Long.toHexString(zxid())).toFile(), false);
     var plain = data.resolve("plain");
     int nodes = OfflineDatabase.loadFromMember(data).writeBackup(plain).znodeCount();
+    var key = backupRepository.key();
+    var stored = key.isPresent() ? data.resolve("encrypted") : plain;
+    if (key.isPresent()) {
+      key.get().encrypt(plain, stored);
+    }
     TestBackups.save(
         backupRepository,
         name,
-        plain,
+        stored,
         new BackupManifest(
             cluster,
             uid,
             null,
-            null,
+            "nightly",
             taken.toString(),
             Long.toHexString(zxid()),
             nodes,
             "",
-            Files.size(plain),
-            BackupRepository.sha256(plain),
-            null,
+            Files.size(stored),
+            BackupRepository.sha256(stored),
+            key.map(BackupKey::fingerprint).orElse(null),
             null));
   }
 }

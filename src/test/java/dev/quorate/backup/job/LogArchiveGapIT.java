@@ -219,7 +219,8 @@ class LogArchiveGapIT {
 
   private OfflineDatabase replay(StoredBackup backup) throws IOException {
     var data = repository().read(backup, OfflineDatabase::loadFromBackup);
-    new PointInTimeReplayer(archive(), archive().listSegments(), folder).replay(data);
+    new PointInTimeReplayer(archive(), archive().listSegments(), new StorageDamage())
+        .replayAvailable(data, (_, _, _) -> {});
     return data;
   }
 }

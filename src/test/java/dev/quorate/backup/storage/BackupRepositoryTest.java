@@ -218,7 +218,7 @@ class BackupRepositoryTest {
             BackupRepository.sha256(other),
             null,
             null));
-    assertThat(repository.find("nightly")).hasSize(2);
+    assertThat(repository.scan("").named("nightly")).hasSize(2);
     assertThat(
             repository.<Path>fetch(repository.find("nightly", "uid").orElseThrow(), file -> file))
         .hasSameBinaryContentAs(data);

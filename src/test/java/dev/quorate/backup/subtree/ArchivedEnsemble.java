@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.backup.job.LogArchiveJob;
 import dev.quorate.backup.job.LogArchiveProgress;
+import dev.quorate.backup.storage.TestBackups;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.job.BackupTask;
@@ -71,10 +72,7 @@ final class ArchivedEnsemble implements AutoCloseable {
 
   /** The first minute after a backup is not a valid target time. */
   void backdate(Path manifest) throws IOException {
-    Files.writeString(
-        manifest,
-        Files.readString(manifest)
-            .replaceFirst("(?<=\"taken\" : \")[^\"]+", "2026-01-01T00:00:00Z"));
+    TestBackups.backdate(manifest, Instant.parse("2026-01-01T00:00:00Z"));
   }
 
   List<Path> files(String suffix) throws IOException {

@@ -7,7 +7,11 @@ import dev.quorate.backup.OfflineDatabase;
 import dev.quorate.backup.job.BackupReader;
 import dev.quorate.backup.job.PointInTimeReplayer;
 import dev.quorate.backup.job.RestoreCheckJob;
+import dev.quorate.backup.job.StorageDamage;
+import dev.quorate.backup.storage.BackupManifest;
+import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.DirectoryStorage;
+import dev.quorate.backup.storage.TestBackups;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.model.RestoreSource;
 import dev.quorate.model.job.ChangeReport;
@@ -203,9 +207,7 @@ class SubtreeJobIT {
     assertThat(zk.describe("/app")).isEqualTo(expected);
     var after = ArchivedEnsemble.now();
     assertThat(zk.restore("/app", after, false).created()).isZero();
-    var types =
-        new SubtreeHistory(
-            new SubtreeTask.Request("/app", after, false, false, false), -1, Instant.EPOCH);
+    var types = new SubtreeHistory(new SubtreeTask.Request("/app", after, false, false, false), -1);
     replayInto(types);
     assertThat(types.source().znodes().get("/app/container").mode())
         .isEqualTo(CreateMode.CONTAINER);
@@ -230,7 +232,7 @@ class SubtreeJobIT {
         new TransactionLogArchive(
             new DirectoryStorage(zk.store), "uid", Optional.empty(), zk.work());
     assertThat(
-            new PointInTimeReplayer(log, log.listSegments(), zk.work())
+            new PointInTimeReplayer(log, log.listSegments(), new StorageDamage())
                 .replayAvailable(read(null), history))
         .isTrue();
   }
@@ -437,6 +439,29 @@ class SubtreeJobIT {
 
     assertThatThrownBy(() -> read(RestoreSource.LATEST)).hasMessageContaining("has a gap");
     assertThat(zk.restore("/last0", until, false).message()).contains("has a gap");
+  }
+
+  @Test
+  void replaysFromAnOlderBackupIfTheNewestIsCorrupt() throws Exception {
+    zk.create("/fallback", 0);
+    var zxid = Long.toHexString(client.exists("/fallback", false).getCzxid());
+    var until = ArchivedEnsemble.now();
+    client.delete("/fallback", -1);
+    var repository =
+        new BackupRepository(new DirectoryStorage(zk.store), Optional.empty(), zk.work());
+    var manifest =
+        new BackupManifest(
+            "team/zk", "uid", null, null, "2026-01-01T00:00:00Z", zxid, 1, "", 1, "00", null, null);
+    var corrupt =
+        TestBackups.save(
+            repository, "newest", Files.writeString(zk.work().resolve("data"), "x"), manifest);
+
+    var result = zk.restore("/fallback", until, false);
+    repository.delete(corrupt);
+
+    assertThat(result.message())
+        .contains("newest.uid.snapshot.gz in the backup storage is corrupt");
+    assertThat(client.exists("/fallback", false)).isNotNull();
   }
 
   @Test

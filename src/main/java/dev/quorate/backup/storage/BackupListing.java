@@ -1,0 +1,47 @@
+package dev.quorate.backup.storage;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The backups in a storage path, and the files that only look like a part of one.
+ *
+ * @param foreignFiles the JSON files that are not manifests and have no data file
+ */
+public record BackupListing(
+    List<StoredBackup> backups, List<UnlistedBackup> unlisted, List<String> foreignFiles) {
+
+  /**
+   * A data file without a valid manifest. Without any manifest, it may also be the upload of a
+   * running or interrupted backup.
+   *
+   * @param file the base name of its files, without an extension
+   */
+  public record UnlistedBackup(String file, String dataName, boolean hasCorruptManifest) {
+    /** Returns whether it was taken of the ensemble with this uid. */
+    public boolean belongsTo(String uid) {
+      return file.endsWith("." + uid);
+    }
+
+    /** Returns whether a ZookeeperBackup with this name may have written it. */
+    public boolean mayBeNamed(String name) {
+      return file.matches(Pattern.quote(name) + "(\\.[^.]+)?");
+    }
+
+    /** Describes what is wrong with the manifest. */
+    public DamagedFileException problem() {
+      var manifest = file + BackupRepository.MANIFEST_SUFFIX;
+      return hasCorruptManifest
+          ? DamagedFileException.corrupt(manifest, "it is not a valid manifest")
+          : DamagedFileException.missing(manifest);
+    }
+  }
+
+  /** Returns the backup with this full name, or else the backups of any ensemble with this name. */
+  public List<StoredBackup> named(String name) {
+    var exact = backups.stream().filter(backup -> backup.file().equals(name)).toList();
+    return exact.isEmpty()
+        ? backups.stream().filter(backup -> backup.name().equals(name)).toList()
+        : exact;
+  }
+}
