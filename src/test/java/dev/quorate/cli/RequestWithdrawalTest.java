@@ -8,10 +8,12 @@ import dev.quorate.ensemble.request.Request;
 import dev.quorate.ensemble.request.RequestHistory;
 import dev.quorate.local.api.request.ApiRequest;
 import dev.quorate.local.api.rest.FaultInjector.Fault;
+import dev.quorate.local.process.ProcessWaiter;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.job.TaskJson;
 import dev.quorate.testing.Eventually;
+import dev.quorate.testing.RequiresPosix;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -164,6 +166,38 @@ class RequestWithdrawalTest {
     var result = task.get();
     assertThat(isRequested()).isFalse();
     assertThat(result.err()).contains("withdrawn");
+  }
+
+  /** The JVM runs no finally block after a signal, so this test needs a separate process. */
+  @ParameterizedTest
+  @ValueSource(strings = {"restore zk --path /app --until 1m", "changes zk /app --since 1m"})
+  @RequiresPosix
+  void signalDeletesTheResourceOfAPreview(String arguments, @TempDir Path folder)
+      throws IOException {
+    var command =
+        new ArrayList<>(
+            List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+    command.addAll(
+        List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            System.getProperty("java.class.path"),
+            Main.class.getName()));
+    command.addAll(List.of(arguments.split(" ", -1)));
+    command.add("--kubeconfig=" + served.kubeconfig(folder));
+    var process =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolve("output").toFile())
+            .start();
+    try {
+      Eventually.holds("the request", this::isRequested);
+    } finally {
+      process.destroy();
+      ProcessWaiter.awaitExit(process);
+    }
+
+    assertThat(isRequested()).isFalse();
   }
 
   @Test

@@ -28,7 +28,8 @@ public final class RequestGuard implements AutoCloseable {
   /**
    * Creates a guard for a request that has not been sent yet.
    *
-   * @param withdraw removes the request unless it has started, and describes the outcome
+   * @param withdraw removes the request unless it has started, and describes the outcome; an empty
+   *     text is not printed
    * @param cancelCommand what the user can run if that fails
    */
   public RequestGuard(CommandContext context, Supplier<String> withdraw, String cancelCommand) {
@@ -93,7 +94,10 @@ public final class RequestGuard implements AutoCloseable {
     isArmed = false;
     boolean wasInterrupted = Thread.interrupted();
     try {
-      context.err().println(withdraw.get());
+      var outcome = withdraw.get();
+      if (!outcome.isEmpty()) {
+        context.err().println(outcome);
+      }
     } catch (KubernetesClientException | CommandException _) {
       context
           .err()

@@ -68,17 +68,17 @@ public final class ChangesCommand implements Callable<Integer> {
     var limit = timeout.parse();
     try (var apiConnection = ApiConnection.open(options, context)) {
       var request = new SubtreeRequest(apiConnection, context, name);
-      var restore = request.create(root, start, RestoreMode.REPORT, false);
-      try {
-        var report = readReport(apiConnection, request.await(restore, limit).pod());
-        context
-            .out()
-            .print(output.render(() -> lines(report, apiConnection.namespace()), () -> report));
-        context.out().flush();
-        return ExitCode.OK;
-      } finally {
-        request.delete(restore);
-      }
+      return request.inspect(
+          request.build(root, start, RestoreMode.REPORT, false),
+          limit,
+          status -> {
+            var report = readReport(apiConnection, status.pod());
+            context
+                .out()
+                .print(output.render(() -> lines(report, apiConnection.namespace()), () -> report));
+            context.out().flush();
+            return ExitCode.OK;
+          });
     }
   }
 

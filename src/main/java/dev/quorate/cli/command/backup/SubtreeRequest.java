@@ -34,6 +34,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /** Creates a ZookeeperRestore for a command, and waits for its result. */
@@ -58,11 +60,26 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
     throw new CommandException(violation.message() + ".");
   }
 
-  ZookeeperRestore create(String path, Instant until, RestoreMode mode, boolean dryRun) {
-    return apiConnection.client().resource(build(path, until, mode, dryRun)).create();
+  /**
+   * Runs a restore that changes nothing, and passes its result to the reader. Its resource is
+   * deleted afterward, also after Ctrl-C.
+   */
+  int inspect(
+      ZookeeperRestore restore, Duration timeout, ToIntFunction<ZookeeperRestoreStatus> reader)
+      throws InterruptedException {
+    Supplier<String> cleanUp =
+        () -> {
+          delete(restore);
+          return "";
+        };
+    try (var guard =
+        new RequestGuard(context, cleanUp, UnfinishedRestores.cancelCommand(restore))) {
+      guard.send(() -> apiConnection.client().resource(restore).create());
+      return reader.applyAsInt(await(restore, timeout));
+    }
   }
 
-  private ZookeeperRestore build(String path, Instant until, RestoreMode mode, boolean dryRun) {
+  ZookeeperRestore build(String path, Instant until, RestoreMode mode, boolean dryRun) {
     new ClusterFinder(apiConnection).require(cluster);
     var resource = new ClusterReader(apiConnection, context).readWithoutMembers(cluster).resource();
     var storage =
@@ -106,7 +123,7 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
    * Returns the status of the completed restore. Throws if the restore fails or the timeout
    * expires.
    */
-  ZookeeperRestoreStatus await(ZookeeperRestore restore, Duration timeout)
+  private ZookeeperRestoreStatus await(ZookeeperRestore restore, Duration timeout)
       throws InterruptedException {
     var progress = new ProgressPrinter(context.err());
     return new Poller(apiConnection, progress, timeout)
@@ -143,23 +160,18 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
     return Optional.empty();
   }
 
-  void delete(ZookeeperRestore restore) {
+  private void delete(ZookeeperRestore restore) {
     apiConnection.client().resource(restore).delete();
   }
 
-  /** Previews a restore. Its resource is deleted afterwards. */
+  /** Previews a restore. */
   int preview(String path, Instant until, RestoreMode mode, Duration timeout)
       throws InterruptedException {
-    var restore = create(path, until, mode, true);
-    try {
-      return printResult(
-          path,
-          await(restore, timeout),
-          "Nothing was changed. To restore, stop the application, and run the command with --until %s --yes."
-              .formatted(until));
-    } finally {
-      delete(restore);
-    }
+    var nextStep =
+        "Nothing was changed. To restore, stop the application, and run the command with --until %s --yes."
+            .formatted(until);
+    return inspect(
+        build(path, until, mode, true), timeout, status -> printResult(path, status, nextStep));
   }
 
   /**
