@@ -1,7 +1,9 @@
 package dev.quorate.bench;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.quorate.local.controllers.Directories;
 import dev.quorate.model.ServerMode;
+import dev.quorate.testing.S3TestServer;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -79,6 +81,50 @@ final class HeadlineBench {
         });
   }
 
+  /** Compares encrypted backups in a real S3 server with unencrypted ones on a PVC. */
+  void measureEncryptedS3(ResultTable resultTable) throws Exception {
+    table = resultTable;
+    var folder = Files.createTempDirectory("bucket");
+    try (var installed = InstalledCluster.open();
+        var server = S3TestServer.start(folder, installed.nodeAddress())) {
+      cluster = installed;
+      quorate = new QuorateEnsemble(cluster, "quorate");
+      quorate.create(MEMORY_MEBIBYTES, INIT_LIMIT);
+      TreeFiller.fill(quorate.addresses().getFirst(), 0, MILLION);
+      znodes = MILLION;
+      var s3 = createEncryptedStorage(server);
+      var pvc = QuorateEnsemble.PVC_STORAGE;
+      var baseline = "unencrypted, on a PVC";
+      compare(
+          "Encrypted backup to S3", RUNS, () -> backupTime(s3), baseline, () -> backupTime(pvc));
+      compare(
+          "Downtime of an encrypted restore from S3",
+          RUNS,
+          () -> restoreDowntime("backup-1", s3),
+          baseline,
+          () -> restoreDowntime("backup-2", pvc));
+    } finally {
+      Directories.delete(folder);
+    }
+  }
+
+  /** Returns the storage as JSON. */
+  private String createEncryptedStorage(S3TestServer server) {
+    server.bucketFolder("backups");
+    cluster.applyManifest(
+        """
+        apiVersion: v1
+        kind: Secret
+        metadata: {name: store}
+        stringData: {AWS_ACCESS_KEY_ID: %s, AWS_SECRET_ACCESS_KEY: %s, key: %s}
+        """
+            .formatted(S3TestServer.USER, S3TestServer.PASSWORD, "ab".repeat(32)));
+    return """
+    {"keySecretName": "store", "s3": {"bucket": "backups", "secretName": "store", "endpoint": "%s"}}\
+    """
+        .formatted(server.address());
+  }
+
   private void withEnsembles(ResultTable resultTable, Step measurement) throws Exception {
     table = resultTable;
     try (var installed = InstalledCluster.open()) {
@@ -105,14 +151,14 @@ final class HeadlineBench {
     compare(
         "Backup to a PVC",
         RUNS,
-        () -> time(() -> quorate.backUp("backup-" + ++backups)),
+        () -> backupTime(QuorateEnsemble.PVC_STORAGE),
         "snapshot of a warm server",
         plain::timeSnapshot);
     plain.delete();
     compare(
         "Downtime of a restore",
         RUNS,
-        this::restoreDowntime,
+        () -> restoreDowntime("backup-1", QuorateEnsemble.PVC_STORAGE),
         "restart of one member",
         this::restartFollower);
   }
@@ -215,12 +261,16 @@ final class HeadlineBench {
     }
   }
 
+  private Duration backupTime(String storage) throws Exception {
+    return time(() -> quorate.backUp("backup-" + ++backups, storage));
+  }
+
   /** Returns the time in which no member serves. */
-  private Duration restoreDowntime() {
+  private Duration restoreDowntime(String backup, String storage) {
     try (var writer = new FastFailoverWriter(quorate.addresses())) {
       writer.awaitWrite();
       var start = Instant.now();
-      quorate.restore("backup-1");
+      quorate.restore(backup, storage);
       writer.awaitWrite();
       return writer.longestPause(start);
     }

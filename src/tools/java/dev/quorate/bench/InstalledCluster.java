@@ -96,6 +96,19 @@ final class InstalledCluster implements AutoCloseable {
         .getClusterIP();
   }
 
+  /** Returns an address at which pods can reach a server on the first node. */
+  String nodeAddress() {
+    return client
+        .nodes()
+        .list()
+        .getItems()
+        .getFirst()
+        .getStatus()
+        .getAddresses()
+        .getFirst()
+        .getAddress();
+  }
+
   String nodeOf(String pod) {
     return client.pods().inNamespace(NAMESPACE).withName(pod).get().getSpec().getNodeName();
   }

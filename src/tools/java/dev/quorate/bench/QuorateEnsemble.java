@@ -9,7 +9,8 @@ import java.util.stream.Collectors;
 
 /** A ZookeeperCluster for {@link HeadlineBench}, with default settings apart from its size. */
 record QuorateEnsemble(InstalledCluster cluster, String name) implements SizedEnsemble {
-  private static final String STORAGE = "{\"claimName\": \"backups\"}";
+  /** The backup storage on the PVC that {@link #create} adds, as JSON. */
+  static final String PVC_STORAGE = "{\"claimName\": \"backups\"}";
 
   @Override
   public void create(int memoryMebibytes, int initLimit) {
@@ -48,7 +49,7 @@ record QuorateEnsemble(InstalledCluster cluster, String name) implements SizedEn
     cluster.restart(name);
   }
 
-  void backUp(String backup) {
+  void backUp(String backup, String storage) {
     cluster.applyManifest(
         """
         apiVersion: zookeeper.quorate.dev/v1beta1
@@ -56,15 +57,22 @@ record QuorateEnsemble(InstalledCluster cluster, String name) implements SizedEn
         metadata: {name: %s}
         spec: {clusterRef: {name: %s}, storage: %s}
         """
-            .formatted(backup, name, STORAGE));
+            .formatted(backup, name, storage));
     cluster.runKubectl("wait", "--for=condition=Ready", "zkbackup/" + backup, "--timeout=15m");
   }
 
-  void restore(String backup) {
+  void restore(String backup, String storage) {
     var before = podUids();
+    // A merge patch would keep the fields of a different storage.
+    cluster.runKubectl(
+        "patch",
+        "zkc/" + name,
+        "--type=merge",
+        "-p",
+        "metadata: {annotations: {%s: null}}\nspec: {restoreFrom: null}".formatted(Labels.RESTORE));
     var patch =
         "{\"metadata\": {\"annotations\": {\"%s\": \"%s\"}}, \"spec\": {\"restoreFrom\": {\"storage\": %s}}}"
-            .formatted(Labels.RESTORE, backup + " " + System.nanoTime(), STORAGE);
+            .formatted(Labels.RESTORE, backup + " " + System.nanoTime(), storage);
     cluster.runKubectl("patch", "zkc/" + name, "--type=merge", "-p", patch);
     BenchAwait.untilWithSlowPolling("new pods", () -> Collections.disjoint(before, podUids()));
     awaitHealthy();
