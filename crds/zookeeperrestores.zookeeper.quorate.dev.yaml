@@ -47,7 +47,7 @@ spec:
                     minimum: 128
                     type: integer
                   serviceAccountName:
-                    description: "ServiceAccount of the pod, for example one with an IAM role. Default: the default ServiceAccount of the namespace."
+                    description: "ServiceAccount of the pod, for example one with an IAM role. Default: storage.pod.serviceAccountName, or else the default ServiceAccount of the namespace."
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -114,6 +114,27 @@ spec:
                     - message: "storage.path: invalid path; use letters, digits and . _ = @ + - between slashes, for example backups/zk"
                       optionalOldSelf: true
                       rule: "self in[?oldSelf]||self.matches(r'^\\s*/*[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*/*\\s*$')&&!self.contains('..')"
+                  pod:
+                    description: "Identity of the pods that access this storage, for workload identity, CSI drivers and service meshes. If unset, the pods use the members' ServiceAccount."
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        description: "Additional annotations of the pods. Default: none."
+                        maxProperties: 50
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        description: "Additional labels of the pods. Default: none."
+                        maxProperties: 50
+                        type: object
+                      serviceAccountName:
+                        description: "Existing ServiceAccount of backup, log, subtree restore and check pods. A full restore runs in a member, and ignores this field. Default: the members' ServiceAccount."
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    type: object
                   s3:
                     description: Stores backups in an Amazon S3 or S3-compatible bucket. Set either s3 or claimName.
                     properties:
@@ -138,6 +159,11 @@ spec:
                       forcePathStyle:
                         description: "URL style for a custom endpoint. true: path-style URLs. false: virtual-hosted-style URLs, with the bucket in the host name, as Alibaba OSS and Huawei OBS require. Default: true."
                         type: boolean
+                      kmsKeyId:
+                        description: "ID, ARN or alias of a KMS key. Uploads then request SSE-KMS with this key, as some bucket policies require. If unset, the bucket's default encryption applies."
+                        maxLength: 2048
+                        minLength: 1
+                        type: string
                       region:
                         description: "Region of the bucket, for example eu-west-1. Default: us-east-1."
                         maxLength: 63
@@ -148,7 +174,7 @@ spec:
                           optionalOldSelf: true
                           rule: "self in[?oldSelf]||self.matches(r'^\\s*[A-Za-z0-9-]+\\s*$')"
                       secretName:
-                        description: "Name of a Secret in the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Optional entries are AWS_SESSION_TOKEN, and ca.crt for an endpoint with a private CA. If unset, backups use the IAM role of the members' ServiceAccount (IRSA or EKS Pod Identity)."
+                        description: "Name of a Secret in the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Optional entries are AWS_SESSION_TOKEN, and ca.crt for an endpoint with a private CA. If unset, backups use the IAM role of their ServiceAccount (IRSA or EKS Pod Identity)."
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -365,6 +391,23 @@ spec:
                     - message: "storage.path: invalid path; use letters, digits and . _ = @ + - between slashes, for example backups/zk"
                       optionalOldSelf: true
                       rule: "self in[?oldSelf]||self.matches(r'^\\s*/*[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*/*\\s*$')&&!self.contains('..')"
+                  pod:
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
+                      serviceAccountName:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    type: object
                   s3:
                     properties:
                       bucket:
@@ -385,6 +428,10 @@ spec:
                           rule: "self in[?oldSelf]||self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}/?\\s*$')"
                       forcePathStyle:
                         type: boolean
+                      kmsKeyId:
+                        maxLength: 2048
+                        minLength: 1
+                        type: string
                       region:
                         maxLength: 63
                         minLength: 1

@@ -125,6 +125,32 @@ spec:
                         . _ = @ + - between slashes, for example backups/zk'
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*/*[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*/*\s*$')&&!self.contains('..')
+                  pod:
+                    description: Identity of the pods that access this storage, for
+                      workload identity, CSI drivers and service meshes. If unset,
+                      the pods use the members' ServiceAccount.
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        description: 'Additional annotations of the pods. Default:
+                          none.'
+                        maxProperties: 50
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        description: 'Additional labels of the pods. Default: none.'
+                        maxProperties: 50
+                        type: object
+                      serviceAccountName:
+                        description: 'Existing ServiceAccount of backup, log, subtree
+                          restore and check pods. A full restore runs in a member,
+                          and ignores this field. Default: the members'' ServiceAccount.'
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    type: object
                   s3:
                     description: Stores backups in an Amazon S3 or S3-compatible bucket.
                       Set either s3 or claimName.
@@ -158,6 +184,13 @@ spec:
                           in the host name, as Alibaba OSS and Huawei OBS require.
                           Default: true.'
                         type: boolean
+                      kmsKeyId:
+                        description: ID, ARN or alias of a KMS key. Uploads then request
+                          SSE-KMS with this key, as some bucket policies require.
+                          If unset, the bucket's default encryption applies.
+                        maxLength: 2048
+                        minLength: 1
+                        type: string
                       region:
                         description: 'Region of the bucket, for example eu-west-1.
                           Default: us-east-1.'
@@ -173,8 +206,8 @@ spec:
                         description: Name of a Secret in the same namespace with AWS_ACCESS_KEY_ID
                           and AWS_SECRET_ACCESS_KEY. Optional entries are AWS_SESSION_TOKEN,
                           and ca.crt for an endpoint with a private CA. If unset,
-                          backups use the IAM role of the members' ServiceAccount
-                          (IRSA or EKS Pod Identity).
+                          backups use the IAM role of their ServiceAccount (IRSA or
+                          EKS Pod Identity).
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -349,6 +382,23 @@ spec:
                         . _ = @ + - between slashes, for example backups/zk'
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*/*[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*/*\s*$')&&!self.contains('..')
+                  pod:
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
+                      serviceAccountName:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    type: object
                   s3:
                     properties:
                       bucket:
@@ -371,6 +421,10 @@ spec:
                           rule: self in[?oldSelf]||self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}/?\s*$')
                       forcePathStyle:
                         type: boolean
+                      kmsKeyId:
+                        maxLength: 2048
+                        minLength: 1
+                        type: string
                       region:
                         maxLength: 63
                         minLength: 1
@@ -640,6 +694,32 @@ spec:
                         . _ = @ + - between slashes, for example backups/zk'
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*/*[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*/*\s*$')&&!self.contains('..')
+                  pod:
+                    description: Identity of the pods that access this storage, for
+                      workload identity, CSI drivers and service meshes. If unset,
+                      the pods use the members' ServiceAccount.
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        description: 'Additional annotations of the pods. Default:
+                          none.'
+                        maxProperties: 50
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        description: 'Additional labels of the pods. Default: none.'
+                        maxProperties: 50
+                        type: object
+                      serviceAccountName:
+                        description: 'Existing ServiceAccount of backup, log, subtree
+                          restore and check pods. A full restore runs in a member,
+                          and ignores this field. Default: the members'' ServiceAccount.'
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    type: object
                   s3:
                     description: Stores backups in an Amazon S3 or S3-compatible bucket.
                       Set either s3 or claimName.
@@ -673,6 +753,13 @@ spec:
                           in the host name, as Alibaba OSS and Huawei OBS require.
                           Default: true.'
                         type: boolean
+                      kmsKeyId:
+                        description: ID, ARN or alias of a KMS key. Uploads then request
+                          SSE-KMS with this key, as some bucket policies require.
+                          If unset, the bucket's default encryption applies.
+                        maxLength: 2048
+                        minLength: 1
+                        type: string
                       region:
                         description: 'Region of the bucket, for example eu-west-1.
                           Default: us-east-1.'
@@ -688,8 +775,8 @@ spec:
                         description: Name of a Secret in the same namespace with AWS_ACCESS_KEY_ID
                           and AWS_SECRET_ACCESS_KEY. Optional entries are AWS_SESSION_TOKEN,
                           and ca.crt for an endpoint with a private CA. If unset,
-                          backups use the IAM role of the members' ServiceAccount
-                          (IRSA or EKS Pod Identity).
+                          backups use the IAM role of their ServiceAccount (IRSA or
+                          EKS Pod Identity).
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -922,6 +1009,23 @@ spec:
                         . _ = @ + - between slashes, for example backups/zk'
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*/*[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*/*\s*$')&&!self.contains('..')
+                  pod:
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
+                      serviceAccountName:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    type: object
                   s3:
                     properties:
                       bucket:
@@ -944,6 +1048,10 @@ spec:
                           rule: self in[?oldSelf]||self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}/?\s*$')
                       forcePathStyle:
                         type: boolean
+                      kmsKeyId:
+                        maxLength: 2048
+                        minLength: 1
+                        type: string
                       region:
                         maxLength: 63
                         minLength: 1
@@ -2665,6 +2773,27 @@ spec:
                             and . _ = @ + - between slashes, for example backups/zk'
                           optionalOldSelf: true
                           rule: self in[?oldSelf]||self.matches(r'^\s*/*[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*/*\s*$')&&!self.contains('..')
+                      pod:
+                        description: See ZookeeperBackup spec.storage.pod.
+                        properties:
+                          annotations:
+                            additionalProperties:
+                              type: string
+                            description: See ZookeeperBackup spec.storage.pod.annotations.
+                            maxProperties: 50
+                            type: object
+                          labels:
+                            additionalProperties:
+                              type: string
+                            description: See ZookeeperBackup spec.storage.pod.labels.
+                            maxProperties: 50
+                            type: object
+                          serviceAccountName:
+                            description: See ZookeeperBackup spec.storage.pod.serviceAccountName.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                        type: object
                       s3:
                         description: See ZookeeperBackup spec.storage.s3.
                         properties:
@@ -2691,6 +2820,11 @@ spec:
                           forcePathStyle:
                             description: See ZookeeperBackup spec.storage.s3.forcePathStyle.
                             type: boolean
+                          kmsKeyId:
+                            description: See ZookeeperBackup spec.storage.s3.kmsKeyId.
+                            maxLength: 2048
+                            minLength: 1
+                            type: string
                           region:
                             description: See ZookeeperBackup spec.storage.s3.region.
                             maxLength: 63
@@ -5011,6 +5145,23 @@ spec:
                             and . _ = @ + - between slashes, for example backups/zk'
                           optionalOldSelf: true
                           rule: self in[?oldSelf]||self.matches(r'^\s*/*[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*/*\s*$')&&!self.contains('..')
+                      pod:
+                        properties:
+                          annotations:
+                            additionalProperties:
+                              type: string
+                            maxProperties: 50
+                            type: object
+                          labels:
+                            additionalProperties:
+                              type: string
+                            maxProperties: 50
+                            type: object
+                          serviceAccountName:
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                        type: object
                       s3:
                         properties:
                           bucket:
@@ -5033,6 +5184,10 @@ spec:
                               rule: self in[?oldSelf]||self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}/?\s*$')
                           forcePathStyle:
                             type: boolean
+                          kmsKeyId:
+                            maxLength: 2048
+                            minLength: 1
+                            type: string
                           region:
                             maxLength: 63
                             minLength: 1
@@ -5778,7 +5933,8 @@ spec:
                     type: integer
                   serviceAccountName:
                     description: 'ServiceAccount of the pod, for example one with
-                      an IAM role. Default: the default ServiceAccount of the namespace.'
+                      an IAM role. Default: storage.pod.serviceAccountName, or else
+                      the default ServiceAccount of the namespace.'
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -5871,6 +6027,32 @@ spec:
                         . _ = @ + - between slashes, for example backups/zk'
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*/*[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*/*\s*$')&&!self.contains('..')
+                  pod:
+                    description: Identity of the pods that access this storage, for
+                      workload identity, CSI drivers and service meshes. If unset,
+                      the pods use the members' ServiceAccount.
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        description: 'Additional annotations of the pods. Default:
+                          none.'
+                        maxProperties: 50
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        description: 'Additional labels of the pods. Default: none.'
+                        maxProperties: 50
+                        type: object
+                      serviceAccountName:
+                        description: 'Existing ServiceAccount of backup, log, subtree
+                          restore and check pods. A full restore runs in a member,
+                          and ignores this field. Default: the members'' ServiceAccount.'
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    type: object
                   s3:
                     description: Stores backups in an Amazon S3 or S3-compatible bucket.
                       Set either s3 or claimName.
@@ -5904,6 +6086,13 @@ spec:
                           in the host name, as Alibaba OSS and Huawei OBS require.
                           Default: true.'
                         type: boolean
+                      kmsKeyId:
+                        description: ID, ARN or alias of a KMS key. Uploads then request
+                          SSE-KMS with this key, as some bucket policies require.
+                          If unset, the bucket's default encryption applies.
+                        maxLength: 2048
+                        minLength: 1
+                        type: string
                       region:
                         description: 'Region of the bucket, for example eu-west-1.
                           Default: us-east-1.'
@@ -5919,8 +6108,8 @@ spec:
                         description: Name of a Secret in the same namespace with AWS_ACCESS_KEY_ID
                           and AWS_SECRET_ACCESS_KEY. Optional entries are AWS_SESSION_TOKEN,
                           and ca.crt for an endpoint with a private CA. If unset,
-                          backups use the IAM role of the members' ServiceAccount
-                          (IRSA or EKS Pod Identity).
+                          backups use the IAM role of their ServiceAccount (IRSA or
+                          EKS Pod Identity).
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -6155,6 +6344,23 @@ spec:
                         . _ = @ + - between slashes, for example backups/zk'
                       optionalOldSelf: true
                       rule: self in[?oldSelf]||self.matches(r'^\s*/*[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*/*\s*$')&&!self.contains('..')
+                  pod:
+                    properties:
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
+                      labels:
+                        additionalProperties:
+                          type: string
+                        maxProperties: 50
+                        type: object
+                      serviceAccountName:
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    type: object
                   s3:
                     properties:
                       bucket:
@@ -6177,6 +6383,10 @@ spec:
                           rule: self in[?oldSelf]||self.matches(r'^\s*(?i:https?)://[A-Za-z0-9.\[\]:-]{1,253}/?\s*$')
                       forcePathStyle:
                         type: boolean
+                      kmsKeyId:
+                        maxLength: 2048
+                        minLength: 1
+                        type: string
                       region:
                         maxLength: 63
                         minLength: 1

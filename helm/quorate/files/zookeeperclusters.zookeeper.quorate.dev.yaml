@@ -1368,6 +1368,27 @@ spec:
                         - message: "storage.path: invalid path; use letters, digits and . _ = @ + - between slashes, for example backups/zk"
                           optionalOldSelf: true
                           rule: "self in[?oldSelf]||self.matches(r'^\\s*/*[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*/*\\s*$')&&!self.contains('..')"
+                      pod:
+                        description: See ZookeeperBackup spec.storage.pod.
+                        properties:
+                          annotations:
+                            additionalProperties:
+                              type: string
+                            description: See ZookeeperBackup spec.storage.pod.annotations.
+                            maxProperties: 50
+                            type: object
+                          labels:
+                            additionalProperties:
+                              type: string
+                            description: See ZookeeperBackup spec.storage.pod.labels.
+                            maxProperties: 50
+                            type: object
+                          serviceAccountName:
+                            description: See ZookeeperBackup spec.storage.pod.serviceAccountName.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                        type: object
                       s3:
                         description: See ZookeeperBackup spec.storage.s3.
                         properties:
@@ -1392,6 +1413,11 @@ spec:
                           forcePathStyle:
                             description: See ZookeeperBackup spec.storage.s3.forcePathStyle.
                             type: boolean
+                          kmsKeyId:
+                            description: See ZookeeperBackup spec.storage.s3.kmsKeyId.
+                            maxLength: 2048
+                            minLength: 1
+                            type: string
                           region:
                             description: See ZookeeperBackup spec.storage.s3.region.
                             maxLength: 63
@@ -3466,6 +3492,23 @@ spec:
                         - message: "storage.path: invalid path; use letters, digits and . _ = @ + - between slashes, for example backups/zk"
                           optionalOldSelf: true
                           rule: "self in[?oldSelf]||self.matches(r'^\\s*/*[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*/*\\s*$')&&!self.contains('..')"
+                      pod:
+                        properties:
+                          annotations:
+                            additionalProperties:
+                              type: string
+                            maxProperties: 50
+                            type: object
+                          labels:
+                            additionalProperties:
+                              type: string
+                            maxProperties: 50
+                            type: object
+                          serviceAccountName:
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                        type: object
                       s3:
                         properties:
                           bucket:
@@ -3486,6 +3529,10 @@ spec:
                               rule: "self in[?oldSelf]||self.matches(r'^\\s*(?i:https?)://[A-Za-z0-9.\\[\\]:-]{1,253}/?\\s*$')"
                           forcePathStyle:
                             type: boolean
+                          kmsKeyId:
+                            maxLength: 2048
+                            minLength: 1
+                            type: string
                           region:
                             maxLength: 63
                             minLength: 1

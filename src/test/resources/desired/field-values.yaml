@@ -98,6 +98,10 @@ restoreFrom.storage.s3.region: {from: eu-west-1, to: eu-west-2, given: {restoreF
 restoreFrom.storage.s3.endpoint: {from: "http://a:9000", to: "http://b:9000", given: {restoreFrom: {storage: {s3: {bucket: mine}}}}}
 restoreFrom.storage.s3.forcePathStyle: {from: true, to: false, given: {restoreFrom: {storage: {s3: {bucket: mine, endpoint: "http://a:9000"}}}}}
 restoreFrom.storage.s3.secretName: {from: mine, to: yours, given: {restoreFrom: {storage: {s3: {bucket: mine}}}}}
+restoreFrom.storage.s3.kmsKeyId: {from: alias/mine, to: alias/yours, given: {restoreFrom: {storage: {s3: {bucket: mine}}}}}
+restoreFrom.storage.pod.serviceAccountName: {from: mine, to: yours, given: {restoreFrom: {storage: {claimName: backups}}}}
+restoreFrom.storage.pod.labels: {from: {team: a}, to: {team: b}, given: {restoreFrom: {storage: {claimName: backups}}}}
+restoreFrom.storage.pod.annotations: {from: {note: a}, to: {note: b}, given: {restoreFrom: {storage: {claimName: backups}}}}
 restoreFrom.until: {from: "2026-12-20T09:14:00Z", to: "2026-12-20T09:15:00Z", given: {restoreFrom: {storage: {claimName: backups}}}}
 adopt.from: {from: PravegaOperator, to: PravegaOperator}
 adopt.subPath: {from: data, to: zookeeper, given: {adopt: {from: StatefulSet}}}

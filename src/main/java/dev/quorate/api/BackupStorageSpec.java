@@ -54,4 +54,13 @@ public record BackupStorageSpec(
             message = Cel.OBJECT_NAME_MESSAGE,
             optionalOldSelf = true)
         @Change(Cost.NOTHING)
-        String keySecretName) {}
+        String keySecretName,
+    @JsonPropertyDescription(
+            "Identity of the pods that access this storage, for workload identity, CSI drivers and service meshes. If unset, the pods use the members' ServiceAccount.")
+        BackupPodSpec pod) {
+
+  /** Creates a spec whose pods have the default identity. */
+  public BackupStorageSpec(S3Spec s3, String claimName, String path, String keySecretName) {
+    this(s3, claimName, path, keySecretName, null);
+  }
+}

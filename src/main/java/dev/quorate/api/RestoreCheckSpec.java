@@ -30,6 +30,6 @@ public record RestoreCheckSpec(
         @Max(1048576)
         Integer memoryMebibytes,
     @JsonPropertyDescription(
-            "ServiceAccount of the pod, for example one with an IAM role. Default: the default ServiceAccount of the namespace.")
+            "ServiceAccount of the pod, for example one with an IAM role. Default: storage.pod.serviceAccountName, or else the default ServiceAccount of the namespace.")
         @Size(min = 1, max = 253)
         String serviceAccountName) {}

@@ -52,7 +52,7 @@ public record S3Spec(
     @JsonPropertyDescription(
             "Name of a Secret in the same namespace with AWS_ACCESS_KEY_ID and"
                 + " AWS_SECRET_ACCESS_KEY. Optional entries are AWS_SESSION_TOKEN, and ca.crt for an"
-                + " endpoint with a private CA. If unset, backups use the IAM role of the members'"
+                + " endpoint with a private CA. If unset, backups use the IAM role of their"
                 + " ServiceAccount (IRSA or EKS Pod Identity).")
         @Size(min = 1, max = 253)
         @ValidationRule(
@@ -60,7 +60,18 @@ public record S3Spec(
             message = Cel.OBJECT_NAME_MESSAGE,
             optionalOldSelf = true)
         @Change(Cost.NOTHING)
-        String secretName) {
+        String secretName,
+    @JsonPropertyDescription(
+            "ID, ARN or alias of a KMS key. Uploads then request SSE-KMS with this key, as some bucket policies require. If unset, the bucket's default encryption applies.")
+        @Size(min = 1, max = 2048)
+        @Change(Cost.NOTHING)
+        String kmsKeyId) {
+
+  /** Creates a spec with the bucket's default encryption. */
+  public S3Spec(
+      String bucket, String region, String endpoint, Boolean forcePathStyle, String secretName) {
+    this(bucket, region, endpoint, forcePathStyle, secretName, null);
+  }
 
   /** Creates a spec with the default URL style. */
   public S3Spec(String bucket, String region, String endpoint, String secretName) {

@@ -24,7 +24,12 @@ public final class RestoreTrials {
   /** Returns an ensemble of three voters that requests an in-place restore of the given backup. */
   public static Ensemble of(String backup) {
     var storage =
-        new BackupStorage("ns/zk", Optional.of("backups"), Optional.empty(), Optional.empty());
+        new BackupStorage(
+            "ns/zk",
+            Optional.of("backups"),
+            Optional.empty(),
+            Optional.empty(),
+            BackupStorage.PodIdentity.DEFAULT);
     return Ensembles.of(3)
         .restoreInPlace(
             new RestoreSource(

@@ -25,7 +25,8 @@ public final class BackupStorageFactory {
                 location.region(),
                 Optional.ofNullable(location.endpoint()).map(URI::create),
                 location.pathStyle(),
-                Optional.ofNullable(location.secret()).map(Path::of)),
+                Optional.ofNullable(location.secret()).map(Path::of),
+                Optional.ofNullable(location.kmsKeyId())),
             location.path());
   }
 }

@@ -11,10 +11,23 @@ import java.util.Optional;
  * @param pathStyle whether the bucket name is in the URL path instead of the host name
  * @param secretDir the directory of the mounted Secret with the {@link
  *     dev.quorate.model.S3SecretKey} entries; empty if the pod's service account has an IAM role
+ * @param kmsKeyId the key for server-side encryption; empty for the bucket's default
  */
 public record S3Bucket(
     String name,
     String region,
     Optional<URI> endpoint,
     boolean pathStyle,
-    Optional<Path> secretDir) {}
+    Optional<Path> secretDir,
+    Optional<String> kmsKeyId) {
+
+  /** Creates a bucket with its default encryption. */
+  public S3Bucket(
+      String name,
+      String region,
+      Optional<URI> endpoint,
+      boolean pathStyle,
+      Optional<Path> secretDir) {
+    this(name, region, endpoint, pathStyle, secretDir, Optional.empty());
+  }
+}

@@ -77,7 +77,7 @@ final class S3Connection implements AutoCloseable {
     } catch (SdkException e) {
       throw new IOException(
           "found no S3 credentials. Set s3.secretName to a Secret that contains them, or give"
-              + " the members' ServiceAccount an IAM role (IRSA): "
+              + " this pod's ServiceAccount an IAM role (IRSA): "
               + e.getMessage(),
           e);
     }

@@ -21,7 +21,9 @@ import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Object;
+import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
 /** Stores backup files under a key prefix in a bucket of AWS S3 or an S3-compatible service. */
 public final class S3Storage implements BackupStorageBackend {
@@ -34,6 +36,7 @@ public final class S3Storage implements BackupStorageBackend {
   private final S3Connection connection;
   private final String bucket;
   private final String prefix;
+  private final Optional<String> kmsKeyId;
 
   /** An S3 operation, with the verb and the required IAM permission for error messages. */
   private enum Operation {
@@ -79,6 +82,7 @@ public final class S3Storage implements BackupStorageBackend {
     this.connection = new S3Connection(bucket, backoff);
     this.bucket = bucket.name();
     this.prefix = path + "/";
+    this.kmsKeyId = bucket.kmsKeyId();
   }
 
   /** Sends Content-MD5, which buckets with Object Lock require. */
@@ -89,13 +93,13 @@ public final class S3Storage implements BackupStorageBackend {
           "the file is larger than 5 GiB, which is the limit for a single S3 upload");
     }
     var digest = Base64.getEncoder().encodeToString(BackupRepository.digest(file, "MD5"));
+    var request = PutObjectRequest.builder().bucket(bucket).key(prefix + name).contentMD5(digest);
+    kmsKeyId.ifPresent(
+        id -> request.serverSideEncryption(ServerSideEncryption.AWS_KMS).ssekmsKeyId(id));
     execute(
         Operation.WRITE,
         name,
-        client ->
-            client.putObject(
-                request -> request.bucket(bucket).key(prefix + name).contentMD5(digest),
-                RequestBody.fromFile(file)));
+        client -> client.putObject(request.build(), RequestBody.fromFile(file)));
   }
 
   @Override

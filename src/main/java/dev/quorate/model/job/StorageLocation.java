@@ -11,6 +11,7 @@ package dev.quorate.model.job;
  * @param endpoint the URL of an S3-compatible service; null for AWS
  * @param pathStyle whether URLs contain the bucket name in the path instead of the host name
  * @param secret the mount path of the Secret with the S3 credentials; null if there is none
+ * @param kmsKeyId the key for server-side encryption; null for the bucket's default
  */
 public record StorageLocation(
     String path,
@@ -19,11 +20,12 @@ public record StorageLocation(
     String region,
     String endpoint,
     boolean pathStyle,
-    String secret) {
+    String secret,
+    String kmsKeyId) {
 
   /** Creates a location on a PVC, or in S3 with the pod's IAM role and the usual URL style. */
   public StorageLocation(
       String path, String folder, String bucket, String region, String endpoint) {
-    this(path, folder, bucket, region, endpoint, endpoint != null, null);
+    this(path, folder, bucket, region, endpoint, endpoint != null, null, null);
   }
 }

@@ -584,8 +584,19 @@ class BackupControllersTest {
   private void restoreIntoNewEnsemble(String path, Instant until) {
     var bucket =
         new BackupStorage.Bucket(
-            "backups", "us-east-1", Optional.empty(), false, Optional.of("read-only"));
-    var storage = new BackupStorage(path, Optional.empty(), Optional.of(bucket), Optional.empty());
+            "backups",
+            "us-east-1",
+            Optional.empty(),
+            false,
+            Optional.of("read-only"),
+            Optional.empty());
+    var storage =
+        new BackupStorage(
+            path,
+            Optional.empty(),
+            Optional.of(bucket),
+            Optional.empty(),
+            BackupStorage.PodIdentity.DEFAULT);
     var restore =
         new RestoreSource(JobImage.of("quorate:1"), Optional.empty(), Optional.of(until), storage);
     var cached =

@@ -30,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests that a log archive pod is kept as long as it can follow the ensemble, and is replaced
@@ -145,6 +147,35 @@ class LogArchivePodsTest {
         .extracting(OwnedPods::name)
         .containsExactly("nightly-log-r2");
     assertThat(reconcileWithPods("quorate:3", "claimName: others", archiving(next))).isEmpty();
+  }
+
+  @Test
+  void newIdentityReplacesThePodWithoutAGap() {
+    var outdated = archiving(createFirstPod());
+
+    var pods =
+        reconcileWithPods(
+            "quorate:1", "claimName: backups, pod: {serviceAccountName: backups}", outdated);
+
+    assertThat(pods)
+        .extracting(pod -> pod.getSpec().getServiceAccountName())
+        .containsExactlyInAnyOrder("zk", "backups");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "pod: {serviceAccountName: Backups} | spec.storage.pod.serviceAccountName",
+        "pod: {labels: {zookeeper.quorate.dev/cluster: zk}} | is reserved",
+        "pod: {labels: {team: a b}} | spec.storage.pod.labels.team",
+        "pod: {annotations: {a b: c}} | spec.storage.pod.annotations"
+      })
+  void invalidIdentityIsRejected(String fields, String message) {
+    var storage = schedule("claimName: backups, " + fields).getSpec().storage();
+
+    assertThat(BackupSpecValidator.validate(null, storage).orElseThrow().message())
+        .contains(message);
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.quorate.backup.storage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.quorate.model.S3SecretKey;
 import dev.quorate.testing.ExternalCa;
@@ -74,6 +75,30 @@ class S3StorageTest {
         .isEqualTo(
             Base64.getEncoder()
                 .encodeToString(MessageDigest.getInstance("MD5").digest("data".getBytes(UTF_8))));
+  }
+
+  @Test
+  void uploadRequestsSseKmsOnlyWithAKey() throws IOException {
+    var keyId = Optional.of("alias/zk");
+    var bucket =
+        new S3Bucket(
+            "backups",
+            "us-east-1",
+            Optional.of(server.address()),
+            true,
+            Optional.of(secret),
+            keyId);
+    try (var withKey = new S3Storage(bucket, "team/zk");
+        var withoutKey = store(server)) {
+      withKey.put("one.json", file);
+      withoutKey.put("one.json", file);
+    }
+
+    assertThat(server.requests())
+        .extracting(
+            request -> request.header("x-amz-server-side-encryption"),
+            request -> request.header("x-amz-server-side-encryption-aws-kms-key-id"))
+        .containsExactly(tuple("aws:kms", "alias/zk"), tuple(null, null));
   }
 
   @Test

@@ -31,7 +31,12 @@ class RestoreOnOldVolumesTest {
 
   private static RestoreSource backup(String name) {
     var storage =
-        new BackupStorage("ns/zk", Optional.of("backups"), Optional.empty(), Optional.empty());
+        new BackupStorage(
+            "ns/zk",
+            Optional.of("backups"),
+            Optional.empty(),
+            Optional.empty(),
+            BackupStorage.PodIdentity.DEFAULT);
     return new RestoreSource(
         JobImage.of("quorate:1"), Optional.of(name), Optional.empty(), storage);
   }

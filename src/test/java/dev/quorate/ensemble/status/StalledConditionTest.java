@@ -32,7 +32,12 @@ class StalledConditionTest {
   @Test
   void pvcsOfPreviousEnsembleStallARestore() {
     var storage =
-        new BackupStorage("ns/zk", Optional.of("backups"), Optional.empty(), Optional.empty());
+        new BackupStorage(
+            "ns/zk",
+            Optional.of("backups"),
+            Optional.empty(),
+            Optional.empty(),
+            BackupStorage.PodIdentity.DEFAULT);
     var restored =
         Ensembles.of(3)
             .restore(

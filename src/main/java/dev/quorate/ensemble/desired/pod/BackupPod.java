@@ -135,7 +135,11 @@ public final class BackupPod {
     return new PodBuilder(pod)
         .editMetadata()
         .addToAnnotations(
-            Labels.REVISION, revision(task(ensemble, topology, parameters), pod.getSpec()))
+            Labels.REVISION,
+            revision(
+                task(ensemble, topology, parameters),
+                pod.getSpec(),
+                parameters.storage().identity()))
         .addToLabels(Labels.LOG_ARCHIVE_OF, parameters.name())
         .addToAnnotations(SAFE_TO_EVICT, "true")
         .endMetadata()
@@ -179,13 +183,14 @@ public final class BackupPod {
 
   /**
    * The first part of the revision covers what is archived and where. The second part covers the
-   * image and the command.
+   * image, the command and the identity.
    */
-  private static String revision(BackupTask task, PodSpec spec) {
+  private static String revision(
+      BackupTask task, PodSpec spec, BackupStorage.PodIdentity identity) {
     var container = spec.getContainers().getFirst();
     return Fingerprint.of(List.of(TaskJson.write(task.withoutVolatileFields()), spec.getVolumes()))
         + "-"
-        + Fingerprint.of(List.of(container.getImage(), container.getCommand()));
+        + JobPod.fingerprint(identity, container.getImage(), container.getCommand());
   }
 
   /**
@@ -210,7 +215,8 @@ public final class BackupPod {
             metadata,
             HostAliasesTemplate.applyTo(
                 JobPodSpec.of(ensemble, program.image()), ensemble, topology),
-            volumes);
+            volumes,
+            parameters.storage().identity());
     return findMemberUsingPvc(ensemble, parameters.storage())
         .map(name ->
             pod.editSpec()

@@ -55,7 +55,8 @@ public final class BackupStorageAccess {
                 bucket.region(),
                 bucket.endpoint().orElse(null),
                 bucket.pathStyle(),
-                bucket.secret().map(_ -> SECRET_MOUNT_PATH).orElse(null)))
+                bucket.secret().map(_ -> SECRET_MOUNT_PATH).orElse(null),
+                bucket.kmsKeyId().orElse(null)))
         .orElseGet(() -> new StorageLocation(storage.path(), MOUNT_PATH, null, null, null));
   }
 

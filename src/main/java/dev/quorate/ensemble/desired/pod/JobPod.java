@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.desired.pod;
 
+import dev.quorate.ensemble.desired.object.Fingerprint;
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.JobImage;
 import dev.quorate.model.Labels;
@@ -8,10 +9,12 @@ import dev.quorate.model.ResourceKeys;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Volume;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,14 +90,20 @@ public final class JobPod {
    * @param memberSpec the pod spec of a member
    */
   static PodBuilder standalonePod(
-      Container container, ObjectMeta metadata, PodSpec memberSpec, List<Volume> volumes) {
+      Container container,
+      ObjectMeta metadata,
+      PodSpec memberSpec,
+      List<Volume> volumes,
+      BackupStorage.PodIdentity identity) {
     var pvcName = BackupPvcAffinity.findPvcName(volumes);
     return new PodBuilder()
-        .withNewMetadataLike(metadata)
+        .withNewMetadataLike(withMetadataOf(identity, metadata))
         .addToLabels(pvcName.map(BackupPvcAffinity::label).orElse(Map.of()))
         .addToAnnotations(Labels.DEFAULT_CONTAINER, container.getName())
         .endMetadata()
         .withNewSpecLike(memberSpec)
+        .withServiceAccountName(
+            identity.serviceAccount().orElse(memberSpec.getServiceAccountName()))
         .withAffinity(
             pvcName.map(name -> BackupPvcAffinity.of(name, Optional.empty())).orElse(null))
         .withTopologySpreadConstraints()
@@ -102,5 +111,25 @@ public final class JobPod {
         .withContainers(container)
         .withVolumes(volumes)
         .endSpec();
+  }
+
+  /** Adds the labels and annotations of the identity. Existing keys keep their values. */
+  static ObjectMeta withMetadataOf(BackupStorage.PodIdentity identity, ObjectMeta metadata) {
+    return new ObjectMetaBuilder(metadata)
+        .addToLabels(identity.labels())
+        .addToLabels(metadata.getLabels())
+        .addToAnnotations(identity.annotations())
+        .addToAnnotations(metadata.getAnnotations())
+        .build();
+  }
+
+  /** Hashes the parts of a pod. The default identity leaves the hash of earlier releases. */
+  static String fingerprint(BackupStorage.PodIdentity identity, Object... parts) {
+    var all = new ArrayList<>(List.of(parts));
+    if (!identity.equals(BackupStorage.PodIdentity.DEFAULT)) {
+      all.addAll(
+          List.of(identity.serviceAccount().orElse(""), identity.labels(), identity.annotations()));
+    }
+    return Fingerprint.of(all);
   }
 }

@@ -23,7 +23,7 @@ public final class RestoreCheckPod {
    * What the pod reads, and with which resources.
    *
    * @param backup the name of a backup that selects the ensemble; may be null
-   * @param serviceAccount null for the default
+   * @param serviceAccount null for that of the storage, or else the default
    * @param hasAssignedUid whether the Kubernetes cluster assigns the user ID
    */
   public record Parameters(
@@ -57,7 +57,11 @@ public final class RestoreCheckPod {
             .withImagePullSecrets(image.mergePullSecrets(List.of()))
             .build();
     var volumes = JobPod.volumesWithStorage(storage);
+    var identity =
+        parameters.serviceAccount() == null
+            ? storage.identity()
+            : storage.identity().withoutServiceAccount();
     return JobPod.runOnce(
-        JobPod.standalonePod(container, metadata, spec, volumes), DEADLINE_SECONDS);
+        JobPod.standalonePod(container, metadata, spec, volumes, identity), DEADLINE_SECONDS);
   }
 }

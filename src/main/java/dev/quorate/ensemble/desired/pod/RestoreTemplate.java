@@ -29,7 +29,8 @@ final class RestoreTemplate {
   private RestoreTemplate() {}
 
   /**
-   * Adds the init container and its volumes.
+   * Adds the init container, its volumes, and the labels and annotations that its storage needs.
+   * The ServiceAccount stays, because the member keeps it after the restore.
    *
    * @param history the marker of the history that starts with this restore; empty for a new
    *     ensemble
@@ -43,6 +44,8 @@ final class RestoreTemplate {
     var firstMember =
         ensemble.names().serverLine(ensemble.voterIds().first(), Role.VOTER, topology.servers());
     return new PodTemplateSpecBuilder(template)
+        .withMetadata(
+            JobPod.withMetadataOf(restoreSource.storage().identity(), template.getMetadata()))
         .editSpec()
         .addToInitContainers(restoreContainer(ensemble, firstMember, restoreSource, history))
         .addAllToVolumes(BackupStorageAccess.volumes(restoreSource.storage()))

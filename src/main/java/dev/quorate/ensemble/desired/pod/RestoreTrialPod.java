@@ -1,14 +1,13 @@
 package dev.quorate.ensemble.desired.pod;
 
-import dev.quorate.ensemble.desired.object.Fingerprint;
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
+import dev.quorate.model.BackupStorage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.RestoreSource;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
-import java.util.List;
 
 /**
  * Builds the pod for a restore trial, which checks that a backup is readable before an in-place
@@ -27,19 +26,31 @@ public final class RestoreTrialPod {
             .addToAnnotations(Labels.REVISION, revision(ensemble, restoreSource))
             .build();
     var memberSpec = JobPodSpec.of(ensemble, restoreSource.image());
-    return JobPod.standalonePod(container(ensemble, restoreSource), metadata, memberSpec, volumes)
+    return JobPod.standalonePod(
+            container(ensemble, restoreSource),
+            metadata,
+            memberSpec,
+            volumes,
+            identity(restoreSource))
         .editSpec()
         .withRestartPolicy("OnFailure")
         .endSpec()
         .build();
   }
 
-  /** Returns the pod's revision, which covers the container and the backup volumes. */
+  /**
+   * Returns the pod's revision, which covers the container, the backup volumes and the identity.
+   */
   public static String revision(Ensemble ensemble, RestoreSource restoreSource) {
-    return Fingerprint.of(
-        List.of(
-            container(ensemble, restoreSource),
-            BackupStorageAccess.volumes(restoreSource.storage())));
+    return JobPod.fingerprint(
+        identity(restoreSource),
+        container(ensemble, restoreSource),
+        BackupStorageAccess.volumes(restoreSource.storage()));
+  }
+
+  /** The trial proves nothing unless it has the ServiceAccount of the member. */
+  private static BackupStorage.PodIdentity identity(RestoreSource restoreSource) {
+    return restoreSource.storage().identity().withoutServiceAccount();
   }
 
   private static Container container(Ensemble ensemble, RestoreSource restoreSource) {

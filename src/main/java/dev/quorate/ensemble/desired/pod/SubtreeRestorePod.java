@@ -88,7 +88,8 @@ public final class SubtreeRestorePod {
             .build();
     var spec = HostAliasesTemplate.applyTo(JobPodSpec.of(ensemble, image), ensemble, topology);
     return JobPod.runOnce(
-        JobPod.standalonePod(container, metadata, spec, volumes), DEADLINE_SECONDS);
+        JobPod.standalonePod(container, metadata, spec, volumes, storage.identity()),
+        DEADLINE_SECONDS);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.validation.rule;
 
+import dev.quorate.api.BackupPodSpec;
 import dev.quorate.api.BackupStorageSpec;
 import dev.quorate.api.S3Spec;
 import dev.quorate.ensemble.validation.context.MessageValues;
@@ -23,6 +24,7 @@ public final class BackupStorageRules {
   private static final Pattern REGION = Pattern.compile("[a-zA-Z0-9-]{1,63}");
   private static final Pattern ENDPOINT =
       Pattern.compile("https?://[A-Za-z0-9.\\[\\]:-]{1,253}/?", Pattern.CASE_INSENSITIVE);
+  private static final Pattern KMS_KEY = Pattern.compile("[!-~]{1,2048}");
   private static final Pattern OBJECT_NAME =
       Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
   private static final Pattern PATH = Pattern.compile("[A-Za-z0-9._=@+-]+(/[A-Za-z0-9._=@+-]+)*");
@@ -38,7 +40,7 @@ public final class BackupStorageRules {
     if (restore == null || input.runningVersion().isPresent()) {
       return;
     }
-    check("spec.restoreFrom.storage", restore.storage(), report);
+    checkRestoreStorage(restore.storage(), report);
     checkTargetTime(restore.until(), report);
     if (restore.backup() != null) {
       checkObjectName("spec.restoreFrom.backup", restore.backup(), report);
@@ -49,6 +51,16 @@ public final class BackupStorageRules {
           "requires the operator's image, which the operator cannot detect when it runs"
               + " outside a pod",
           "set the operator's environment variable QUORATE_BACKUP_IMAGE");
+    }
+  }
+
+  /** The member that loads the backup would keep the permissions of a different ServiceAccount. */
+  static void checkRestoreStorage(BackupStorageSpec spec, ValidationReport report) {
+    check("spec.restoreFrom.storage", spec, report);
+    if (spec != null && spec.pod() != null && spec.pod().serviceAccountName() != null) {
+      report.warn(
+          "spec.restoreFrom.storage.pod.serviceAccountName",
+          "is ignored, because a member loads the backup; give the members' ServiceAccount read access to the storage, or set s3.secretName");
     }
   }
 
@@ -105,6 +117,16 @@ public final class BackupStorageRules {
     if (spec.s3() != null) {
       check(field + ".s3", spec.s3(), report);
     }
+    check(field + ".pod", toIdentity(spec.pod()), report);
+  }
+
+  private static void check(
+      String field, BackupStorage.PodIdentity identity, ValidationReport report) {
+    identity
+        .serviceAccount()
+        .ifPresent(name -> checkObjectName(field + ".serviceAccountName", name, report));
+    MetadataRules.checkLabels(field + ".labels", identity.labels(), report);
+    MetadataRules.checkAnnotations(field + ".annotations", identity.annotations(), report);
   }
 
   private static void check(String field, S3Spec spec, ValidationReport report) {
@@ -127,8 +149,13 @@ public final class BackupStorageRules {
           MessageValues.quote(spec.endpoint()) + " is not a valid S3 endpoint URL",
           "use a URL without the bucket, such as https://minio.example.com:9000");
     }
-    if (spec.secretName() != null) {
-      checkObjectName(field + ".secretName", spec.secretName(), report);
+    stripped(spec.secretName())
+        .ifPresent(name -> checkObjectName(field + ".secretName", name, report));
+    if (spec.kmsKeyId() != null && !KMS_KEY.matcher(spec.kmsKeyId().strip()).matches()) {
+      report.reject(
+          field + ".kmsKeyId",
+          MessageValues.quote(spec.kmsKeyId()) + " is not a valid KMS key",
+          "use the ID, the ARN or the alias of the key, such as alias/zk-backups");
     }
   }
 
@@ -155,7 +182,17 @@ public final class BackupStorageRules {
         trimSlashes(SpecValues.orDefault(spec.path(), cluster)),
         stripped(spec.claimName()),
         Optional.ofNullable(spec.s3()).map(BackupStorageRules::toBucket),
-        stripped(spec.keySecretName()));
+        stripped(spec.keySecretName()),
+        toIdentity(spec.pod()));
+  }
+
+  private static BackupStorage.PodIdentity toIdentity(BackupPodSpec spec) {
+    return spec == null
+        ? BackupStorage.PodIdentity.DEFAULT
+        : new BackupStorage.PodIdentity(
+            stripped(spec.serviceAccountName()),
+            SpecValues.sortedMapOrEmpty(spec.labels()),
+            SpecValues.sortedMapOrEmpty(spec.annotations()));
   }
 
   private static BackupStorage.Bucket toBucket(S3Spec spec) {
@@ -164,7 +201,8 @@ public final class BackupStorageRules {
         stripped(spec.region()).orElse("us-east-1"),
         stripped(spec.endpoint()),
         spec.endpoint() != null && !Boolean.FALSE.equals(spec.forcePathStyle()),
-        stripped(spec.secretName()));
+        stripped(spec.secretName()),
+        stripped(spec.kmsKeyId()));
   }
 
   private static Optional<String> stripped(String value) {

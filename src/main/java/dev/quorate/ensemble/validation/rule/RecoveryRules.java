@@ -85,7 +85,7 @@ public final class RecoveryRules {
           "set that field to the location of the backup, or remove the annotation if the"
               + " restore has finished");
     } else {
-      BackupStorageRules.check("spec.restoreFrom.storage", restore.storage(), report);
+      BackupStorageRules.checkRestoreStorage(restore.storage(), report);
       BackupStorageRules.checkTargetTime(restore.until(), report);
     }
   }

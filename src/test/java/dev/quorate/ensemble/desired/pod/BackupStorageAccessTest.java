@@ -37,6 +37,16 @@ class BackupStorageAccessTest {
   }
 
   @Test
+  void kmsKeyReachesThePodWithoutSurroundingSpace() {
+    var bucket = new S3Spec("backups", null, null, null, null, " alias/zk\n");
+    var storage =
+        BackupStorageRules.toBackupStorage(
+            new BackupStorageSpec(bucket, null, null, null), "ns/zk");
+
+    assertThat(BackupStorageAccess.location(storage).kmsKeyId()).isEqualTo("alias/zk");
+  }
+
+  @Test
   void podWithoutAnS3SecretGetsNoCredentials() {
     var storage = bucket(null, null, null);
     assertThat(BackupStorageAccess.volumes(storage)).isEmpty();
