@@ -116,7 +116,7 @@ record BackupPruner(BackupRepository backupRepository, BackupRetention retention
     older.remove(pending);
     older.sort(Comparator.comparing(StoredBackup::takenAt));
     while (!older.isEmpty()) {
-      if (backupRepository.isIntact(older.removeLast())) {
+      if (new StorageDamage().isIntact(backupRepository, older.removeLast())) {
         break;
       }
     }

@@ -173,7 +173,8 @@ public record BackupReader(
   private LoadedBackup readLatest(BackupRepository backupRepository, StorageDamage damage)
       throws IOException {
     var selector = new BackupSelector(backupRepository, request, damage);
-    var loaded = loadFirstIntact(backupRepository, selector.selectNewestOfEnsemble(), damage);
+    var candidates = selector.selectNewestOfEnsemble();
+    var loaded = loadFirstIntact(backupRepository, candidates, damage);
     var backup = loaded.backup();
     var database = loaded.offlineDatabase();
     var log = backupRepository.logOf(backup);
@@ -188,6 +189,11 @@ public record BackupReader(
                 .formatted(database.zxid()));
       }
       pause();
+    }
+    // The log files of earlier releases do not record where they end.
+    if (Long.compareUnsigned(database.zxid(), candidates.getFirst().zxid()) < 0) {
+      throw new IOException(
+          "the newest backup is damaged, and the transaction log archive ends before it; set spec.restoreFrom.until to an archived time");
     }
     selector.requireNoLostManifest(backup, database.zxid());
     boolean lacksLog =

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
@@ -80,34 +81,39 @@ public final class BackupSelector {
    */
   void requireNoLostManifest(StoredBackup used, long zxid) throws IOException {
     for (var unlisted : listing.unlisted()) {
-      boolean isOwn = unlisted.belongsTo(used.backupManifest().uid());
-      if (isOwn ? !wantsNewestData() : !mayMatch(unlisted, used)) {
-        continue;
-      }
-      var found = backupRepository.readZxid(unlisted);
-      boolean isRelevant =
-          found.isPresent() && (!isOwn || Long.compareUnsigned(found.getAsLong(), zxid) > 0);
-      // A backup that was running has written its manifest by now.
-      if (isRelevant && backupRepository.scan(unlisted.file() + ".").backups().isEmpty()) {
+      var threshold = findRelevanceThreshold(unlisted, used, zxid);
+      if (threshold.isPresent()
+          && backupRepository.readZxid(unlisted).orElse(-1) > threshold.getAsLong()
+          // A backup that was running has written its manifest by now.
+          && backupRepository.scan(unlisted.file() + ".").backups().isEmpty()) {
         throw new IOException(
-            "%s, and that backup %s; put the file back, or set spec.restoreFrom.backup to %s%s"
-                .formatted(
-                    unlisted.problem().getMessage(),
-                    isOwn ? "has newer data" : "may be the requested one",
-                    used.file(),
-                    isOwn && request.until() != null
-                        ? " and remove spec.restoreFrom.until or set it to an archived time"
-                        : ""));
+            "%s, and that backup may have the requested data. Put the manifest back, or delete %s if that backup was interrupted. To restore earlier data, set spec.restoreFrom.backup to %s, and remove spec.restoreFrom.until or set it to an archived time"
+                .formatted(unlisted.problem().getMessage(), unlisted.dataName(), used.file()));
       }
     }
+  }
+
+  /** Returns the zxid above which an unlisted backup matters; empty if it never does. */
+  private OptionalLong findRelevanceThreshold(
+      BackupListing.UnlistedBackup unlisted, StoredBackup used, long zxid) {
+    boolean isOwn = unlisted.belongsTo(used.backupManifest().uid());
+    if (!isOwn && isAmbiguous(unlisted, used)) {
+      return OptionalLong.of(-1);
+    }
+    return wantsNewestData() && (isOwn || name == null)
+        ? OptionalLong.of(zxid)
+        : OptionalLong.empty();
   }
 
   private boolean wantsNewestData() {
     return request.until() == null ? name == null : request.until().equals(RestoreSource.LATEST);
   }
 
-  private boolean mayMatch(BackupListing.UnlistedBackup unlisted, StoredBackup used) {
-    return name == null || (!used.file().equals(name) && unlisted.mayBeNamed(name));
+  /** The interrupted uploads of a deleted ensemble stay, and must not block every restore. */
+  private boolean isAmbiguous(BackupListing.UnlistedBackup unlisted, StoredBackup used) {
+    return name == null
+        ? unlisted.hasCorruptManifest()
+        : !used.file().equals(name) && unlisted.mayBeNamed(name);
   }
 
   private List<StoredBackup> findMatching(Instant until) throws IOException {

@@ -74,6 +74,17 @@ public final class StorageDamage {
     throw failures.getFirst();
   }
 
+  /** Verifies the data file of a backup, and records it if it is damaged. */
+  public boolean isIntact(BackupRepository repository, StoredBackup backup) throws IOException {
+    try {
+      repository.verify(backup);
+      return true;
+    } catch (DamagedFileException e) {
+      add(e);
+      return false;
+    }
+  }
+
   void add(DamagedFileException damage) {
     add(damaged, damage.getMessage());
   }

@@ -263,16 +263,6 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
     }
   }
 
-  /** Whether the data file exists and has the checksum of the manifest. */
-  public boolean isIntact(StoredBackup backup) throws IOException {
-    try {
-      verify(backup);
-      return true;
-    } catch (DamagedFileException _) {
-      return false;
-    }
-  }
-
   private static boolean matchesManifest(StoredBackup backup, Path stored) throws IOException {
     var manifest = backup.backupManifest();
     return Files.size(stored) == manifest.size() && sha256(stored).equals(manifest.sha256());

@@ -61,7 +61,7 @@ public final class DirectoryStorage implements BackupStorageBackend {
       Fsync.file(partial);
       Files.move(partial, directory.resolve(name), ATOMIC_MOVE);
     } catch (IOException e) {
-      throw DISK_FULL_MESSAGE.matcher(String.valueOf(e.getMessage())).find()
+      throw isDiskFull(e)
           ? new StorageFullException(
               "the backup volume has no space for %s: %s".formatted(name, e.getMessage()), e)
           : e;
@@ -69,6 +69,10 @@ public final class DirectoryStorage implements BackupStorageBackend {
       Files.deleteIfExists(partial);
     }
     Fsync.directory(directory);
+  }
+
+  static boolean isDiskFull(IOException error) {
+    return DISK_FULL_MESSAGE.matcher(String.valueOf(error.getMessage())).find();
   }
 
   /** Returns a time on the volume's clock, which may differ from the local clock. */

@@ -243,15 +243,20 @@ public record TransactionLogArchive(
         key.get().decrypt(stored, decrypted);
       }
       unpack(segment, isEncrypted ? decrypted : stored, directory);
-    } catch (BackupKey.UnknownKeyException e) {
-      throw new IOException("%s cannot be read: %s".formatted(segment.name(), e.getMessage()), e);
     } catch (IOException e) {
-      throw DamagedFileException.corrupt(
-          segment.name(), Objects.requireNonNullElse(e.getMessage(), "it is truncated"));
+      throw explain(segment, e);
     } finally {
       Files.deleteIfExists(stored);
       Files.deleteIfExists(decrypted);
     }
+  }
+
+  /** A missing key and the pod's own disk say nothing about the stored file. */
+  private static IOException explain(Segment segment, IOException error) {
+    var cause = Objects.requireNonNullElse(error.getMessage(), "it is truncated");
+    return error instanceof BackupKey.UnknownKeyException || DirectoryStorage.isDiskFull(error)
+        ? new IOException("%s cannot be read: %s".formatted(segment.name(), cause), error)
+        : DamagedFileException.corrupt(segment.name(), cause);
   }
 
   /** The files of earlier releases do not record where they end. */

@@ -235,7 +235,8 @@ public record SubtreeJob(
           TransactionLogArchive.lastReachableZxid(segments.get(archive), backup.zxid())
               != backup.zxid();
       boolean isAfterGap = hasGap || !archive.equals(current.logArchiveName());
-      if (backup.isLogBase() || (isAfterGap && isContinued)) {
+      if ((backup.isLogBase() || (isAfterGap && isContinued))
+          && damage.isIntact(repository, backup)) {
         return Optional.of(backup);
       }
     }

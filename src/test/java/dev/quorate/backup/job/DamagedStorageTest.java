@@ -240,6 +240,24 @@ class DamagedStorageTest {
   }
 
   @Test
+  void olderBackupIsNotEnoughIfTheLogOfAnEarlierReleaseEndsBeforeTheNewest() throws IOException {
+    fillStorage();
+    var segments = log.listSegments();
+    long start = segments.getFirst().afterZxid();
+    Files.copy(
+        store.resolve(segments.getFirst().name()),
+        store.resolve("team.%016x.%016x.log.gz".formatted(start, start + 1)));
+    for (var segment : segments) {
+      repository.storage().delete(segment.name());
+    }
+    Files.delete(store.resolve("newer.team.snapshot.gz"));
+
+    assertThatIOException()
+        .isThrownBy(() -> restore(new Request(null, RestoreSource.LATEST, "")))
+        .withMessageContaining("newer.team.snapshot.gz");
+  }
+
+  @Test
   void lostManifestDoesNotSelectTheBackupOfADifferentEnsemble() throws IOException {
     fillStorage();
     server.backUp(repository, "newer", "drill/zk", hours(7));
@@ -261,6 +279,8 @@ class DamagedStorageTest {
       Files.writeString(store.resolve(name), content);
     }
     Files.copy(store.resolve("newer.team.json"), store.resolve("copy of newer.team.json"));
+    Files.copy(
+        store.resolve("older.team.snapshot.gz"), store.resolve("interrupted.drill.snapshot.gz"));
 
     for (var request : REQUESTS) {
       assertThat(restore(request)).as("%s", request).isEqualTo(request.znodes());

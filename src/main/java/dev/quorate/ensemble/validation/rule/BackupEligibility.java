@@ -43,10 +43,11 @@ public record BackupEligibility(String name, Optional<ZookeeperBackup> backupRes
     }
     var restore = cluster.getSpec().restoreFrom();
     var storage = BackupLocations.storageOf(backupResource.orElseThrow());
-    if (!storage.equals(
+    var source =
         BackupStorageRules.toBackupStorage(
             restore.storage(),
-            BackupLocations.defaultPath(cluster, cluster.getMetadata().getName())))) {
+            BackupLocations.defaultPath(cluster, cluster.getMetadata().getName()));
+    if (!BackupLocations.readsSameFiles(storage, source)) {
       return Optional.of(
           new Violation(
               "spec.restoreFrom.storage",

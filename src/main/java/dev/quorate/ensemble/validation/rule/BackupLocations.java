@@ -30,6 +30,15 @@ public final class BackupLocations {
             .equals(other.bucket().map(BackupStorage.Bucket::name));
   }
 
+  /** Ignores the credentials and the identity, because a restore may need different ones. */
+  static boolean readsSameFiles(BackupStorage one, BackupStorage other) {
+    return isSameLocation(one, other)
+        && one.keySecret().equals(other.keySecret())
+        && one.bucket()
+            .flatMap(BackupStorage.Bucket::endpoint)
+            .equals(other.bucket().flatMap(BackupStorage.Bucket::endpoint));
+  }
+
   static BackupStorage storageOf(ZookeeperBackup backup) {
     return BackupStorageRules.toBackupStorage(
         backup.getSpec().storage(),

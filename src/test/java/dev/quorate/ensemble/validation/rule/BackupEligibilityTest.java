@@ -1,0 +1,52 @@
+package dev.quorate.ensemble.validation.rule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.api.ZookeeperBackup;
+import dev.quorate.api.ZookeeperCluster;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An in-place restore must read the files of the named backup, but may access them differently. */
+class BackupEligibilityTest {
+  private static final String BACKUP =
+      """
+      apiVersion: zookeeper.quorate.dev/v1alpha1
+      kind: ZookeeperBackup
+      metadata: {name: nightly, namespace: ns}
+      spec: {clusterRef: {name: zk}, storage: {s3: {bucket: backups, kmsKeyId: alias/zk}, pod: {serviceAccountName: backups}}}
+      status: {taken: "2026-01-01T00:00:00Z"}
+      """;
+  private static final String CLUSTER =
+      """
+      apiVersion: zookeeper.quorate.dev/v1alpha1
+      kind: ZookeeperCluster
+      metadata: {name: zk, namespace: ns}
+      spec: {restoreFrom: {storage: {%s}}}
+      """;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "true  | s3: {bucket: backups}",
+        "true  | s3: {bucket: backups, secretName: read-only}, pod: {labels: {team: ops}}",
+        "false | s3: {bucket: others}",
+        "false | s3: {bucket: backups, endpoint: 'https://minio'}",
+        "false | s3: {bucket: backups}, path: other",
+        "false | s3: {bucket: backups}, keySecretName: key"
+      })
+  void onlyTheLocationAndTheKeyMustMatch(boolean isEligible, String storage) {
+    var backup = Serialization.unmarshal(BACKUP, ZookeeperBackup.class);
+    var cluster = Serialization.unmarshal(CLUSTER.formatted(storage), ZookeeperCluster.class);
+
+    var violation =
+        new BackupEligibility("nightly", Optional.of(backup))
+            .findViolation("backup", cluster, true, Instant.MAX);
+
+    assertThat(violation.isEmpty()).as("%s", violation).isEqualTo(isEligible);
+  }
+}
