@@ -22,7 +22,13 @@ public record TreeQuota(OptionalLong nodes, OptionalLong bytes, boolean hard) {
 
   /** Creates or updates the quota of a path. */
   public void set(TreeSession session, String path) throws RequestFailedException {
-    protectQuotaRoot(session);
+    // A client may have created these znodes before the first quota, and kept its permissions.
+    for (var ancestor :
+        ZnodeBrowser.pathAndAncestors(Quotas.quotaZookeeper + path)
+            .tailSet(Quotas.quotaZookeeper)) {
+      makeReadOnly(session, ancestor);
+    }
+    makeDescendantsReadOnly(session, Quotas.quotaZookeeper + path);
     var limits = formatLimits();
     var current = session.read(Quotas.limitPath(path));
     boolean hasStatZnode = session.readAcl(Quotas.statPath(path)).isPresent();
@@ -122,10 +128,19 @@ public record TreeQuota(OptionalLong nodes, OptionalLong bytes, boolean hard) {
     return Optional.empty();
   }
 
-  private static void protectQuotaRoot(TreeSession session) throws RequestFailedException {
-    var quotaRoot = session.readAcl(Quotas.quotaZookeeper);
-    if (quotaRoot.isPresent() && !quotaRoot.get().acl().equals(READ_ONLY_ACL)) {
-      session.setAcl(Quotas.quotaZookeeper, quotaRoot.get(), READ_ONLY_ACL);
+  private static void makeDescendantsReadOnly(TreeSession session, String znode)
+      throws RequestFailedException {
+    for (var child : session.children(znode)) {
+      makeReadOnly(session, znode + "/" + child);
+      makeDescendantsReadOnly(session, znode + "/" + child);
+    }
+  }
+
+  private static void makeReadOnly(TreeSession session, String znode)
+      throws RequestFailedException {
+    var current = session.readAcl(znode);
+    if (current.isPresent() && !current.get().acl().equals(READ_ONLY_ACL)) {
+      session.setAcl(znode, current.get(), READ_ONLY_ACL);
     }
   }
 

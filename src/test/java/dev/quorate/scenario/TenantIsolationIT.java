@@ -1,5 +1,6 @@
 package dev.quorate.scenario;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -29,6 +30,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Quotas;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
@@ -151,6 +153,8 @@ class TenantIsolationIT extends TenantTestBase {
   @Tag("sasl")
   @Order(4)
   void quotaOfTheAdministratorLimitsATenant() throws Exception {
+    // Any client can create these znodes until the operator sets its first quota.
+    createOpenZnodes("/zookeeper/quota/limited", "/zookeeper/quota/limited/later");
     var tree = createTree("limited", "app", "/limited/app", "Password");
     var login = awaitLogin(tree.owner);
     applyZnode("limited", "app", tree.spec(), "quota: {bytes: 1Mi}");
@@ -166,9 +170,34 @@ class TenantIsolationIT extends TenantTestBase {
     try (var session = login.connect(cluster)) {
       assertThatExceptionOfType(KeeperException.QuotaExceededException.class)
           .isThrownBy(() -> session.client().setData(tree.path, new byte[2000], -1));
+      assertThatExceptionOfType(KeeperException.NoAuthException.class)
+          .isThrownBy(() -> session.client().delete(Quotas.limitPath("/limited"), -1));
+      assertThat(session.permissions("/zookeeper/quota/limited/later")).isEqualTo("r");
     }
     assertThat(ready).startsWith("False InvalidSpec spec.quota: /limited already has");
     assertThat(applyZnode("limited", "later", "owner: app")).startsWith("True");
+  }
+
+  private void createOpenZnodes(String... paths) throws Exception {
+    for (var path : paths) {
+      superuser
+          .client()
+          .create(path, new byte[1], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+  }
+
+  @Test
+  @Tag("sasl")
+  @Order(4)
+  void tenantCannotTakeOverUnmanagedDataByWritingTheOperatorsMarker() throws Exception {
+    createOpenZnodes("/legacy", "/legacy/secrets");
+    var tenant = new User("legacy", "app", "Password");
+    apply(tenant);
+    try (var session = awaitLogin(tenant).connect(cluster)) {
+      session.client().setData("/legacy", "paths of ZookeeperZnodes".getBytes(UTF_8), -1);
+    }
+
+    assertThat(applyZnode("legacy", "secrets", "owner: app")).startsWith("False PathTaken");
   }
 
   @Test

@@ -37,7 +37,7 @@ abstract class TenantTestBase extends EnsembleTestBase {
       tls: {clients: Accepted}
         sasl: {clients: Accepted}
         config: {enforceQuota: "true"}
-        applications: {namespaces: [bi, shop, limited]}
+        applications: {namespaces: [bi, shop, limited, legacy]}
       """;
 
   @AutoClose UserLogin.Session superuser;
@@ -47,7 +47,7 @@ abstract class TenantTestBase extends EnsembleTestBase {
   @BeforeAll
   void startEnsembleForTwoTenants() throws Exception {
     startEnsemble("tenant-isolation", Manifests.ensemble(ZK, 1, SPEC));
-    List.of("bi", "shop", "limited")
+    List.of("bi", "shop", "limited", "legacy")
         .forEach(
             name -> user.apply("apiVersion: v1\nkind: Namespace\nmetadata: {name: " + name + "}"));
     superuser = UserLogin.superuser(cluster).connect(cluster);

@@ -257,8 +257,15 @@ public record SubtreeProvisioner(
    */
   public static boolean hasUnmanagedRoot(TreeSession session, String path)
       throws RequestFailedException {
-    var data = session.read(ZnodeBrowser.pathAndAncestors(path).first());
-    return data.isPresent() && !data.get().equals(MANAGED_ANCESTOR_MARKER);
+    var root = ZnodeBrowser.pathAndAncestors(path).first();
+    return session.readAcl(root).isPresent() && !isManagedAncestor(session, root);
+  }
+
+  /** A client could write the marker into an existing znode, but that raises its version. */
+  private static boolean isManagedAncestor(TreeSession session, String path)
+      throws RequestFailedException {
+    return session.read(path).filter(MANAGED_ANCESTOR_MARKER::equals).isPresent()
+        && session.readAcl(path).filter(node -> node.version() == 0).isPresent();
   }
 
   /**
@@ -270,7 +277,7 @@ public record SubtreeProvisioner(
       if (tree.neighbors().foreignAncestors().contains(path)) {
         continue;
       }
-      if (session.read(path).filter(MANAGED_ANCESTOR_MARKER::equals).isPresent()) {
+      if (isManagedAncestor(session, path)) {
         updateAcl(
             path,
             current ->
