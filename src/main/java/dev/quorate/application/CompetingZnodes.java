@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,14 +65,7 @@ record CompetingZnodes(
       throws RequestFailedException {
     var namespace = ensemble.ensemble().names().namespace();
     var path = ZnodePath.of(znode);
-    var candidates =
-        index
-            .znodesOf(EnsembleLookup.clusterId(znode, znode.getSpec().clusterRef()))
-            .filter(other -> !Objects.equals(uid(other), uid(znode)))
-            .filter(other -> ZnodePath.overlaps(ZnodePath.of(other), path))
-            .filter(other -> ZnodePath.isAllowed(other, namespace))
-            .filter(other -> wasProvisioned(other) || mayUsePath(other, ensemble))
-            .toList();
+    var candidates = findCandidates(znode, ensemble, index);
     var keptPaths = new HashMap<String, List<String>>();
     for (var outer : Stream.concat(Stream.of(znode), candidates.stream()).toList()) {
       var top = ZnodePath.of(outer);
@@ -82,6 +76,29 @@ record CompetingZnodes(
       }
     }
     return new CompetingZnodes(znode, candidates, namespace, keptPaths, index);
+  }
+
+  private static List<ZookeeperZnode> findCandidates(
+      ZookeeperZnode znode, CachedEnsemble ensemble, UserZnodeIndex index) {
+    var path = ZnodePath.of(znode);
+    return index
+        .znodesOf(EnsembleLookup.clusterId(znode, znode.getSpec().clusterRef()))
+        .filter(other -> !Objects.equals(uid(other), uid(znode)))
+        .filter(other -> ZnodePath.overlaps(ZnodePath.of(other), path))
+        .filter(other -> ZnodePath.isAllowed(other, ensemble.ensemble().names().namespace()))
+        .filter(other -> wasProvisioned(other) || mayUsePath(other, ensemble))
+        .toList();
+  }
+
+  /** Returns the nested paths of other resources, including those created since {@link #of}. */
+  Set<String> findNestedPaths(CachedEnsemble ensemble) {
+    var current = findCandidates(znode, ensemble, index);
+    return new CompetingZnodes(znode, current, clusterNamespace, keptPaths, index).nestedPaths();
+  }
+
+  private Set<String> nestedPaths() {
+    return Stream.concat(nestedZnodes().map(ZnodePath::of), recordedBelow())
+        .collect(Collectors.toSet());
   }
 
   private static String recordName(String path) {
@@ -239,8 +256,7 @@ record CompetingZnodes(
   DesiredSubtree.Neighbors neighbors() {
     var path = ZnodePath.of(znode);
     return new DesiredSubtree.Neighbors(
-        Stream.concat(nestedZnodes().map(ZnodePath::of), recordedBelow())
-            .collect(Collectors.toSet()),
+        nestedPaths(),
         nestedZnodes()
             .filter(other -> outranks(other, znode) && index.hasPath(other))
             .map(ZnodePath::of)

@@ -14,6 +14,7 @@ import dev.quorate.application.tree.TreeWalkScheduler;
 import dev.quorate.application.tree.UngrantedEntries;
 import dev.quorate.application.tree.UserIdentities;
 import dev.quorate.application.tree.UserIdentity;
+import dev.quorate.application.tree.WalkTarget;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.ClusterEvent;
@@ -297,8 +298,11 @@ record SubtreeSynchronizer(
   }
 
   private TreeWalkScheduler.WalkStatus scheduleWalk(ReconcileState state, DesiredSubtree tree) {
+    var target =
+        new WalkTarget(
+            tree, users(state, tree), () -> state.competitors().findNestedPaths(state.ensemble()));
     return scheduler.scheduleIfDue(
-        state.id(), tree, users(state, tree), () -> sessionFactory.apply(state.ensemble()));
+        state.id(), target, () -> sessionFactory.apply(state.ensemble()));
   }
 
   /**

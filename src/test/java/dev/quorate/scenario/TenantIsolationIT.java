@@ -212,7 +212,8 @@ class TenantIsolationIT extends TenantTestBase {
 
     assertThat(kubernetes.v1().events().inNamespace("default").list().getItems())
         .filteredOn(event -> event.getInvolvedObject().getName().equals("kafka"))
-        .noneMatch(event -> event.getReason().equals("UngrantedAccess"));
+        .extracting(event -> event.getReason() + ": " + event.getMessage())
+        .noneMatch(event -> event.startsWith("UngrantedAccess"));
   }
 
   private void assertAclsStopChanging(List<Tree> trees) throws Exception {

@@ -29,25 +29,22 @@ final class NewZnodeAclUpdater implements AutoCloseable {
 
   private final BlockingQueue<String> createdPaths = new LinkedBlockingQueue<>(QUEUE_CAPACITY);
   private final CountDownLatch watchRegistered = new CountDownLatch(1);
-  private volatile DesiredState desired;
+  private volatile WalkTarget desired;
   private volatile boolean isStopped;
 
-  private record DesiredState(DesiredSubtree tree, UserIdentities userIdentities) {}
-
-  private NewZnodeAclUpdater(DesiredSubtree tree, UserIdentities userIdentities) {
-    desired = new DesiredState(tree, userIdentities);
+  private NewZnodeAclUpdater(WalkTarget target) {
+    desired = target;
   }
 
   /** Starts watching in the background, without waiting for the ensemble. */
-  static NewZnodeAclUpdater start(
-      DesiredSubtree tree, UserIdentities userIdentities, Supplier<TreeSession> sessionFactory) {
-    var updater = new NewZnodeAclUpdater(tree, userIdentities);
+  static NewZnodeAclUpdater start(WalkTarget target, Supplier<TreeSession> sessionFactory) {
+    var updater = new NewZnodeAclUpdater(target);
     Thread.ofVirtual().name("new-nodes").start(() -> updater.watch(sessionFactory));
     return updater;
   }
 
-  void setDesired(DesiredSubtree tree, UserIdentities userIdentities) {
-    desired = new DesiredState(tree, userIdentities);
+  void setDesired(WalkTarget target) {
+    desired = target;
   }
 
   /** Blocks until the watch is registered or has failed. */
@@ -77,8 +74,7 @@ final class NewZnodeAclUpdater implements AutoCloseable {
         createdPaths.drainTo(batch, BATCH_SIZE);
         batch.removeIf(String::isEmpty);
         if (!batch.isEmpty()) {
-          var state = desired;
-          TreeWalk.updateZnodes(session, state.tree(), state.userIdentities(), batch);
+          TreeWalk.updateZnodes(session, desired, batch);
         }
       }
     } catch (RequestFailedException e) {

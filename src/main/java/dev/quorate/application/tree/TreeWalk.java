@@ -4,16 +4,19 @@ import dev.quorate.zookeeper.AclEntry;
 import dev.quorate.zookeeper.Permission;
 import dev.quorate.zookeeper.RequestFailedException;
 import dev.quorate.zookeeper.TreeSession;
+import dev.quorate.zookeeper.ZnodeBrowser;
 import dev.quorate.zookeeper.ZnodeWithAcl;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Visits all znodes of a managed subtree, updates their ACLs and counts the znodes that are open to
@@ -32,6 +35,7 @@ final class TreeWalk {
   private final TreeSession session;
   private final DesiredSubtree tree;
   private final UserIdentities userIdentities;
+  private final Supplier<Set<String>> currentNestedPaths;
   private final SortedMap<String, UserIdentity> aclUsers = new TreeMap<>();
   private TreeWalkResult.OpenZnodes worldWritable = TreeWalkResult.OpenZnodes.NONE;
   private TreeWalkResult.OpenZnodes worldReadable = TreeWalkResult.OpenZnodes.NONE;
@@ -41,16 +45,17 @@ final class TreeWalk {
   private boolean hasMixedLogins;
   private boolean complete = true;
 
-  private TreeWalk(TreeSession session, DesiredSubtree tree, UserIdentities userIdentities) {
+  private TreeWalk(TreeSession session, WalkTarget target) {
     this.session = session;
-    this.tree = tree;
-    this.userIdentities = userIdentities;
+    tree = target.tree();
+    userIdentities = target.userIdentities();
+    currentNestedPaths = target.currentNestedPaths();
   }
 
-  static TreeWalkResult run(
-      TreeSession session, DesiredSubtree tree, UserIdentities userIdentities, InstantSource clock)
+  static TreeWalkResult run(TreeSession session, WalkTarget target, InstantSource clock)
       throws RequestFailedException {
-    var walk = new TreeWalk(session, tree, userIdentities);
+    var walk = new TreeWalk(session, target);
+    var tree = target.tree();
     // Use the monotonic clock. A change of the wall clock during the walk would delay the next
     // walk.
     long startNanos = System.nanoTime();
@@ -76,21 +81,12 @@ final class TreeWalk {
    *
    * @param paths may include znodes that were deleted or belong to other resources
    */
-  static void updateZnodes(
-      TreeSession session,
-      DesiredSubtree tree,
-      UserIdentities userIdentities,
-      Collection<String> paths)
+  static void updateZnodes(TreeSession session, WalkTarget target, Collection<String> paths)
       throws RequestFailedException {
-    var managedPaths =
-        paths.stream()
-            .filter(path ->
-                tree.neighbors().nestedPaths().stream()
-                    .noneMatch(other -> path.equals(other) || path.startsWith(other + "/")))
-            .filter(path -> !path.equals(tree.path()))
-            .toList();
-    new TreeWalk(session, tree, userIdentities)
-        .updateAcls(session.readAcl(managedPaths), tree.aclPolicy()::aclForDescendant);
+    var tree = target.tree();
+    var descendants = paths.stream().filter(path -> !path.equals(tree.path())).toList();
+    new TreeWalk(session, target)
+        .updateAcls(session.readAcl(descendants), tree.aclPolicy()::aclForDescendant);
   }
 
   private void walkDescendants(String path) throws RequestFailedException {
@@ -122,7 +118,7 @@ final class TreeWalk {
     var pending = nodes;
     for (int attempt = 0; attempt < MAX_ATTEMPTS && !pending.isEmpty(); attempt++) {
       var changes = new HashMap<String, TreeSession.AclChange>();
-      for (var node : pending.entrySet()) {
+      for (var node : withoutNestedSubtrees(pending)) {
         var current = node.getValue().acl();
         var desired = tree.restrict(node.getKey(), rule.apply(current, userIdentities));
         desired.forEach(this::recordUser);
@@ -141,6 +137,15 @@ final class TreeWalk {
       pending = changes.isEmpty() ? Map.of() : session.readAcl(changes.keySet());
     }
     complete &= pending.isEmpty();
+  }
+
+  /** A resource exists before its ACLs do, so the ACLs must be read before this check. */
+  private List<Map.Entry<String, ZnodeWithAcl>> withoutNestedSubtrees(
+      Map<String, ZnodeWithAcl> nodes) {
+    var nested = currentNestedPaths.get();
+    return nodes.entrySet().stream()
+        .filter(node -> Collections.disjoint(ZnodeBrowser.pathAndAncestors(node.getKey()), nested))
+        .toList();
   }
 
   private UngrantedEntries findUngranted(String path, List<AclEntry> acl) {

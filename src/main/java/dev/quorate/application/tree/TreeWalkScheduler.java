@@ -95,10 +95,9 @@ public final class TreeWalkScheduler implements AutoCloseable {
    * Starts a walk if one is due or the desired state has changed, and returns the current status.
    */
   public WalkStatus scheduleIfDue(
-      ResourceID znode,
-      DesiredSubtree tree,
-      UserIdentities userIdentities,
-      Supplier<TreeSession> sessionFactory) {
+      ResourceID znode, WalkTarget target, Supplier<TreeSession> sessionFactory) {
+    var tree = target.tree();
+    var userIdentities = target.userIdentities();
     var last =
         Optional.ofNullable(results.get(znode))
             .map(result -> invalidated.contains(znode) ? result.markIncomplete() : result);
@@ -107,7 +106,7 @@ public final class TreeWalkScheduler implements AutoCloseable {
         last.filter(result -> result.isCurrentFor(tree, userIdentities)).isPresent();
     if (last.filter(TreeWalkResult::hasMixedLogins).isPresent()
         || tree.hasRotationInProgress(userIdentities)) {
-      watchNewZnodes(znode, tree, userIdentities, sessionFactory);
+      watchNewZnodes(znode, target, sessionFactory);
     } else {
       stopWatching(znode);
     }
@@ -125,7 +124,7 @@ public final class TreeWalkScheduler implements AutoCloseable {
         results.computeIfPresent(znode, (_, result) -> result.markIncomplete());
       }
       var walk =
-          new FutureTask<Void>(() -> walk(znode, tree, userIdentities, sessionFactory), null) {
+          new FutureTask<Void>(() -> walk(znode, target, sessionFactory), null) {
             @Override
             protected void done() {
               onFinished.accept(znode);
@@ -142,32 +141,26 @@ public final class TreeWalkScheduler implements AutoCloseable {
   }
 
   private void watchNewZnodes(
-      ResourceID znode,
-      DesiredSubtree tree,
-      UserIdentities userIdentities,
-      Supplier<TreeSession> sessionFactory) {
+      ResourceID znode, WalkTarget target, Supplier<TreeSession> sessionFactory) {
     updaters
         .compute(
             znode,
             (_, updater) ->
                 updater == null || updater.isStopped()
-                    ? NewZnodeAclUpdater.start(tree, userIdentities, sessionFactory)
+                    ? NewZnodeAclUpdater.start(target, sessionFactory)
                     : updater)
-        .setDesired(tree, userIdentities);
+        .setDesired(target);
   }
 
   private void stopWatching(ResourceID znode) {
     Optional.ofNullable(updaters.remove(znode)).ifPresent(NewZnodeAclUpdater::close);
   }
 
-  private void walk(
-      ResourceID znode,
-      DesiredSubtree tree,
-      UserIdentities userIdentities,
-      Supplier<TreeSession> sessionFactory) {
+  private void walk(ResourceID znode, WalkTarget target, Supplier<TreeSession> sessionFactory) {
+    var tree = target.tree();
     Optional.ofNullable(updaters.get(znode)).ifPresent(NewZnodeAclUpdater::awaitWatch);
     try (var session = sessionFactory.get()) {
-      results.put(znode, TreeWalk.run(session, tree, userIdentities, clock));
+      results.put(znode, TreeWalk.run(session, target, clock));
       failures.remove(znode);
     } catch (RequestFailedException e) {
       LOG.info(

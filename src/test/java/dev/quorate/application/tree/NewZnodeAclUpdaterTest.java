@@ -8,6 +8,7 @@ import dev.quorate.zookeeper.AclEntry;
 import dev.quorate.zookeeper.Permission;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +18,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.Test;
 
-/** Tests the ACL updates that the watch makes by itself, without any tree walk. */
+/** Tests the ACL updates that the watch makes before any tree walk. */
 class NewZnodeAclUpdaterTest {
   private static final String OWNER = "orders.shop";
   private static final String TREE = "/orders";
@@ -38,17 +39,20 @@ class NewZnodeAclUpdaterTest {
     return List.of(passwords).stream().map(NewZnodeAclUpdaterTest::login).toList();
   }
 
-  static DesiredSubtree tree() {
+  /** The resource for {@code /orders/others} was created after the subtree had been resolved. */
+  static WalkTarget target() {
     var subtreeOwnership = SubtreeOwnership.of(OWNER);
-    return new DesiredSubtree(
-        TREE,
-        subtreeOwnership,
-        AclPolicy.preserving(subtreeOwnership, AclPolicy.OtherUsers.KEPT, Instant.EPOCH),
-        new DesiredQuota.None(),
-        false,
-        false,
-        new DesiredSubtree.Neighbors(Set.of(TREE + "/others"), Set.of(), Set.of()),
-        "");
+    var tree =
+        new DesiredSubtree(
+            TREE,
+            subtreeOwnership,
+            AclPolicy.preserving(subtreeOwnership, AclPolicy.OtherUsers.KEPT, Instant.EPOCH),
+            new DesiredQuota.None(),
+            false,
+            false,
+            new DesiredSubtree.Neighbors(Set.of(), Set.of(), Set.of()),
+            "");
+    return new WalkTarget(tree, TWO_PASSWORDS, () -> Set.of(TREE + "/others"));
   }
 
   @Test
@@ -58,8 +62,7 @@ class NewZnodeAclUpdaterTest {
       var client = server.newClient();
       client.addAuthInfo("digest", (OWNER + ":old").getBytes(StandardCharsets.UTF_8));
       session.create(TREE, List.of(AclEntry.forAnyone(Permission.ALL)), "");
-      try (var updater =
-          NewZnodeAclUpdater.start(tree(), TWO_PASSWORDS, server::superuserSession)) {
+      try (var updater = NewZnodeAclUpdater.start(target(), server::superuserSession)) {
         updater.awaitWatch();
         for (var path : List.of("/others", "/others/one", "/one", "/one/below")) {
           client.create(
@@ -71,6 +74,7 @@ class NewZnodeAclUpdaterTest {
                   .extracting(AclEntry::identity)
                   .containsExactlyInAnyOrderElementsOf(logins("old", "next")));
         }
+        TreeWalk.run(session, target(), InstantSource.system());
         assertThat(session.readAcl(TREE + "/others/one").orElseThrow().acl())
             .extracting(AclEntry::identity)
             .containsExactly(login("old"));

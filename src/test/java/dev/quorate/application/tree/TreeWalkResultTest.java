@@ -42,7 +42,7 @@ class TreeWalkResultTest {
 
   private static TreeWalkResult result(int descendants, Duration duration) {
     return new TreeWalkResult(
-        NewZnodeAclUpdaterTest.tree(),
+        NewZnodeAclUpdaterTest.target().tree(),
         new TreeMap<>(),
         descendants,
         TreeWalkResult.OpenZnodes.NONE,

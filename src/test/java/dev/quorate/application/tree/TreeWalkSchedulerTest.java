@@ -6,6 +6,7 @@ import dev.quorate.testing.EmbeddedZooKeeper;
 import dev.quorate.zookeeper.TreeSession;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.InstantSource;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -28,8 +29,9 @@ class TreeWalkSchedulerTest {
             wasInterrupted.complete(Thread.currentThread().isInterrupted());
             return server.superuserSession();
           };
+      var tree = NewZnodeAclUpdaterTest.target().tree();
       scheduler.scheduleIfDue(
-          znode, NewZnodeAclUpdaterTest.tree(), UserIdentities.of(new TreeMap<>()), sessions);
+          znode, new WalkTarget(tree, UserIdentities.of(new TreeMap<>()), Set::of), sessions);
       hasStarted.join();
 
       scheduler.stop(znode);
