@@ -195,7 +195,7 @@ class RevocationIT extends EnsembleTestBase {
     user.apply(
         Manifests.ensemble(ZK, 1, SPEC + "\n  restoreFrom: {storage: {claimName: backups}}"));
 
-    restore(reporter, "restore", ZK, "--backup", "before", "--yes");
+    restore(reporter, "restore", ZK, "--backup", "before", "--yes", "--wait");
 
     assertThat(liveMembers.uids()).doesNotContainAnyElementsOf(before);
   }
