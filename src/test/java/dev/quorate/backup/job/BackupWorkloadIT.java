@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.backup.Directories;
 import dev.quorate.backup.Znodes;
+import dev.quorate.backup.storage.BackupManifest;
+import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.local.process.ZooKeeperProcess;
 import dev.quorate.model.job.BackupTask;
@@ -61,10 +63,9 @@ class BackupWorkloadIT {
         for (int i = 0; i < BACKUPS; i++) {
           var work = Files.createDirectory(folder.resolve("run"));
           var storage = new StorageLocation("store", work.toString(), null, null, null);
-          var result = backUp(leader.host(), storage, work);
-          assertThat(result.failure()).as("the failure of backup %d", i).isNull();
+          var manifest = backUp(leader.host(), storage, work, i % 3 == 2);
 
-          replay(leader, expected, Long.parseUnsignedLong(result.manifest().zxid(), 16));
+          replay(leader, expected, Long.parseUnsignedLong(manifest.zxid(), 16));
           assertRestoredTreeEquals(expected, storage, work);
           Directories.deleteRecursively(work);
         }
@@ -94,20 +95,30 @@ class BackupWorkloadIT {
     return Op.create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
   }
 
-  private static BackupResult backUp(String leader, StorageLocation storage, Path work)
-      throws Exception {
+  /** The log pod takes its base backup through files, because its observer keeps running. */
+  private static BackupManifest backUp(
+      String leader, StorageLocation storage, Path work, boolean isLogBase) throws Exception {
     var servers = List.of("server.1=%s:2888:3888:participant;%1$s:2181".formatted(leader));
     var settings = Map.of("tickTime", "1000", "initLimit", "20", "syncLimit", "10");
     var task =
         new BackupTask("one", "team/zk", "uid", null, null, servers, settings, storage, null, null);
-    return new BackupJob(
-            task,
-            leader.replaceFirst("\\d+$", "254"),
-            Optional.empty(),
-            Files.createDirectory(work.resolve("backup")),
-            Duration.ofMinutes(1),
-            InstantSource.system())
-        .run();
+    var address = leader.replaceFirst("\\d+$", "254");
+    var pod = Files.createDirectory(work.resolve("backup"));
+    var timeout = Duration.ofMinutes(1);
+    if (isLogBase) {
+      try (var store = BackupStorageFactory.open(storage)) {
+        var repository = new BackupRepository(store, Optional.empty(), pod);
+        return new EnsembleCopier(
+                task, address, Optional.empty(), pod, timeout, InstantSource.system())
+            .copyAndStore(repository, task.name(), pod.resolve("member"), true)
+            .backup()
+            .backupManifest();
+      }
+    }
+    var result =
+        new BackupJob(task, address, Optional.empty(), pod, timeout, InstantSource.system()).run();
+    assertThat(result.failure()).isNull();
+    return result.manifest();
   }
 
   /** Continues the replay up to the zxid. The leader has logged every committed transaction. */
