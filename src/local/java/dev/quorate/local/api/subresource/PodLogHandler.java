@@ -9,6 +9,7 @@ import dev.quorate.local.api.request.StatusException;
 import dev.quorate.local.api.store.ResourceStore;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -53,7 +54,7 @@ public final class PodLogHandler {
             log.seek(
                 queryParameters
                     .getLong("sinceSeconds")
-                    .map(n -> findSinceOffset(log, n, tailOffset))
+                    .map(n -> findSinceOffset(file, log, n, tailOffset))
                     .orElse(tailOffset));
             sendRemaining(log, sink);
             while (queryParameters.getBoolean("follow")
@@ -103,7 +104,7 @@ public final class PodLogHandler {
     try {
       long position = log.length();
       long remainingLines = lines;
-      while (position > 0) {
+      while (position > 0 && lines > 0) {
         log.seek(position - 1);
         boolean endOfLine = log.read() == '\n' && position < log.length();
         if (endOfLine && --remainingLines <= 0) {
@@ -119,9 +120,10 @@ public final class PodLogHandler {
 
   /**
    * Returns the file offset of the first line of the last {@code seconds} seconds, using the
-   * timestamps at the start of the lines.
+   * timestamps at the start of the lines. Lines of the start script have none, so the time of the
+   * last line is that of the file.
    */
-  private static long findSinceOffset(RandomAccessFile log, long seconds, long from) {
+  private static long findSinceOffset(Path file, RandomAccessFile log, long seconds, long from) {
     var oldest = Instant.now().minusSeconds(seconds);
     try {
       boolean skippedOlderLines = false;
@@ -135,7 +137,8 @@ public final class PodLogHandler {
         skippedOlderLines |= time.isPresent();
         lineStart = log.getFilePointer();
       }
-      return skippedOlderLines ? log.length() : from;
+      boolean isLastLineRecent = Files.getLastModifiedTime(file).toInstant().isAfter(oldest);
+      return skippedOlderLines ? findTailOffset(log, isLastLineRecent ? 1 : 0) : from;
     } catch (IOException e) {
       return from;
     }
