@@ -72,6 +72,15 @@ prepare_extension() {
   export CLASSPATH=${CLASSPATH:+$CLASSPATH:}$jar
 }
 
+# The JVM names a heap dump after its process ID, and does not overwrite one. Old dumps would fill the node's disk, and block a
+# new dump when an ID recurs.
+keep_newest_heap_dump() {
+  local dump kept=${ZOO_LOG_DIR:-/logs}/last-crash.hprof
+  for dump in "${kept%/*}"/java_pid*.hprof; do
+    if [[ $dump -nt $kept ]]; then mv -f "$dump" "$kept"; else rm -f "$dump"; fi
+  done
+}
+
 # zkServer.sh has no setting for the main class, but puts JVMFLAGS right before it. So Java runs this class instead.
 readonly SYNC_GUARD=dev.quorate.member.sync.GuardedMain
 
@@ -81,6 +90,7 @@ run_server() {
   local server code dumped signal=KILL
   ! needs_graceful_exit || signal=TERM
   trap 'stop_server "$signal"' TERM INT HUP
+  keep_newest_heap_dump || true
   # By default zkServer.sh kills the JVM when the heap is full, and the exit code would then not show the cause.
   SERVER_JVMFLAGS="-XX:OnOutOfMemoryError:= $SNAPSHOT_JIT_OPTIONS ${SERVER_JVMFLAGS:-}" JVMFLAGS="${JVMFLAGS:-} $SYNC_GUARD" \
     zkServer.sh start-foreground &

@@ -12,8 +12,10 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +45,22 @@ class ServerScriptTest extends MemberScriptTestBase {
     assertThat(start.stop()).isEqualTo(143);
     assertThat(ProcessHandle.of(server)).isEmpty();
     assertThat(start.output()).endsWith(" runs\n");
+  }
+
+  @Test
+  void startKeepsOnlyTheNewestHeapDump(@TempDir Path logs) throws Exception {
+    var oldestFirst = List.of("last-crash", "java_pid90", "java_pid79", "java_pid85");
+    for (var name : oldestFirst) {
+      Files.setLastModifiedTime(
+          Files.writeString(logs.resolve(name + ".hprof"), name),
+          FileTime.from(oldestFirst.indexOf(name), TimeUnit.DAYS));
+    }
+    member.withEnv("ZOO_LOG_DIR", logs.toString());
+
+    stopAndGetOutput();
+
+    assertThat(logs.toFile().list()).containsExactly("last-crash.hprof");
+    assertThat(logs.resolve("last-crash.hprof")).hasContent("java_pid85");
   }
 
   @ParameterizedTest
