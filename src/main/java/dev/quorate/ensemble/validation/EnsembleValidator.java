@@ -95,6 +95,7 @@ public final class EnsembleValidator {
           ConfigChangeRules::checkTickTimeChange,
           ConfigChangeRules::checkTtlZnodesKeepExpiring,
           ConfigEffectRules::checkValuesAreKnown,
+          ConfigEffectRules::checkWatchManager,
           ConfigEffectRules::checkNotOverridden,
           ConfigEffectRules::checkPrerequisites,
           ConfigEffectRules::checkSupportedByVersion,

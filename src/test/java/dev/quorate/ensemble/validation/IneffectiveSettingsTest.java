@@ -14,6 +14,7 @@ class IneffectiveSettingsTest {
       delimiter = '|',
       value = {
         "config: {snapshot.compression.method: gzip} | snapshot.compression.method | use gz or snappy",
+        "config: {watchManagerName: org.apache.zookeeper.server.watch.WatchManagerOptimized} | watchManagerName | addWatch",
         "config: {commitLogCount: 50} | commitLogCount | at least 500 transactions",
         "config: {forceSync: 'off'} | forceSync | still sync every write",
         "config: {leaderServes: 'No'} | leaderServes | still serves clients",

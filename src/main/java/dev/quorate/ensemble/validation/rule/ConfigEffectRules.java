@@ -44,6 +44,15 @@ public final class ConfigEffectRules {
         });
   }
 
+  public static void checkWatchManager(ValidationInput input, ValidationReport report) {
+    var key = "watchManagerName";
+    if (input.spec().config().getOrDefault(key, "").endsWith(".WatchManagerOptimized")) {
+      report.warn(
+          ConfigKeyRules.fieldPath(key),
+          "this class does not support persistent watches (addWatch), so clients such as Pulsar and CuratorCache fail; remove the key if a client needs them");
+    }
+  }
+
   public static void checkNotOverridden(ValidationInput input, ValidationReport report) {
     var config = input.spec().config();
     setByTls(input)
