@@ -14,7 +14,6 @@ import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.monitor.ClusterMeters;
 import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.local.api.ApiServer;
-import dev.quorate.model.BackupStorage;
 import dev.quorate.model.JobImage;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RestoreSource;
@@ -582,21 +581,7 @@ class BackupControllersTest {
   }
 
   private void restoreIntoNewEnsemble(String path, Instant until) {
-    var bucket =
-        new BackupStorage.Bucket(
-            "backups",
-            "us-east-1",
-            Optional.empty(),
-            false,
-            Optional.of("read-only"),
-            Optional.empty());
-    var storage =
-        new BackupStorage(
-            path,
-            Optional.empty(),
-            Optional.of(bucket),
-            Optional.empty(),
-            BackupStorage.PodIdentity.DEFAULT);
+    var storage = EnsembleCacheFixture.readOnlyBucket(path);
     var restore =
         new RestoreSource(JobImage.of("quorate:1"), Optional.empty(), Optional.of(until), storage);
     var cached =

@@ -8,10 +8,12 @@ import dev.quorate.ensemble.planner.Planner;
 import dev.quorate.ensemble.planner.ReconcileIntervals;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.ensemble.validation.ValidationResult;
+import dev.quorate.model.BackupStorage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.testing.ObservedStates;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Fills an {@link EnsembleCache} with the result of a simulated reconciliation of an ensemble. */
 final class EnsembleCacheFixture {
@@ -36,5 +38,23 @@ final class EnsembleCacheFixture {
             PLANNER.plan(ensemble, state),
             ExecutionResult.none()));
     return cache;
+  }
+
+  /** Returns an S3 storage whose credentials are in the Secret {@code read-only}. */
+  static BackupStorage readOnlyBucket(String path) {
+    var bucket =
+        new BackupStorage.Bucket(
+            "backups",
+            "us-east-1",
+            Optional.empty(),
+            false,
+            Optional.of("read-only"),
+            Optional.empty());
+    return new BackupStorage(
+        path,
+        Optional.empty(),
+        Optional.of(bucket),
+        Optional.empty(),
+        BackupStorage.PodIdentity.DEFAULT);
   }
 }
