@@ -56,7 +56,11 @@ class BackupsIT {
       user.apply(Manifests.backup("default", "today"));
       awaitConditions(ZookeeperBackup.class, "today", "True BackupCompleted");
       awaitConditions(
-          ZookeeperBackupSchedule.class, "nightly", "True BackupsAsScheduled", "True LogStored");
+          ZookeeperBackupSchedule.class,
+          "nightly",
+          "True BackupsAsScheduled",
+          "True LogStored",
+          "True LogContinuous");
     }
   }
 
