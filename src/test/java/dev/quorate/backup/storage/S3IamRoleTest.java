@@ -79,8 +79,6 @@ class S3IamRoleTest {
    */
   private void assertUsesRoleCredentials(Map<String, String> injected) throws IOException {
     try (var s3 = StubS3Server.start()) {
-      s3.enqueue(404, "<Error><Code>NoSuchKey</Code></Error>");
-
       assertThat(searchForBackup(s3, injected))
           .content()
           .contains(
