@@ -20,13 +20,6 @@ class BackupEligibilityTest {
       spec: {clusterRef: {name: zk}, storage: {s3: {bucket: backups, kmsKeyId: alias/zk}, pod: {serviceAccountName: backups}}}
       status: {taken: "2026-01-01T00:00:00Z"}
       """;
-  private static final String CLUSTER =
-      """
-      apiVersion: zookeeper.quorate.dev/v1alpha1
-      kind: ZookeeperCluster
-      metadata: {name: zk, namespace: ns}
-      spec: {restoreFrom: {storage: {%s}}}
-      """;
 
   @ParameterizedTest
   @CsvSource(
@@ -41,7 +34,15 @@ class BackupEligibilityTest {
       })
   void onlyTheLocationAndTheKeyMustMatch(boolean isEligible, String storage) {
     var backup = Serialization.unmarshal(BACKUP, ZookeeperBackup.class);
-    var cluster = Serialization.unmarshal(CLUSTER.formatted(storage), ZookeeperCluster.class);
+    var yaml =
+        """
+        apiVersion: zookeeper.quorate.dev/v1alpha1
+        kind: ZookeeperCluster
+        metadata: {name: zk, namespace: ns}
+        spec: {restoreFrom: {storage: {%s}}}
+        """
+            .formatted(storage);
+    var cluster = Serialization.unmarshal(yaml, ZookeeperCluster.class);
 
     var violation =
         new BackupEligibility("nightly", Optional.of(backup))
