@@ -248,7 +248,7 @@ spec:
                       rule: "type(self)in[int]?self>=50331648&&self<=1099511627776:isQuantity(self)&&quantity(self).compareTo(quantity('48Mi'))>=0&&quantity(self).compareTo(quantity('1Ti'))<=0"
                     x-kubernetes-int-or-string: true
                   options:
-                    description: "Additional JVM options, one per entry, for example -XX:+UseG1GC. Heap options and ZooKeeper properties are rejected: use jvm.heap and spec.config instead. Default: none. Changing this field causes a rolling restart."
+                    description: "Additional JVM options, one per entry, for example -XX:+UseG1GC. Set the heap size in jvm.heap, and ZooKeeper properties in spec.config. Default: none. Changing this field causes a rolling restart."
                     items:
                       type: string
                       maxLength: 512
@@ -258,11 +258,9 @@ spec:
                     - message: "jvm.options: invalid JVM option; use one option per entry, without spaces, quotes or shell characters"
                       rule: "self.all(o,o.matches(r'^(-X[a-z]|-XX:|-D|-javaagent:|-agentlib:|-agentpath:|-verbose|-ea|-da|-server|--add-(opens|exports|modules|reads)=|--enable-).*$')&&o.matches(r'^[A-Za-z0-9_.,:=/+%@~^*-]+$'))"
                     - message: "jvm.options: heap options are not allowed; set jvm.heap instead"
-                      rule: "self.all(o,!o.matches(r'^(-Xm[sx].*|-XX:(Max|Min|Initial)HeapSize=.*|-XX:.*RAM.*)$'))"
-                    - message: "jvm.options: ZooKeeper properties are not allowed; set the key in spec.config, without the prefix \"zookeeper.\""
-                      rule: "self.all(o,!o.matches(r'^-D(zookeeper|jute|readonlymode|znode)\\..*$'))"
-                    - message: "jvm.options: an option overrides one that the operator sets; remove it"
-                      rule: "self.all(o,!o.matches(r'^(-Djava\\.security\\.properties=.*|-Dlogback\\.configurationFile=.*|-Dfile\\.encoding=.*|-XX:-ExitOnOutOfMemoryError|-XX:OnOutOfMemoryError=.*|-XX:Flags=.*|-XX:VMOptionsFile=.*)$'))"
+                      rule: "self.all(o,!o.matches(r'^-XX:.*RAM.*$'))"
+                    - message: "jvm.options: an option overrides one that the operator sets; remove the option for file.encoding, java.security.properties, logback.configurationFile, OnOutOfMemoryError, Flags or VMOptionsFile"
+                      rule: "self.all(o,o.matches(r'^(-Dfile.encoding=(?i:UTF-?8)|-Djava.security.properties=/quorate/config/java.security)$')||!o.matches(r'^(-Djava\\.security\\.properties=.*|-Dlogback\\.configurationFile=.*|-Dfile\\.encoding=.*|-XX:-ExitOnOutOfMemoryError|-XX:OnOutOfMemoryError=.*|-XX:Flags=.*|-XX:VMOptionsFile=.*)$'))"
                 type: object
               logging:
                 description: "Level and format of the members' logs, which go to standard output. Changing its fields causes a rolling restart."
@@ -2451,11 +2449,9 @@ spec:
                     - message: "jvm.options: invalid JVM option; use one option per entry, without spaces, quotes or shell characters"
                       rule: "self.all(o,o.matches(r'^(-X[a-z]|-XX:|-D|-javaagent:|-agentlib:|-agentpath:|-verbose|-ea|-da|-server|--add-(opens|exports|modules|reads)=|--enable-).*$')&&o.matches(r'^[A-Za-z0-9_.,:=/+%@~^*-]+$'))"
                     - message: "jvm.options: heap options are not allowed; set jvm.heap instead"
-                      rule: "self.all(o,!o.matches(r'^(-Xm[sx].*|-XX:(Max|Min|Initial)HeapSize=.*|-XX:.*RAM.*)$'))"
-                    - message: "jvm.options: ZooKeeper properties are not allowed; set the key in spec.config, without the prefix \"zookeeper.\""
-                      rule: "self.all(o,!o.matches(r'^-D(zookeeper|jute|readonlymode|znode)\\..*$'))"
-                    - message: "jvm.options: an option overrides one that the operator sets; remove it"
-                      rule: "self.all(o,!o.matches(r'^(-Djava\\.security\\.properties=.*|-Dlogback\\.configurationFile=.*|-Dfile\\.encoding=.*|-XX:-ExitOnOutOfMemoryError|-XX:OnOutOfMemoryError=.*|-XX:Flags=.*|-XX:VMOptionsFile=.*)$'))"
+                      rule: "self.all(o,!o.matches(r'^-XX:.*RAM.*$'))"
+                    - message: "jvm.options: an option overrides one that the operator sets; remove the option for file.encoding, java.security.properties, logback.configurationFile, OnOutOfMemoryError, Flags or VMOptionsFile"
+                      rule: "self.all(o,o.matches(r'^(-Dfile.encoding=(?i:UTF-?8)|-Djava.security.properties=/quorate/config/java.security)$')||!o.matches(r'^(-Djava\\.security\\.properties=.*|-Dlogback\\.configurationFile=.*|-Dfile\\.encoding=.*|-XX:-ExitOnOutOfMemoryError|-XX:OnOutOfMemoryError=.*|-XX:Flags=.*|-XX:VMOptionsFile=.*)$'))"
                 type: object
               logging:
                 properties:

@@ -1,5 +1,5 @@
 # api server: accepted
-# operator: spec.config.admin.enableServer: configures the admin server or the metrics endpoint, which the operator manages; remove it
+# operator: spec.config.admin.serverPort: configures the admin server or the metrics endpoint, which the operator manages; remove it
 # differs: only the operator has this rule, to keep the CRD small
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster
@@ -8,5 +8,5 @@ metadata:
   namespace: default
 spec:
   config:
-    "admin.enableServer": "false"
+    "admin.serverPort": "9090"
   storage: {data: {size: 10Gi}}

@@ -8,5 +8,5 @@ metadata:
   namespace: default
 spec:
   config:
-    "electionPortBindRetry": "3"
+    "electionPortBindRetry": "5"
   storage: {data: {size: 10Gi}}

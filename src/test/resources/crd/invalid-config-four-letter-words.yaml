@@ -1,6 +1,6 @@
 # api server: accepted
 # differs: the CRD declares no fields here, so the admission policy warns
-# operator: spec.config.4lw.commands.whitelist: "*" is not a list of the allowed four-letter-word commands: conf, cons, dirs, dump, envi, gtmk, hash, isro, mntr, ruok, srvr, stat, wchs; use a comma-separated list of these commands
+# operator: spec.config.4lw.commands.whitelist: "wchp" is not a list of the allowed four-letter-word commands: conf, cons, dirs, dump, envi, gtmk, hash, isro, mntr, ruok, srvr, stat, wchs; use a comma-separated list of these commands
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster
 metadata:
@@ -8,5 +8,5 @@ metadata:
   namespace: default
 spec:
   config:
-    "4lw.commands.whitelist": "*"
+    "4lw.commands.whitelist": "wchp"
   storage: {data: {size: 10Gi}}

@@ -1,4 +1,5 @@
-# api server: spec.jvm.options: jvm.options: heap options are not allowed; set jvm.heap instead
+# api server: accepted
+# differs: only the operator knows whether the option repeats its own value
 # operator: spec.jvm.options: "-XX:MaxHeapSize=4g" sets the heap size; remove it and set spec.jvm.heap
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

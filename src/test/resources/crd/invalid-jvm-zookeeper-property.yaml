@@ -1,4 +1,5 @@
-# api server: spec.jvm.options: jvm.options: ZooKeeper properties are not allowed; set the key in spec.config, without the prefix "zookeeper."
+# api server: accepted
+# differs: only the operator knows whether the option repeats its own value
 # operator: spec.jvm.options: "-Dzookeeper.skipACL=yes" sets a ZooKeeper property; remove it and set the key in spec.config, without the "zookeeper." prefix
 apiVersion: zookeeper.quorate.dev/v1alpha1
 kind: ZookeeperCluster

@@ -1,6 +1,5 @@
 # api server: spec.version: version: 3.9.3 can lose acknowledged writes (ZOOKEEPER-4925); use 3.9.6
 # api server: spec.replicas: 2 voters tolerate no more failures than 1; use 1 or 3
-# api server: spec.jvm.options: jvm.options: heap options are not allowed; set jvm.heap instead
 # all violations are reported, not just the first
 # operator: spec.version: 3.9.3 can lose acknowledged writes (ZOOKEEPER-4925); use 3.9.6
 # operator: spec.replicas: 2 voters tolerate no more failures than 1; use an odd number: 1 or 3

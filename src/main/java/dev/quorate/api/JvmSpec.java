@@ -27,8 +27,8 @@ public record JvmSpec(
         @Change(Cost.ROLLING_RESTART)
         String heap,
     @JsonPropertyDescription(
-            "Additional JVM options, one per entry, for example -XX:+UseG1GC. Heap options and"
-                + " ZooKeeper properties are rejected: use jvm.heap and spec.config instead. Default:"
+            "Additional JVM options, one per entry, for example -XX:+UseG1GC. Set the heap size in"
+                + " jvm.heap, and ZooKeeper properties in spec.config. Default:"
                 + " none.")
         @Size(max = 50)
         @ValidationRule(
@@ -39,20 +39,24 @@ public record JvmSpec(
             message =
                 "jvm.options: invalid JVM option; use one option per entry, without spaces, quotes"
                     + " or shell characters")
+        // Only the operator knows whether a heap size or a ZooKeeper property repeats its own
+        // value.
         @ValidationRule(
-            value =
-                "self.all(o,"
-                    + " !o.matches(r'^(-Xm[sx].*|-XX:(Max|Min|Initial)HeapSize=.*|-XX:.*RAM.*)$'))",
+            value = "self.all(o, !o.matches(r'^-XX:.*RAM.*$'))",
             message = "jvm.options: heap options are not allowed; set jvm.heap instead")
         @ValidationRule(
-            value = "self.all(o, !o.matches(r'^-D(zookeeper|jute|readonlymode|znode)\\..*$'))",
-            message =
-                "jvm.options: ZooKeeper properties are not allowed; set the key in spec.config,"
-                    + " without the prefix \"zookeeper.\"")
-        @ValidationRule(
             value =
-                "self.all(o,"
+                "self.all(o, o.matches(r'^("
+                    + JvmSpec.OPERATOR_OPTIONS
+                    + ")$') ||"
                     + " !o.matches(r'^(-Djava\\.security\\.properties=.*|-Dlogback\\.configurationFile=.*|-Dfile\\.encoding=.*|-XX:-ExitOnOutOfMemoryError|-XX:OnOutOfMemoryError=.*|-XX:Flags=.*|-XX:VMOptionsFile=.*)$'))",
-            message = "jvm.options: an option overrides one that the operator sets; remove it")
+            message =
+                "jvm.options: an option overrides one that the operator sets; remove the option for"
+                    + " file.encoding, java.security.properties, logback.configurationFile,"
+                    + " OnOutOfMemoryError, Flags or VMOptionsFile")
         @Change(Cost.ROLLING_RESTART)
-        List<String> options) {}
+        List<String> options) {
+  /** Matches the reserved options with the values that the operator gives them. */
+  public static final String OPERATOR_OPTIONS =
+      "-Dfile.encoding=(?i:UTF-?8)|-Djava.security.properties=/quorate/config/java.security";
+}

@@ -46,6 +46,252 @@ refused:
     reason: has no effect, because ZooKeeper adds the "zookeeper." prefix itself
     remedy: remove the prefix from the key
 
+# Values that the other sections would reject, although they only repeat the operator's value or ask for ZooKeeper's default.
+# Each value is a regular expression that ignores case. Before validation, the operator removes a key with such a value, or
+# replaces the value with "means". A group with "when" applies only if that field of the spec matches. The first match counts.
+equivalents:
+  # What every member has.
+  - values:
+      admin.commandURL: /commands
+      admin.enableServer: "true"
+      admin.forceHttps: "false"
+      admin.httpVersion: "11"
+      admin.idleTimeout: "30000"
+      admin.needClientAuth: "false"
+      admin.portUnification: "false"
+      admin.rateLimiterIntervalInMS: "300000"
+      admin.restore.enabled: "false"
+      admin.serverPort: "8080"
+      admin.snapshot.enabled: "false"
+      allowSaslFailedClients: "false"
+      clientPort: "2181"
+      dataDir: /data/?
+      datadir.autocreate: "true"
+      db.autocreate: "false"
+      DigestAuthenticationProvider.digestAlg: SHA-?1
+      DigestAuthenticationProvider.enabled: "true"
+      electionAlg: "3"
+      electionPortBindRetry: "0"
+      IPAuthenticationProvider.usexforwardedfor: "false"
+      kerberos.canonicalizeHostNames: "false"
+      metricsProvider.className: org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
+      metricsProvider.exportJvmInfo: "true"
+      metricsProvider.httpPort: "7000"
+      multiAddress.enabled: "false"
+      multiAddress.reachabilityCheckEnabled: "true"
+      multiAddress.reachabilityCheckTimeoutMs: "1000"
+      quorum.auth.kerberos.servicePrincipal: zkquorum/localhost
+      quorum.auth.learner.saslLoginContext: QuorumLearner
+      quorum.auth.server.saslLoginContext: QuorumServer
+      reconfigEnabled: "true"
+      requireKerberosConfig: "false"
+      sasl.serverconfig: Server
+      skipACL: no|false
+      snapshot.trust.empty: "false"
+      ssl.authProvider: x509
+      ssl.crl: "false"
+      ssl.handshakeDetectionTimeoutMillis: "5000"
+      ssl.ocsp: "false"
+      ssl.quorum.crl: "false"
+      ssl.quorum.handshakeDetectionTimeoutMillis: "5000"
+      ssl.quorum.ocsp: "false"
+      standaloneEnabled: "false"
+  # What members have with TLS or SASL. Without that field, ignoring the key would hide that the ensemble is not protected.
+  - when: {field: tls.clients, matches: .+}
+    values:
+      authProvider.x509: org.apache.zookeeper.server.auth.X509AuthenticationProvider
+      client.certReload: "true"
+      client.portUnification: "true"
+      secureClientPort: "2281"
+      ssl.ciphersuites: TLS_AES_256_GCM_SHA384,TLS_AES_128_GCM_SHA256,TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256
+      ssl.clientAuth: want
+      ssl.enabledProtocols: TLSv1.3,TLSv1.2|TLSv1.2,TLSv1.3
+      ssl.quorum.ciphersuites: TLS_AES_256_GCM_SHA384,TLS_AES_128_GCM_SHA256,TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256
+      ssl.quorum.clientHostnameVerification: "false"
+      ssl.quorum.enabledProtocols: TLSv1.3,TLSv1.2|TLSv1.2,TLSv1.3
+      sslQuorum: "true"
+      sslQuorumReloadCertFiles: "true"
+  - when: {field: tls.clients, matches: Required}
+    values: {enforce.auth.enabled: "true", enforce.auth.schemes: x509}
+  - when: {field: tls.metrics, matches: Accepted|Required}
+    values:
+      metricsProvider.httpsPort: "7000"
+      metricsProvider.ssl.enabledProtocols: TLSv1.3,TLSv1.2|TLSv1.2,TLSv1.3
+      metricsProvider.ssl.need.client.auth: "false"
+      metricsProvider.ssl.want.client.auth: "false"
+  - when: {field: tls.metrics, matches: Required}
+    values: {metricsProvider.httpPort: "-1"}
+  - when: {field: sasl.clients, matches: .+}
+    values:
+      authProvider.1: org.apache.zookeeper.server.auth.SASLAuthenticationProvider
+      authProvider.digest: dev.quorate.member.OperatorAdmission
+      authProvider.sasl: dev.quorate.member.SaslProvider|org.apache.zookeeper.server.auth.SASLAuthenticationProvider
+  - when: {field: sasl.clients, matches: Required}
+    values: {enforce.auth.enabled: "true", enforce.auth.schemes: "sasl(,x509)?"}
+  - when: {field: sasl.kerberos.principal, matches: .+}
+    warning: is ignored, because spec.sasl.kerberos controls how principals become user names; remove the key
+    values: {kerberos.removeHostFromPrincipal: "true", kerberos.removeRealmFromPrincipal: "true"}
+  # Defaults that the operator overrides, always or for some ensembles.
+  - warning: is ignored, because the operator manages this setting and may use a different value; remove the key
+    values:
+      admin.enableServer: "false"
+      admin.restore.enabled: "true"
+      admin.snapshot.enabled: "true"
+      client.certReload: "false"
+      client.portUnification: "false"
+      clientPortAddress: 0.0.0.0
+      dataLogDir: /data(log)?/?
+      db.autocreate: "true"
+      electionPortBindRetry: "3"
+      enforce.auth.enabled: "false"
+      kerberos.removeHostFromPrincipal: "false"
+      kerberos.removeRealmFromPrincipal: "false"
+      metricsProvider.className: org.apache.zookeeper.metrics.impl.DefaultMetricsProvider
+      metricsProvider.httpHost: 0.0.0.0
+      peerType: participant
+      portUnification: "false"
+      quorum.auth.enableSasl: "false"
+      quorum.auth.learnerRequireSasl: "false"
+      quorum.auth.serverRequireSasl: "false"
+      reconfigEnabled: "false"
+      secureClientPortAddress: 0.0.0.0
+      security.auth_to_local: DEFAULT
+      sessionRequireClientSASLAuth: "false"
+      ssl.hostnameVerification: "true"
+      ssl.protocol: TLSv1.[23]
+      ssl.quorum.hostnameVerification: true|false
+      ssl.quorum.protocol: TLSv1.[23]
+      sslQuorum: "false"
+      sslQuorumReloadCertFiles: "false"
+      standaloneEnabled: "true"
+  - warning: "is ignored; to require certificates, set spec.tls.clients: Required, and remove the key"
+    values: {ssl.clientAuth: need, ssl.quorum.clientAuth: need}
+  # Values that ZooKeeper itself replaces.
+  - values: {minSessionTimeout: "-1", maxSessionTimeout: "-1", observerMasterPort: "0", snapshot.compression.method: ""}
+  - when: {field: config.largeRequestThreshold, matches: "[1-9].*"}
+    values: {largeRequestMaxBytes: "0|-[1-9][0-9]*"}
+  - warning: has no effect, because ZooKeeper keeps at least 3 snapshots; remove the key
+    values: {autopurge.snapRetainCount: "[012]|-[0-9]+"}
+  - means: "0"
+    values:
+      autopurge.purgeInterval: -[1-9][0-9]*
+      connectToLearnerMasterLimit: -[1-9][0-9]*
+      maxClientCnxns: -[1-9][0-9]*
+      maxCnxns: -[1-9][0-9]*
+  - means: conf,cons,dirs,dump,envi,gtmk,hash,isro,mntr,ruok,srvr,stat,wchs
+    warning: >-
+      "*" enables all commands except crst and srst, which reset counters, stmk, which changes the logging, and wchc and wchp,
+      which can stall a large server; list the commands that you need
+    values: {4lw.commands.whitelist: "(.*, *)?[*]( *,.*)?"}
+
+# The defaults of allowed keys. The first value is that of a member without TLS, on a large volume and without a CPU limit.
+# The other values are the defaults of other members, or ZooKeeper's own. A boolean that is not listed defaults to false.
+defaults:
+  4lw.commands.whitelist: ["conf,hash,isro,mntr,ruok,srvr", srvr]
+  admin.serverAddress: [127.0.0.1, 0.0.0.0]
+  audit.impl.class: [org.apache.zookeeper.audit.Slf4jAuditLogger]
+  autopurge.purgeInterval: [1, 0]
+  autopurge.snapRetainCount: [3]
+  bitHashCacheSize: [10]
+  clientPortListenBacklog: [-1]
+  clientTcpKeepAlive: [true, false]
+  closeSessionTxn.enabled: [true]
+  cnxTimeout: [5000]
+  commitLogCount: [500]
+  commitProcessor.maxCommitBatchSize: [1]
+  commitProcessor.maxReadBatchSize: [-1]
+  commitProcessor.shutdownTimeout: [5000]
+  connection_throttle_decrease_ratio: [0]
+  connection_throttle_drop_decrease: [0.002]
+  connection_throttle_drop_increase: [0.02]
+  connection_throttle_fill_count: [1]
+  connection_throttle_fill_time: [1]
+  connection_throttle_freeze_time: [-1]
+  connection_throttle_global_session_weight: [3]
+  connection_throttle_local_session_weight: [1]
+  connection_throttle_renew_session_weight: [2]
+  connection_throttle_tokens: [0]
+  connectToLearnerMasterLimit: [5, 0]
+  digest.enabled: [true]
+  fastleader.maxNotificationInterval: [60000]
+  fastleader.minNotificationInterval: [50, 200]
+  fips-mode: [true, false]
+  flushDelay: [0]
+  follower.nodelay: [true]
+  forceSync: ["yes", true]
+  fsync.warningthresholdms: [1000]
+  globalOutstandingLimit: [1000]
+  initLimit: [10]
+  intBufferStartingSizeBytes: [1024]
+  jute.maxbuffer: [1048575]
+  jute.maxbuffer.extrasize: [67108864, 1048575]
+  jvm.pause.info-threshold.ms: [1000]
+  jvm.pause.monitor: [true, false]
+  jvm.pause.sleep.time.ms: [500]
+  jvm.pause.warn-threshold.ms: [10000]
+  largeRequestMaxBytes: [104857600]
+  largeRequestThreshold: [-1]
+  leader.ackLoggingFrequency: [1000]
+  leader.closeSocketAsync: [false, true]
+  leader.maxConcurrentDiffSyncs: [100]
+  leader.maxConcurrentSnapSyncs: [10]
+  leader.maxTimeToWaitForEpoch: [2000, -1]
+  leader.nodelay: [true]
+  leaderConnectDelayDuringRetryMs: [100, 200]
+  leaderServes: ["yes", true]
+  learner.closeSocketAsync: [false, true]
+  maxBatchSize: [1000]
+  maxClientCnxns: [0, 60]
+  maxCnxns: [0]
+  maxGetChildrenResponseCacheSize: [400]
+  maxInProcessingDeadWatchers: [-1]
+  maxResponseCacheSize: [400]
+  maxSessionTimeout: [40000]
+  maxWriteQueuePollTime: [0]
+  messageTracker.BufferSize: [10]
+  minSessionTimeout: [4000]
+  netty.server.outstandingHandshake.limit: [-1]
+  nio.directBufferBytes: [65536]
+  nio.sessionlessCnxnTimeout: [10000]
+  nio.shutdownTimeout: [5000]
+  observer.election.DelayMs: [200]
+  observer.reconnectDelayMs: [0]
+  observer.syncEnabled: [true]
+  observerMaster.sizeLimit: [33554432]
+  pathStats.delay: [5]
+  pathStats.initialDelay: [5]
+  pathStats.maxDepth: [6]
+  pathStats.sampleRate: [0.1]
+  pathStats.slotCapacity: [60]
+  pathStats.slotDuration: [15]
+  pathStats.topPathMax: [20]
+  preAllocSize: [65536, 16384]
+  quorum.cnxn.threads.size: [20]
+  quorumCnxnTimeoutMs: [-1]
+  request_stale_connection_check: [true]
+  request_throttle_drop_stale: [true]
+  request_throttle_max_requests: [0]
+  request_throttle_stall_time: [100]
+  request_throttler.shutdownTimeout: [10000]
+  serializeLastProcessedZxid.enabled: [true]
+  serverCnxnFactory: [org.apache.zookeeper.server.NIOServerCnxnFactory, org.apache.zookeeper.server.NettyServerCnxnFactory]
+  snapCount: [100000]
+  snapshotSizeFactor: [0.33]
+  snapSizeLimitInKb: [4194304, 102400]
+  syncEnabled: [true]
+  syncLimit: [5]
+  tcpKeepAlive: [true, false]
+  throttled_op_wait_time: [0]
+  tickTime: [2000, 3000]
+  txnLogSizeLimitInKb: [-1]
+  watcherCleanIntervalInSeconds: [600]
+  watcherCleanThreadsNum: [2]
+  watcherCleanThreshold: [1000]
+  watchManagerName: [org.apache.zookeeper.server.watch.WatchManager]
+  znode.container.checkIntervalMs: [60000]
+  znode.container.maxNeverUsedIntervalMs: [300000, 0]
+  znode.container.maxPerMinute: [10000]
+
 # Values that are rejected although the key is allowed.
 refusedValues:
   - key: forceSync

@@ -161,7 +161,7 @@ public final class EnsembleValidator {
   }
 
   public ValidationResult validate(ZookeeperCluster cluster, ValidationContext validationContext) {
-    var input =
+    var given =
         new ValidationInput(
             SpecValues.orDefault(cluster.getMetadata(), new ObjectMeta()),
             SpecDefaulter.applyDefaults(
@@ -178,6 +178,7 @@ public final class EnsembleValidator {
             validationContext.users(),
             validationContext.appliedConfig());
     var report = new ValidationReport();
+    var input = new RedundantSettings(given, report).remove();
     RULES.forEach(rule -> rule.check(input, report));
     validationContext.restoreViolation().ifPresent(report::reject);
     return report.hasViolations()

@@ -44,13 +44,25 @@ final class SpecDefaulter {
    */
   static ZookeeperClusterSpec applyDefaults(ZookeeperClusterSpec given, String version) {
     var spec = orDefault(given, EMPTY);
+    return copyWithDefaults(spec, version, spec.config(), spec.jvm());
+  }
+
+  /** Replaces the zoo.cfg keys and the JVM options of a spec that already has its defaults. */
+  static ZookeeperClusterSpec withSettings(
+      ZookeeperClusterSpec spec, Map<String, String> config, List<String> jvmOptions) {
+    return copyWithDefaults(
+        spec, spec.version(), config, new JvmSpec(spec.jvm().heap(), jvmOptions));
+  }
+
+  private static ZookeeperClusterSpec copyWithDefaults(
+      ZookeeperClusterSpec spec, String version, Map<String, String> config, JvmSpec jvm) {
     return new ZookeeperClusterSpec(
         orDefault(spec.version(), version),
         spec.image(),
         orDefault(spec.replicas(), 3),
         observers(orDefault(spec.observers(), new ObserversSpec(null, null, null)), spec.storage()),
-        config(spec.config()),
-        jvm(orDefault(spec.jvm(), new JvmSpec(null, null))),
+        config(config),
+        jvm(orDefault(jvm, new JvmSpec(null, null))),
         logging(orDefault(spec.logging(), new LoggingSpec(null, null, null))),
         storage(spec.storage(), RETAIN_ALL),
         orDefault(spec.clientService(), new ClientServiceSpec(null, null, null)),

@@ -58,8 +58,7 @@ class ConfigTableEnforcementTest {
 
   @Test
   void everyOtherKeyRejectsValuesOfAnotherType() {
-    keys.booleans()
-        .forEach(key -> assertRejected(key, List.of("1", "'yes'", "'TRUE'"), "is not a boolean"));
+    keys.booleans().forEach(key -> assertRejected(key, List.of("1", "'yes'"), "is not a boolean"));
     keys.fractions()
         .forEach(key -> assertRejected(key, List.of("half", "'0,5'", "true"), "is not a number"));
     keys.texts()
@@ -71,7 +70,7 @@ class ConfigTableEnforcementTest {
             assertRejected(key, List.of("other", "1"), ConfigValueRules.choiceRemedy(values)));
     keys.wordLists()
         .forEach((key, words) ->
-            assertRejected(key, List.of("'*'", "1"), ConfigKeys.wordListViolation(words)));
+            assertRejected(key, List.of("wchp", "1"), ConfigKeys.wordListViolation(words)));
   }
 
   @Test
@@ -120,13 +119,24 @@ class ConfigTableEnforcementTest {
         .forEach(key -> assertThat(validEnsemble(spec(key, "null"))).isEqualTo(unset));
   }
 
-  private static void assertRejected(String key, List<String> values, String message) {
+  private void assertRejected(String key, List<String> values, String message) {
     for (String value : values) {
+      if (isAlwaysRedundant(key, value.replace("'", ""))) {
+        continue;
+      }
       assertThat(violations(spec(key, value)))
           .as("%s: %s", key, value)
           .filteredOn(violation -> isAbout(violation, key))
           .anySatisfy(violation -> assertThat(violation.message()).contains(message));
     }
+  }
+
+  /** {@link RedundantSettingsTest} covers these values. */
+  private boolean isAlwaysRedundant(String key, String value) {
+    return (key.startsWith("zookeeper.")
+            && keys.defaultsOf(key.replace("zookeeper.", "")).contains(value))
+        || keys.equivalents().stream()
+            .anyMatch(group -> group.when() == null && group.matches(key, value));
   }
 
   /** Messages truncate long field paths. */

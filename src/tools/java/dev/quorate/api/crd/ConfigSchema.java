@@ -3,12 +3,14 @@ package dev.quorate.api.crd;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.ensemble.validation.context.ConfigIntegers;
 import dev.quorate.ensemble.validation.context.ConfigKeys;
 import dev.quorate.ensemble.validation.context.ConfigKeys.Bounds;
 import dev.quorate.ensemble.validation.context.ConfigKeys.ForbiddenKeys;
 import dev.quorate.ensemble.validation.context.ConfigKeys.ForbiddenValue;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Adds the zoo.cfg keys that are often set or that endanger data to the JSON schema of {@code
@@ -44,8 +46,32 @@ public final class ConfigSchema {
     INTEGER_KEYS.forEach(key -> fields.put(key, integerSchema(key)));
     FORBIDDEN_KEYS.forEach(
         key -> fields.put(key, forbiddenKeySchema(keys.findForbidden(key).orElseThrow())));
+    fields.replaceAll(this::allowEquivalents);
     fields.put("forceSync", stringSchema("forceSync"));
     config.putObject("properties").setAll(fields);
+  }
+
+  /** Also accepts the values that the operator removes or replaces before validation. */
+  private ObjectNode allowEquivalents(String key, ObjectNode schema) {
+    var groups =
+        keys.equivalents().stream().filter(group -> group.values().containsKey(key)).toList();
+    if (groups.isEmpty()) {
+      return schema;
+    }
+    if (schema.has("minimum")) {
+      return schema.without("minimum");
+    }
+    String values =
+        groups.stream().map(group -> group.values().get(key)).collect(Collectors.joining("|"));
+    ObjectNode either = newSchema();
+    ArrayNode branches = either.putArray("anyOf").add(schema);
+    branches.addObject().put("type", "string").put("pattern", "^(" + values + ")$");
+    if ("false".matches(values)) {
+      branches.addObject().putArray("enum").add(false);
+    }
+    ConfigIntegers.parse(values)
+        .ifPresent(number -> branches.addObject().putArray("enum").add(number));
+    return either;
   }
 
   /** Only the operator checks the bounds of a quoted number. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -80,8 +81,10 @@ final class ConfigWarningPolicy {
 
   private void addKeyVariables() {
     addVariable(
-        "keys",
+        "given",
         "has(object.spec.config) ? object.spec.config.filter(k, %s != null) : []".formatted(VALUE));
+    addRedundantKeys();
+    addVariable("keys", "variables.given.filter(k, !(k in variables.redundant))");
     addVariable(
         "scalars",
         "variables.keys.filter(k, type(%1$s) != list && type(%1$s) != map)".formatted(VALUE));
@@ -89,6 +92,37 @@ final class ConfigWarningPolicy {
         "nested",
         "variables.keys.filter(k, !(k in variables.scalars))",
         "must be a string, a number or a boolean; use a flat key such as autopurge.purgeInterval");
+  }
+
+  /**
+   * Selects the keys that the operator removes or replaces before validation. In the tests, {@code
+   * n} is the key without the prefix {@code zookeeper.}.
+   */
+  private void addRedundantKeys() {
+    var defaults = new TreeMap<String, List<String>>();
+    keys.knownKeys().forEach(key -> defaults.put(key, keys.defaultsOf(key)));
+    defaults.values().removeIf(List::isEmpty);
+    addVariable("defaults", toCelMap(defaults, ConfigWarningPolicy::toCelList));
+    var tests = new ArrayList<String>();
+    tests.add("n != k && n in variables.defaults && %s in variables.defaults[n]".formatted(TEXT));
+    tests.add("n != k && n in variables.given && object.spec.config[n] == " + VALUE);
+    for (var group : keys.equivalents()) {
+      String name = "equivalents" + tests.size();
+      addVariable(name, toCelMap(group.values(), values -> quote("(?i)^(" + values + ")$")));
+      String test =
+          "%1$s in variables.%2$s && %3$s.matches(variables.%2$s[%1$s])"
+              .formatted(group.means() == null ? "n" : "k", name, TEXT);
+      if (group.when() != null) {
+        test +=
+            " && string(object.spec.?%s.orValue('')).matches('^(%s)$')"
+                .formatted(group.when().field().replace(".", ".?"), group.when().matches());
+      }
+      tests.add(test);
+    }
+    addVariable(
+        "redundant",
+        "variables.given.filter(k, type(%1$s) != list && type(%1$s) != map && [k.startsWith('zookeeper.') ? k.replace('zookeeper.', '', 1) : k].exists(n, %2$s))"
+            .formatted(VALUE, String.join(" || ", tests)));
   }
 
   private void warnAboutForbiddenKeys() {
@@ -140,7 +174,7 @@ final class ConfigWarningPolicy {
     warnAboutValues(
         "booleans",
         keys.booleans(),
-        "!(%s in ['true', 'false'])".formatted(TEXT),
+        "!(%s.lowerAscii() in ['true', 'false'])".formatted(TEXT),
         ConfigValueRules.INVALID_BOOLEAN + "; " + ConfigValueRules.BOOLEAN_REMEDY);
     warnAboutValues(
         "fractions",

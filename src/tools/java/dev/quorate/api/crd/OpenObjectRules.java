@@ -64,7 +64,7 @@ final class OpenObjectRules {
         .forEach((key, words) ->
             add(
                 "spec.config",
-                "string(self[?'%s'].orValue('%s')).matches('^%s$')"
+                "'%1$s' in variables.redundant || string(self[?'%1$s'].orValue('%2$s')).matches('^%3$s$')"
                     .formatted(key, words.getFirst(), ConfigKeys.wordListPattern(words)),
                 "%s %s; use a comma-separated list of these commands"
                     .formatted(key, ConfigKeys.wordListViolation(words))));
@@ -91,7 +91,7 @@ final class OpenObjectRules {
 
   /** A value that is not a decimal number makes the rule fail, which the policy ignores. */
   private static String integer(String key, String fallback) {
-    return "int(self.?%s.orValue(%s))".formatted(key, fallback);
+    return "('%1$s' in variables.keys ? int(self.%1$s) : %2$s)".formatted(key, fallback);
   }
 
   private void addMemoryRules(String pod) {

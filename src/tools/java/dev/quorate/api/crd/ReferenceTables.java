@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -156,33 +157,32 @@ final class ReferenceTables {
 
   /** Returns the table of the keys that {@code spec.config} allows. */
   String configKeysTable() {
-    var rows = new ArrayList<String>();
-    keys.integers()
-        .forEach((key, bounds) -> rows.add(formatRow(formatCode(key), formatRange(bounds))));
-    keys.fractions().forEach(key -> rows.add(formatRow(formatCode(key), "number")));
-    keys.booleans().forEach(key -> rows.add(formatRow(formatCode(key), "boolean")));
+    var allowed = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+    keys.integers().forEach((key, bounds) -> allowed.put(key, formatRange(bounds)));
+    keys.fractions().forEach(key -> allowed.put(key, "number"));
+    keys.booleans().forEach(key -> allowed.put(key, "boolean"));
     keys.wordLists()
         .forEach((key, words) ->
-            rows.add(
-                formatRow(
-                    formatCode(key),
-                    "comma-separated list of "
-                        + formatCodeList(words)
-                        + "; the operator adds the entries that it needs")));
-    keys.texts().forEach(key -> rows.add(formatRow(formatCode(key), "string")));
-    keys.choices()
-        .forEach((key, values) -> rows.add(formatRow(formatCode(key), formatCodeList(values))));
-    keys.refusedValues()
-        .forEach(forbidden ->
-            rows.replaceAll(row ->
-                row.startsWith("| " + formatCode(forbidden.key()) + " ")
-                    ? row.replaceFirst(
-                        " \\|$",
-                        "; not %s: %s |"
-                            .formatted(formatCodeList(forbidden.values()), forbidden.reason()))
-                    : row));
-    rows.sort(String.CASE_INSENSITIVE_ORDER);
-    return formatTable(List.of("Key", "Allowed values"), rows);
+            allowed.put(
+                key,
+                "comma-separated list of %s, or `*` for all of them; the operator adds the entries that it needs"
+                    .formatted(formatCodeList(words))));
+    keys.texts().forEach(key -> allowed.put(key, "string"));
+    keys.choices().forEach((key, values) -> allowed.put(key, formatCodeList(values)));
+    for (var forbidden : keys.refusedValues()) {
+      allowed.merge(
+          forbidden.key(),
+          "; not %s: %s".formatted(formatCodeList(forbidden.values()), forbidden.reason()),
+          String::concat);
+    }
+    var rows = new ArrayList<String>();
+    allowed.forEach((key, values) ->
+        rows.add(
+            formatRow(
+                formatCode(key),
+                values,
+                formatCodeList(keys.defaultsOf(key).stream().limit(1).toList()))));
+    return formatTable(List.of("Key", "Allowed values", "Default"), rows);
   }
 
   /** Returns the table of the keys that affect stored data, other members or backups. */

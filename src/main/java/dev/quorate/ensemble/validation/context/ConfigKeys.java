@@ -13,6 +13,8 @@ import java.util.TreeSet;
  * The table of zoo.cfg keys with their types and restrictions, which validation uses for {@code
  * spec.config}. It is read from {@code config-keys.yaml}, so the component names are YAML keys.
  *
+ * @param equivalents values that mean the same as an absent key, or as a different value
+ * @param defaults the default of a key, followed by its defaults in other situations
  * @param integers keys with an integer value, and its bounds
  * @param withUnit integer keys whose value is a duration, and the first version that accepts a unit
  * @param usedWith minimum values that apply only if a different key enables the feature
@@ -29,6 +31,8 @@ import java.util.TreeSet;
  */
 public record ConfigKeys(
     List<ForbiddenKeys> refused,
+    List<Equivalents> equivalents,
+    SortedMap<String, List<String>> defaults,
     List<ForbiddenValue> refusedValues,
     SortedMap<String, Bounds> integers,
     SortedMap<String, ZooKeeperVersion> withUnit,
@@ -44,6 +48,24 @@ public record ConfigKeys(
     SortedMap<String, ZooKeeperVersion> since,
     SortedMap<String, String> compatibility,
     SortedMap<String, String> misnamed) {
+
+  /**
+   * Values that are removed or replaced before validation.
+   *
+   * @param when the spec field that the group depends on; null if it always applies
+   * @param values a regular expression for the values of each key, which ignores case
+   * @param means the replacement; null if the key is removed
+   * @param warning null if the user gets exactly what the value asks for
+   */
+  public record Equivalents(
+      FieldCondition when, SortedMap<String, String> values, String means, String warning) {
+    public boolean matches(String key, String value) {
+      return values.containsKey(key) && value.matches("(?i)" + values.get(key));
+    }
+  }
+
+  /** Requires that a spec field, such as {@code tls.clients}, matches a regular expression. */
+  public record FieldCondition(String field, String matches) {}
 
   /**
    * The values of a key that ZooKeeper understands.
@@ -153,6 +175,11 @@ public record ConfigKeys(
 
   public Optional<ForbiddenKeys> findForbidden(String key) {
     return refused.stream().filter(r -> r.matches(key)).findFirst();
+  }
+
+  /** Returns the defaults of a key, the usual one first. Some keys have no fixed default. */
+  public List<String> defaultsOf(String key) {
+    return defaults.getOrDefault(key, booleans.contains(key) ? List.of("false") : List.of());
   }
 
   public boolean isKnown(String key) {

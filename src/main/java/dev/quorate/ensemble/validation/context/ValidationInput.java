@@ -31,6 +31,19 @@ public record ValidationInput(
     UsersByAuthMethod users,
     AppliedConfig appliedConfig) {
 
+  public ValidationInput withSpec(ZookeeperClusterSpec other) {
+    return new ValidationInput(
+        metadata,
+        other,
+        defaults,
+        validationTables,
+        runningVersion,
+        lastRunningVersion,
+        requestLimit,
+        users,
+        appliedConfig);
+  }
+
   /**
    * Calls the check with the field path and value of {@code spec.pod} and, if it is set, {@code
    * spec.observers.pod}.

@@ -24,7 +24,7 @@ public final class ConfigKeyRules {
 
   private ConfigKeyRules() {}
 
-  static String fieldPath(String key) {
+  public static String fieldPath(String key) {
     return "spec.config." + MessageValues.pathSegment(key);
   }
 
