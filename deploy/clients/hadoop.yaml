@@ -26,7 +26,8 @@ data:
       <property><name>ha.zookeeper.quorum</name><value>${env.ZOOKEEPER}</value></property>
       <!-- The default ACL gives every client full access to the znodes. -->
       <property><name>ha.zookeeper.acl</name><value>auth::rwcda</value></property>
-      <property><name>dfs.ha.zkfc.client.ssl.enabled</name><value>true</value></property>
+      <!-- dfs.ha.zkfc.client.ssl.enabled would have no effect in this file, because hdfs-default.xml overrides it. -->
+      <property><name>hadoop.zk.ssl.enabled</name><value>true</value></property>
       <property><name>hadoop.zk.ssl.keystore.location</name><value>/zookeeper-tls/keystore.p12</value></property>
       <property><name>hadoop.zk.ssl.keystore.password</name><value>${env.STORE_PASSWORD}</value></property>
       <property><name>hadoop.zk.ssl.truststore.location</name><value>/zookeeper-tls/truststore.p12</value></property>

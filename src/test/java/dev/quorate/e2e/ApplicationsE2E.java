@@ -2,11 +2,9 @@ package dev.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.cli.CliRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -52,17 +50,6 @@ class ApplicationsE2E extends NodeTestBase {
     await("Kafka accepts messages", () -> kafka.acknowledged().size() > messages);
   }
 
-  private String cli(String... arguments) {
-    var output =
-        CliRunner.using(cluster.kubeconfig())
-            .run(
-                Stream.concat(
-                        Stream.of(arguments[0], "-n", NAMESPACE), Stream.of(arguments).skip(1))
-                    .toArray(String[]::new));
-    assertThat(output.exitCode()).as("%s", output).isZero();
-    return output.out();
-  }
-
   private void scale(String application, int replicas) {
     kubectl("scale", "statefulset/" + application, "--replicas=" + replicas);
     await(() ->
@@ -77,14 +64,14 @@ class ApplicationsE2E extends NodeTestBase {
     assertThat(StandardTools.portForward(NAMESPACE, 2181, "ruok")).isEqualTo("imok");
     assertThat(StandardTools.exec(cluster, NAMESPACE, "zkCli.sh ls / || echo rejected"))
         .contains("rejected");
-    assertThat(cli("tree", "zk", "/")).contains(NAMESPACE);
+    assertThat(kubectlZk("tree", "zk", "/")).contains(NAMESPACE);
   }
 
   @Test
   @Order(2)
   void rollingRestart() {
     var before = zk.uids();
-    cli("restart", "zk", "--wait");
+    kubectlZk("restart", "zk", "--wait");
     assertThat(zk.uids()).doesNotContainAnyElementsOf(before);
     awaitProgress("restarted");
   }
@@ -94,7 +81,7 @@ class ApplicationsE2E extends NodeTestBase {
   void scaling() {
     for (int replicas : new int[] {5, 3}) {
       zk.patchSpec("{\"replicas\":%d}".formatted(replicas));
-      cli("wait", "zk");
+      kubectlZk("wait", "zk");
       assertThat(zk.uids()).hasSize(replicas);
     }
     awaitProgress("scaled");
@@ -142,9 +129,10 @@ class ApplicationsE2E extends NodeTestBase {
           """
               .formatted(bucket.storageSpec()));
       kubectl("wait", "--for=condition=Ready", "zkbackup/before", "--timeout=3m");
-      assertThat(cli("status", "zk")).contains("zkbackup/before", "zkuser/kafka", "zkznode/solr");
+      assertThat(kubectlZk("status", "zk"))
+          .contains("zkbackup/before", "zkuser/kafka", "zkznode/solr");
       for (var path : List.of("kafka/brokers", "solr/collections")) {
-        cli("shell", "zk", "--superuser", "deleteall", "/%s/%s".formatted(NAMESPACE, path));
+        kubectlZk("shell", "zk", "--superuser", "deleteall", "/%s/%s".formatted(NAMESPACE, path));
       }
       kubectl(
           "patch",
@@ -152,7 +140,7 @@ class ApplicationsE2E extends NodeTestBase {
           "--type=merge",
           "-p",
           "spec: {restoreFrom: {storage: %s}}".formatted(bucket.storageSpec()));
-      cli("restore", "zk", "--backup", "before", "--yes", "--wait");
+      kubectlZk("restore", "zk", "--backup", "before", "--yes", "--wait");
     }
     APPLICATIONS.forEach(name -> scale(name, 3));
     awaitProgress("restored");

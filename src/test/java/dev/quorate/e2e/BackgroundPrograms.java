@@ -3,23 +3,34 @@ package dev.quorate.e2e;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Runs the controllers of other projects next to the test, which needs no images. Each has a log in
+ * Runs the programs of other projects next to the test, which needs no images. Each has a log in
  * {@code target/e2e-logs}.
  */
 final class BackgroundPrograms implements AutoCloseable {
-  private final List<Process> processes = new ArrayList<>();
+  private final Map<String, Process> processes = new LinkedHashMap<>();
 
   void start(String name, Map<String, String> environment, String... command) throws IOException {
-    var log = Files.createDirectories(Path.of("target", "e2e-logs")).resolve(name + ".log");
     var program =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log(name).toFile());
     program.environment().putAll(environment);
-    processes.add(program.start());
+    processes.put(name, program.start());
+  }
+
+  Path log(String name) throws IOException {
+    return Files.createDirectories(Path.of("target", "e2e-logs")).resolve(name + ".log");
+  }
+
+  /** Kills a program with all its child processes, as the loss of its machine would. */
+  void kill(String name) {
+    var process = processes.remove(name);
+    var children = process.descendants().toList();
+    process.destroyForcibly().onExit().join();
+    children.forEach(ProcessHandle::destroyForcibly);
   }
 
   /**
@@ -52,6 +63,6 @@ final class BackgroundPrograms implements AutoCloseable {
 
   @Override
   public void close() {
-    processes.forEach(process -> process.destroyForcibly().onExit().join());
+    List.copyOf(processes.keySet()).forEach(this::kill);
   }
 }

@@ -1,9 +1,13 @@
 package dev.quorate.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.cli.CliRunner;
 import dev.quorate.scenario.load.ClientLoad;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
@@ -64,6 +68,18 @@ abstract class NodeTestBase {
   /** Runs kubectl in the test's namespace. Fails if the exit code is not 0. */
   final String kubectl(String... arguments) {
     return cluster.kubectlIn(namespace, arguments);
+  }
+
+  /** Runs kubectl zk in the test's namespace. Fails if the exit code is not 0. */
+  final String kubectlZk(String... arguments) {
+    var output =
+        CliRunner.using(cluster.kubeconfig())
+            .run(
+                Stream.concat(
+                        Stream.of(arguments[0], "-n", namespace), Stream.of(arguments).skip(1))
+                    .toArray(String[]::new));
+    assertThat(output.exitCode()).as("%s", output).isZero();
+    return output.out();
   }
 
   static String formatElapsed(Instant start) {

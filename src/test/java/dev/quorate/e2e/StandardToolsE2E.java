@@ -1,5 +1,6 @@
 package dev.quorate.e2e;
 
+import org.apache.zookeeper.client.FourLetterWordMain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
@@ -123,6 +124,25 @@ class StandardToolsE2E extends NodeTestBase {
 
     await("every member has restarted", () -> Collections.disjoint(zk.podFingerprints(), before));
     zk.awaitReady();
+  }
+
+  /** Follows both methods of docs/how-to/connect-clients.md. */
+  @Test
+  @Order(5)
+  void fixedNodePortsReachAMember() throws IOException {
+    var page = Files.readString(Path.of("docs/how-to/connect-clients.md"));
+    int service = page.indexOf("apiVersion: v1\nkind: Service");
+    zk.apply(page.substring(service, page.indexOf("```", service)));
+    zk.patchSpec("{\"clientService\":{\"type\":\"NodePort\"}}");
+    await(() -> kubectl("patch", "service/zk-client", "-p", "spec: {ports: [{port: 2181, nodePort: 32181}]}"));
+
+    zk.patchSpec("{\"clientService\":{\"labels\":{\"updated\":\"yes\"}}}");
+    await(() -> assertThat(kubectl("get", "services", "-l", "updated")).contains("zk-client"));
+
+    var node = kubectl("get", "pod/zk-0", "-o", "jsonpath={.status.hostIP}").strip();
+    for (int port : new int[] {32181, 32182}) {
+      await(() -> assertThat(FourLetterWordMain.send4LetterWord(node, port, "srvr")).contains("Mode: "));
+    }
   }
 
   private static long sessionOf(CuratorFramework client) throws Exception {

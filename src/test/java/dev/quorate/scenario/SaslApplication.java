@@ -113,9 +113,8 @@ final class SaslApplication {
   }
 
   /**
-   * Returns the command for a JVM with the jars of a program of {@code
-   * dev/install/sasl-test-programs}. Such software takes the SASL settings of {@code
-   * client.properties} as system properties.
+   * Returns the command for a JVM with the jars of a program of {@code dev/install/test-program}.
+   * Such software takes the SASL settings of {@code client.properties} as system properties.
    */
   ProcessBuilder javaWith(String jars, String... arguments) throws IOException {
     var process = java(program("java").resolve("lib/jvm"), program(jars));
@@ -169,6 +168,6 @@ final class SaslApplication {
   }
 
   private static Path program(String name) {
-    return GoPrograms.ensureBuilt("sasl-test-programs", name);
+    return GoPrograms.ensureBuilt("test-program", name);
   }
 }

@@ -28,7 +28,7 @@ public final class Kdc implements AutoCloseable {
 
   private static final InetAddress ADDRESS = InetAddress.ofLiteral("127.0.0.1");
 
-  private final Path programs = GoPrograms.ensureBuilt("sasl-test-programs", "kdc");
+  private final Path programs = GoPrograms.ensureBuilt("test-program", "kdc");
   private final Path folder;
   private final int port;
   private Process server;

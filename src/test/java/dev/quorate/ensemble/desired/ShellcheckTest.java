@@ -58,7 +58,8 @@ class ShellcheckTest {
             "helm",
             "src/local/resources",
             "src/main/cli",
-            "src/main/resources")) {
+            "src/main/resources",
+            "src/test/resources/applications")) {
       try (Stream<Path> files = Files.walk(Path.of(root))) {
         for (var file : files.filter(Files::isRegularFile).sorted().toList()) {
           if (isScript(file)) {
