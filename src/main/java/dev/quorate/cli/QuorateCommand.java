@@ -49,7 +49,7 @@ import picocli.CommandLine.IVersionProvider;
     versionProvider = QuorateCommand.CliVersionProvider.class,
     description = {
       "Inspect and operate the ZooKeeper ensembles that Quorate manages.",
-      "Use COMMAND --help for the options and examples of a command."
+      "Use help COMMAND for the options and examples of a command."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -58,6 +58,7 @@ import picocli.CommandLine.IVersionProvider;
       "  kubectl zk shell zk ls /   # run a zkCli.sh command"
     },
     subcommands = GenerateCompletion.class,
+    preprocessor = KubectlSyntax.class,
     synopsisSubcommandLabel = "COMMAND")
 final class QuorateCommand {
 
@@ -67,35 +68,36 @@ final class QuorateCommand {
    * @param program the name under which the user called the program
    */
   static CommandLine of(String program, CommandContext rawContext) {
-    var context = rawContext.withEscapedOutput();
-    var commandLine =
-        new CommandLine(new QuorateCommand())
-            .addSubcommand(new StatusCommand(context))
-            .addSubcommand(new DoctorCommand(context))
-            .addSubcommand(new ExplainCommand(context))
-            .addSubcommand(new TopCommand(context))
-            .addSubcommand(new ClientsCommand(context))
-            .addSubcommand(new QueryCommand(context))
-            .addSubcommand(new TreeCommand(context))
-            .addSubcommand(new ShellCommand(context))
-            .addSubcommand(new PortForwardCommand(context))
-            .addSubcommand(new ConsoleCommand(context))
-            .addSubcommand(new BenchCommand(context))
-            .addSubcommand(new SizingCommand(context))
-            .addSubcommand(new PlanCommand(context))
-            .addSubcommand(new RestartCommand(context))
-            .addSubcommand(new ReplaceCommand(context))
-            .addSubcommand(new WaitCommand(context))
-            .addSubcommand(new BackupCommand(context))
-            .addSubcommand(new BackupsCommand(context))
-            .addSubcommand(new ChangesCommand(context))
-            .addSubcommand(new RestoreCommand(context))
-            .addSubcommand(new RecoverCommand(context))
-            .addSubcommand(AdoptCommand.of(context))
-            .addSubcommand(new StorageVersionCommand(context))
-            .addSubcommand(new BundleCommand(context))
-            .addSubcommand(new VersionCommand(context))
-            .setCommandName(program);
+    var commandLine = new CommandLine(new QuorateCommand());
+    var context =
+        rawContext.withFilteredOutput(text -> findClusterOptions(commandLine).addToCommands(text));
+    commandLine
+        .addSubcommand(new StatusCommand(context))
+        .addSubcommand(new DoctorCommand(context))
+        .addSubcommand(new ExplainCommand(context))
+        .addSubcommand(new TopCommand(context))
+        .addSubcommand(new ClientsCommand(context))
+        .addSubcommand(new QueryCommand(context))
+        .addSubcommand(new TreeCommand(context))
+        .addSubcommand(new ShellCommand(context))
+        .addSubcommand(new PortForwardCommand(context))
+        .addSubcommand(new ConsoleCommand(context))
+        .addSubcommand(new BenchCommand(context))
+        .addSubcommand(new SizingCommand(context))
+        .addSubcommand(new PlanCommand(context))
+        .addSubcommand(new RestartCommand(context))
+        .addSubcommand(new ReplaceCommand(context))
+        .addSubcommand(new WaitCommand(context))
+        .addSubcommand(new BackupCommand(context))
+        .addSubcommand(new BackupsCommand(context))
+        .addSubcommand(new ChangesCommand(context))
+        .addSubcommand(new RestoreCommand(context))
+        .addSubcommand(new RecoverCommand(context))
+        .addSubcommand(AdoptCommand.of(context))
+        .addSubcommand(new StorageVersionCommand(context))
+        .addSubcommand(new BundleCommand(context))
+        .addSubcommand(new VersionCommand(context))
+        .setCommandName(program);
     shareVersionProvider(commandLine);
     // Help uses the unfiltered writers, because picocli prints its own color codes.
     commandLine.setOut(rawContext.out());
@@ -106,6 +108,10 @@ final class QuorateCommand {
     commandLine.setColorScheme(
         CommandLine.Help.defaultColorScheme(context.terminal() ? Ansi.ON : Ansi.OFF));
     commandLine.setExecutionExceptionHandler((e, failed, _) -> handleException(e, failed, context));
+    commandLine.setExecutionStrategy(parsed -> {
+      KubectlSyntax.removeResourceType(parsed);
+      return new CommandLine.RunLast().execute(parsed);
+    });
     return commandLine;
   }
 
@@ -135,13 +141,15 @@ final class QuorateCommand {
     return ExitCode.ERROR;
   }
 
-  private static ClusterOptions findClusterOptions(CommandLine command) {
+  /** Returns the options of the running command, or the defaults if it does not use Kubernetes. */
+  private static ClusterOptions findClusterOptions(CommandLine parsed) {
+    var command = parsed.getParseResult().asCommandLineList().getLast();
     return command.getCommandSpec().mixins().values().stream()
         .map(CommandLine.Model.CommandSpec::userObject)
         .filter(ClusterOptions.class::isInstance)
         .map(ClusterOptions.class::cast)
         .findFirst()
-        .orElseThrow();
+        .orElseGet(ClusterOptions::new);
   }
 
   /**

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
 import java.net.HttpURLConnection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +36,13 @@ public final class AuthenticationInterceptor implements Interceptor {
   /** Returns an interceptor that sends no credentials. */
   public static AuthenticationInterceptor anonymous() {
     return new AuthenticationInterceptor(Credential.none(), Map.of());
+  }
+
+  /** Returns a copy that acts as this user. As in kubectl, the kubeconfig's groups still apply. */
+  public AuthenticationInterceptor impersonating(String user) {
+    var headers = new HashMap<>(impersonation);
+    headers.put("Impersonate-User", List.of(user));
+    return new AuthenticationInterceptor(credential, headers);
   }
 
   /**

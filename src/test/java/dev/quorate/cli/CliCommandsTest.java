@@ -389,7 +389,8 @@ class CliCommandsTest {
         CliRunner.using(staleKubeconfig).run("status"),
         "(context quorate-local): connection refused. Check that the API server is running.");
     assertFailsWith(
-        CliRunner.using(folder.resolve("nowhere")).run("status"), "Cannot read the kubeconfig");
+        cliRunner.run("status", "--kubeconfig=" + folder.resolve("nowhere")),
+        "Cannot read the kubeconfig");
   }
 
   @Test

@@ -8,8 +8,6 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 
 /** Runs CLI commands in the test's process, and captures their output and exit code. */
@@ -54,13 +52,12 @@ public final class CliRunner {
    * Runs a command with the given writers, so that the caller can read the output while it runs.
    */
   public int execute(PrintWriter out, PrintWriter err, String... args) {
-    List<String> arguments = new ArrayList<>(List.of(args));
-    arguments.add("--kubeconfig=" + kubeconfig);
+    var environment = Map.of("KUBECONFIG", kubeconfig.toString());
     int code =
         QuorateCommand.of(
                 "kubectl zk",
-                new CommandContext(out, err, clock, Map.of(), false, routes, Thread::sleep))
-            .execute(arguments.toArray(String[]::new));
+                new CommandContext(out, err, clock, environment, false, routes, Thread::sleep))
+            .execute(args);
     out.flush();
     err.flush();
     return code;

@@ -19,7 +19,15 @@ final class CommandReference {
 
   /** Options that nearly every command has. They are only listed as common options. */
   private static final Set<String> GLOBAL_OPTIONS =
-      Set.of("--context", "--help", "--kubeconfig", "--namespace", "--no-color", "--version");
+      Set.of(
+          "--as",
+          "--request-timeout",
+          "--context",
+          "--help",
+          "--kubeconfig",
+          "--namespace",
+          "--no-color",
+          "--version");
 
   /** Common options that also appear in the synopsis of the commands that have them. */
   private static final Set<String> SHARED_OPTIONS =

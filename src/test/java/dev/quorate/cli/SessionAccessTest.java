@@ -3,6 +3,7 @@ package dev.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.PodSummaries;
 import dev.quorate.cli.cluster.SessionAccess;
 import dev.quorate.model.AuthStage;
@@ -47,7 +48,9 @@ class SessionAccessTest {
             Labels.SASL,
             stage.text());
     var facts = ClusterFactsFixture.of("ready").healthy().withPod(PodSummaries.of(pod)).facts();
-    return SessionAccess.of(new ApiConnection(served.client(), "default", "", Thread::sleep), facts)
+    return SessionAccess.of(
+            new ApiConnection(served.client(), "default", "", Thread::sleep, new ClusterOptions()),
+            facts)
         .login();
   }
 }

@@ -5,6 +5,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.kubeconfig.ApiAccess;
 import dev.quorate.kubeconfig.ApiAccessException;
 import dev.quorate.model.Sleeper;
+import dev.quorate.zookeeper.Timeouts;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -13,6 +14,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -21,19 +23,24 @@ import java.util.Optional;
  *
  * @param api the address of the API server, for error messages
  * @param sleeper pauses between two polls
+ * @param options what the user has specified for this connection
  */
-public record ApiConnection(KubernetesClient client, String namespace, String api, Sleeper sleeper)
+public record ApiConnection(
+    KubernetesClient client, String namespace, String api, Sleeper sleeper, ClusterOptions options)
     implements AutoCloseable {
   private static final String DEFAULT_NAMESPACE = "default";
   private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
   private static final int REQUEST_TIMEOUT_MILLIS = 15_000;
 
   public static ApiConnection open(ClusterOptions options, CommandContext context) {
+    var timeoutMillis = options.requestTimeout().map(timeout -> (int) timeout.toMillis());
     var access = findAccess(options, context);
+    var identity =
+        options.impersonatedUser().map(access.identity()::impersonating).orElse(access.identity());
     var config =
         new ConfigBuilder(access.config())
-            .withConnectionTimeout(CONNECT_TIMEOUT_MILLIS)
-            .withRequestTimeout(REQUEST_TIMEOUT_MILLIS)
+            .withConnectionTimeout(timeoutMillis.orElse(CONNECT_TIMEOUT_MILLIS))
+            .withRequestTimeout(timeoutMillis.orElse(REQUEST_TIMEOUT_MILLIS))
             .withRequestRetryBackoffLimit(1)
             .withUserAgent("quorate-cli")
             .build();
@@ -42,14 +49,28 @@ public record ApiConnection(KubernetesClient client, String namespace, String ap
             .withConfig(config)
             .withKubernetesSerialization(serialization())
             .withHttpClientFactory(new JdkHttpClientFactory())
-            .withHttpClientBuilderConsumer(access.identity()::addTo)
+            .withHttpClientBuilderConsumer(identity::addTo)
             .build();
     var namespace = options.namespace().or(() -> Optional.ofNullable(config.getNamespace()));
     return new ApiConnection(
         client,
         namespace.orElse(DEFAULT_NAMESPACE),
         ApiAccess.describeDestination(overrides(options), context.environment()),
-        context.sleeper());
+        context.sleeper(),
+        options);
+  }
+
+  /**
+   * Returns the time limit for a request to a member, which {@code --request-timeout} can raise.
+   */
+  public Duration timeout(Duration usual) {
+    return options.requestTimeout().filter(timeout -> timeout.compareTo(usual) > 0).orElse(usual);
+  }
+
+  /** Also raises the session timeout, from which ZooKeeper's client derives its own limits. */
+  public Timeouts timeout(Timeouts usual) {
+    return new Timeouts(
+        timeout(usual.connect()), timeout(usual.session()), timeout(usual.request()));
   }
 
   private static ApiAccess.Overrides overrides(ClusterOptions options) {

@@ -36,11 +36,13 @@ public final class LiveMemberReader {
   private final MemberRoutes routes;
   private final KubernetesClient client;
   private final String namespace;
+  private final Duration queryTimeout;
 
   public LiveMemberReader(MemberRoutes routes, ApiConnection apiConnection, String namespace) {
     this.routes = routes;
     this.client = apiConnection.client();
     this.namespace = namespace;
+    this.queryTimeout = apiConnection.timeout(QUERY_TIMEOUT);
   }
 
   public Map<String, Probed<LiveMember>> read(Collection<PodSummary> pods) {
@@ -156,7 +158,7 @@ public final class LiveMemberReader {
 
   private Probed<List<ClientConnection>> readClientsOf(PodSummary pod) {
     try (var route = routes.open(client, namespace, pod, AdminServerClient.PORT)) {
-      var response = adminServer.connections(route.host(), route.port(), QUERY_TIMEOUT);
+      var response = adminServer.connections(route.host(), route.port(), queryTimeout);
       return toProbed(response, route);
     }
   }
@@ -164,7 +166,7 @@ public final class LiveMemberReader {
   /** Reads the JSON response to a command of a member's AdminServer. */
   public Probed<String> query(PodSummary pod, String command) {
     try (var route = routes.open(client, namespace, pod, AdminServerClient.PORT)) {
-      return toProbed(adminServer.query(route.host(), route.port(), command, QUERY_TIMEOUT), route);
+      return toProbed(adminServer.query(route.host(), route.port(), command, queryTimeout), route);
     }
   }
 
@@ -188,7 +190,7 @@ public final class LiveMemberReader {
   private FourLetterResponse send(
       PodSummary pod, MemberRoutes.Route route, FourLetterCommand fourLetterCommand) {
     return (pod.needsTls() ? fourLetterWords.overTls() : fourLetterWords)
-        .send(route.host(), route.port(), fourLetterCommand, QUERY_TIMEOUT);
+        .send(route.host(), route.port(), fourLetterCommand, queryTimeout);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.quorate.cli.command;
 
+import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.text.Lines;
 import dev.quorate.cli.text.OutputFormat;
 import java.util.List;
@@ -22,11 +23,16 @@ public final class OutputOption {
   }
 
   /**
-   * Returns the text to print in the selected format.
+   * Prints the result in the selected format.
    *
    * @param document supplies the value to serialize
    */
-  public String render(Supplier<List<String>> screen, Supplier<?> document) {
-    return outputFormat == null ? Lines.join(screen.get()) : outputFormat.serialize(document.get());
+  public void print(CommandContext context, Supplier<List<String>> screen, Supplier<?> document) {
+    if (outputFormat == null) {
+      Lines.print(context.out(), screen.get());
+    } else {
+      context.data().print(outputFormat.serialize(document.get()));
+      context.data().flush();
+    }
   }
 }

@@ -1,6 +1,8 @@
 package dev.quorate.cli.text;
 
 import dev.quorate.model.Labels;
+import dev.quorate.model.ShellLine;
+import java.util.List;
 
 /**
  * Builds the commands that the CLI suggests to the user as the next step for one ZookeeperCluster.
@@ -14,7 +16,7 @@ public record CommandHints(String namespace, String cluster) {
   }
 
   public String watch() {
-    return status() + " --watch";
+    return command("status", "--watch");
   }
 
   /** Returns the message to print after a request was sent to the operator. */
@@ -30,13 +32,17 @@ public record CommandHints(String namespace, String cluster) {
     return command("plan");
   }
 
-  public String command(String verb) {
-    return "%s %s %s -n %s".formatted(PROGRAM, verb, cluster, namespace);
+  /** Returns a command of this CLI for the cluster, with each argument quoted. */
+  public String command(String verb, Object... arguments) {
+    return ShellLine.format(
+        "kubectl zk %s %s -n %s %s",
+        List.of(verb.split(" ", -1)), cluster, namespace, List.of(arguments));
   }
 
   /** Returns the kubectl command that sets an annotation on the cluster. */
   public String annotate(String key, String value) {
-    return "kubectl annotate zkc %s -n %s --overwrite %s=%s %s"
-        .formatted(cluster, namespace, key, value, Labels.FLUX_FIELD_MANAGER_OPTION);
+    return ShellLine.format(
+        "kubectl annotate zkc %s -n %s --overwrite %s=%s %s",
+        cluster, namespace, key, value, Labels.FLUX_FIELD_MANAGER_OPTION);
   }
 }

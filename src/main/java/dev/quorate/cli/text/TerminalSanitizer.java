@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -49,18 +50,18 @@ public final class TerminalSanitizer {
     return sanitize(LINE_BREAKS.matcher(text).replaceAll(" "));
   }
 
-  /** Wraps a writer so that untrusted text can be written to it. */
-  public static PrintWriter sanitizingWriter(PrintWriter terminal) {
+  /** Wraps a writer so that untrusted text can be written to it. The filter is applied first. */
+  public static PrintWriter sanitizingWriter(PrintWriter terminal, UnaryOperator<String> filter) {
     return new PrintWriter(
         new Writer() {
           @Override
           public void write(char[] text, int start, int length) {
-            terminal.write(sanitize(new String(text, start, length)));
+            write(new String(text, start, length), 0, length);
           }
 
           @Override
           public void write(String text, int start, int length) {
-            terminal.write(sanitize(text.substring(start, start + length)));
+            terminal.write(sanitize(filter.apply(text.substring(start, start + length))));
           }
 
           @Override

@@ -73,10 +73,7 @@ public final class ChangesCommand implements Callable<Integer> {
           limit,
           status -> {
             var report = readReport(apiConnection, status.pod());
-            context
-                .out()
-                .print(output.render(() -> lines(report, apiConnection.namespace()), () -> report));
-            context.out().flush();
+            output.print(context, () -> lines(report, apiConnection.namespace()), () -> report);
             return ExitCode.OK;
           });
     }

@@ -71,12 +71,10 @@ public final class PlanCommand implements Callable<Integer> {
       if (hash != null) {
         approve(apiConnection, facts);
       } else {
-        context
-            .out()
-            .print(
-                output.render(
-                    () -> PlanScreen.of(facts, options.colorMode(context)),
-                    () -> toDocument(facts)));
+        output.print(
+            context,
+            () -> PlanScreen.of(facts, options.colorMode(context)),
+            () -> toDocument(facts));
         if (!output.isMachineReadable()) {
           printImpact(apiConnection, facts);
         }

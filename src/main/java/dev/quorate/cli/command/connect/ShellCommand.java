@@ -93,15 +93,18 @@ public final class ShellCommand implements Callable<Integer> {
       var access = superuser ? clientAccess.asSuperuser(apiConnection, name) : clientAccess;
       try (var ensemblePortForwarder =
           EnsemblePortForwarder.open(context, apiConnection, name, access.port(), 0)) {
-        return runShell(ensemblePortForwarder, access);
+        return runShell(apiConnection, ensemblePortForwarder, access);
       }
     }
   }
 
-  private int runShell(EnsemblePortForwarder ensemblePortForwarder, SessionAccess access)
+  private int runShell(
+      ApiConnection apiConnection,
+      EnsemblePortForwarder ensemblePortForwarder,
+      SessionAccess access)
       throws InterruptedException {
     try (var shell =
-        new CuratorZooKeeperAdmin(TIMEOUTS)
+        new CuratorZooKeeperAdmin(apiConnection.timeout(TIMEOUTS))
             .openShell(ensemblePortForwarder.address(), access.login())) {
       return (command.isEmpty() ? runFromStdin(shell) : runSingleCommand(shell))
           ? ExitCode.OK

@@ -120,12 +120,7 @@ public final class BenchCommand implements Callable<Integer> {
     }
     try (var interruptHandler = new InterruptHandler(benchRun::interrupt)) {
       var report = interruptHandler.runToCompletion(benchRun::run);
-      context
-          .out()
-          .print(
-              output.render(
-                  () -> BenchScreen.of(report, options.colorMode(context)), () -> report));
-      context.out().flush();
+      output.print(context, () -> BenchScreen.of(report, options.colorMode(context)), () -> report);
       return report.isWhole() ? ExitCode.OK : ExitCode.PROBLEMS;
     }
   }

@@ -56,13 +56,10 @@ public final class DoctorCommand implements Callable<Integer> {
     try (var apiConnection = ApiConnection.open(options, context)) {
       var reader = new ClusterReader(apiConnection, context);
       var examination = lease.examine(reader.readWithoutMembers(name), reader);
-      context
-          .out()
-          .print(
-              output.render(
-                  () -> DoctorScreen.of(examination, options.colorMode(context)),
-                  () -> DoctorReport.of(examination)));
-      context.out().flush();
+      output.print(
+          context,
+          () -> DoctorScreen.of(examination, options.colorMode(context)),
+          () -> DoctorReport.of(examination));
       return examination.isClear() ? ExitCode.OK : ExitCode.PROBLEMS;
     }
   }

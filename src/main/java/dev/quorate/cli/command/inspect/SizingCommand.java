@@ -56,11 +56,8 @@ public final class SizingCommand implements Callable<Integer> {
                   .toList();
       int heap = new RestoreTarget(apiConnection, resource).limits().heapMebibytes();
       var report = SizingReport.of(facts, members, heap);
-      context
-          .out()
-          .print(
-              output.render(
-                  () -> SizingScreen.of(report, options.colorMode(context)), () -> report));
+      output.print(
+          context, () -> SizingScreen.of(report, options.colorMode(context)), () -> report);
       if (!output.isMachineReadable()) {
         context.out().println();
         ExpectedImpact.ofRollingRestart(facts)

@@ -3,6 +3,7 @@ package dev.quorate.cli.command.inspect;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterChangeWatch;
+import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.ClusterFinder;
 import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.ClusterReader;
@@ -13,6 +14,7 @@ import dev.quorate.cli.command.OutputOption;
 import dev.quorate.cli.screen.ClusterList;
 import dev.quorate.cli.screen.ClusterScreen;
 import dev.quorate.cli.screen.StatusReport;
+import dev.quorate.cli.text.Lines;
 import dev.quorate.cli.text.TerminalSanitizer;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -85,9 +87,12 @@ public final class StatusCommand implements Callable<Integer> {
       } else if (watch) {
         watch(apiConnection);
       } else {
-        context.out().print(renderStatus(apiConnection));
+        var facts = readFacts(apiConnection);
+        output.print(
+            context,
+            () -> ClusterScreen.of(facts, options.colorMode(context)),
+            () -> StatusReport.of(facts));
       }
-      context.out().flush();
       return ExitCode.OK;
     }
   }
@@ -112,10 +117,7 @@ public final class StatusCommand implements Callable<Integer> {
     var clusterFinder = new ClusterFinder(apiConnection);
     var items =
         allNamespaces ? clusterFinder.listInAllNamespaces() : clusterFinder.listInNamespace();
-    context
-        .out()
-        .print(
-            output.render(() -> formatClusterList(items, apiConnection.namespace()), () -> items));
+    output.print(context, () -> formatClusterList(items, apiConnection.namespace()), () -> items);
   }
 
   private List<String> formatClusterList(List<ZookeeperCluster> items, String namespace) {
@@ -129,11 +131,13 @@ public final class StatusCommand implements Callable<Integer> {
             : "There is no ZookeeperCluster in namespace %s.".formatted(namespace));
   }
 
-  private String renderStatus(ApiConnection apiConnection) {
+  private ClusterFacts readFacts(ApiConnection apiConnection) {
     var resource = new ClusterFinder(apiConnection).require(name);
-    var facts = new ClusterReader(apiConnection, context).readWithMembers(resource);
-    return output.render(
-        () -> ClusterScreen.of(facts, options.colorMode(context)), () -> StatusReport.of(facts));
+    return new ClusterReader(apiConnection, context).readWithMembers(resource);
+  }
+
+  private String renderStatus(ApiConnection apiConnection) {
+    return Lines.join(ClusterScreen.of(readFacts(apiConnection), options.colorMode(context)));
   }
 
   private void watch(ApiConnection apiConnection) {
