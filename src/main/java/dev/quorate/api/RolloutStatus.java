@@ -13,6 +13,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 public record RolloutStatus(
     @JsonPropertyDescription("Desired revision of the configuration and pod template.")
         String revision,
+    @JsonPropertyDescription("Desired revision of the observers.") String observerRevision,
     @JsonPropertyDescription("Number of members that run the desired revision.") Integer updated,
     @JsonPropertyDescription("Total number of members.") Integer total,
     @JsonPropertyDescription("Pod name of the member that is being updated.") String member,

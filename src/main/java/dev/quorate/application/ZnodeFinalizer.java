@@ -7,6 +7,7 @@ import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ShellLine;
 import dev.quorate.runtime.write.ObjectWriter;
 import dev.quorate.zookeeper.RequestFailedException;
 import dev.quorate.zookeeper.TreeQuota;
@@ -115,9 +116,10 @@ record ZnodeFinalizer(Function<CachedEnsemble, TreeSession> sessionFactory, User
   }
 
   private static String manualRemovalHint(ZookeeperZnode znode) {
-    return ("remove the finalizer: kubectl patch zkznode/%s -n %s --type=merge -p"
-            + " '{\"metadata\":{\"finalizers\":null}}'")
-        .formatted(znode.getMetadata().getName(), znode.getMetadata().getNamespace());
+    return "remove the finalizer: "
+        + ShellLine.format(
+            "kubectl patch zkznode/%s -n %s --type=merge -p {\"metadata\":{\"finalizers\":null}}",
+            znode.getMetadata().getName(), znode.getMetadata().getNamespace());
   }
 
   private static boolean ownsItsPath(

@@ -10,12 +10,12 @@ public final class CancelCommands {
    * @param annotation the key of the annotation that requests it
    */
   public static String removeAnnotation(String namespace, String cluster, String annotation) {
-    return "kubectl annotate zkc %s -n %s %s-".formatted(cluster, namespace, annotation);
+    return ShellLine.format("kubectl annotate zkc %s -n %s %s-", cluster, namespace, annotation);
   }
 
   /** Returns the command that cancels the replacement of a member. */
   public static String keepMember(String namespace, String pod) {
-    return "kubectl annotate pod %s -n %s --overwrite %s=false"
-        .formatted(pod, namespace, Labels.REPLACE);
+    return ShellLine.format(
+        "kubectl annotate pod %s -n %s --overwrite %s=false", pod, namespace, Labels.REPLACE);
   }
 }

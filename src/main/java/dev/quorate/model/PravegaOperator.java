@@ -28,9 +28,11 @@ public final class PravegaOperator {
    */
   public static List<String> releaseCommands(ResourceNames resourceNames) {
     return List.of(
-        "kubectl -n %s patch %s %s --type=merge -p '{\"metadata\":{\"finalizers\":null},\"spec\":{\"persistence\":{\"reclaimPolicy\":\"Retain\"}}}'"
-            .formatted(resourceNames.namespace(), RESOURCES, resourceNames.cluster()),
-        "kubectl -n %s delete %s %s --cascade=orphan"
-            .formatted(resourceNames.namespace(), RESOURCES, resourceNames.cluster()));
+        ShellLine.format(
+            "kubectl -n %s patch %s %s --type=merge -p {\"metadata\":{\"finalizers\":null},\"spec\":{\"persistence\":{\"reclaimPolicy\":\"Retain\"}}}",
+            resourceNames.namespace(), RESOURCES, resourceNames.cluster()),
+        ShellLine.format(
+            "kubectl -n %s delete %s %s --cascade=orphan",
+            resourceNames.namespace(), RESOURCES, resourceNames.cluster()));
   }
 }

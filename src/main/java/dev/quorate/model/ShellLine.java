@@ -30,6 +30,9 @@ public final class ShellLine {
   /** A leading equals sign needs quotes in zsh. */
   private static final Pattern PLAIN = Pattern.compile("(?!=)[-\\w./:@%+=,]+");
 
+  /** Within a text, these would look like the end of a sentence or the start of a command. */
+  private static final Pattern AMBIGUOUS_END = Pattern.compile("([.,]|kubectl)$");
+
   /** Characters that do not survive being displayed and copied. */
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{C}\\p{Z}&&[^ ]]");
 
@@ -64,7 +67,7 @@ public final class ShellLine {
 
   /** Returns the text that a shell reads as exactly this argument. */
   public static String quote(String argument) {
-    if (PLAIN.matcher(argument).matches() && !argument.endsWith("kubectl")) {
+    if (PLAIN.matcher(argument).matches() && !AMBIGUOUS_END.matcher(argument).find()) {
       return argument;
     }
     if (INVISIBLE.matcher(argument).find()) {

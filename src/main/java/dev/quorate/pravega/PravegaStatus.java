@@ -12,6 +12,7 @@ import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ShellLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -164,8 +165,10 @@ final class PravegaStatus {
     var metadata = owned.getMetadata();
     return Reason.RESTART_WOULD_LOSE_DATA.text().equals(reason)
             && metadata.getAnnotations().containsKey(Labels.RESTART_AT)
-        ? "; to cancel a restart that triggerRollingRestart requested, run kubectl annotate zkc %s -n %s %s-"
-            .formatted(metadata.getName(), metadata.getNamespace(), Labels.RESTART_AT)
+        ? "; to cancel a restart that triggerRollingRestart requested, run "
+            + ShellLine.format(
+                "kubectl annotate zkc %s -n %s %s-",
+                metadata.getName(), metadata.getNamespace(), Labels.RESTART_AT)
         : "";
   }
 

@@ -12,6 +12,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.PravegaOperator;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.ShellLine;
 import dev.quorate.zookeeper.RequestFailedException;
 import dev.quorate.zookeeper.TreeSession;
 import dev.quorate.zookeeper.TreeSurvey;
@@ -98,14 +99,17 @@ record TakeoverCheck(KubernetesClient client, ZooKeeperSessions sessions) {
         .filter(_ -> !resource.hasFlag(ENFORCE_ACLS))
         .flatMap(path ->
             held(
-                ("pravega's servers ignore ACLs, but Quorate enforces them, and znodes such as %s have one that restricts access. Check that"
-                        + " your clients log in (for Solr: zookeeperRef.provided.acl), and then run: kubectl -n %s annotate %s %s %s=true")
+                ("pravega's servers ignore ACLs, but Quorate enforces them, and znodes such as %s have"
+                        + " one that restricts access. Check that your clients log in (for Solr:"
+                        + " zookeeperRef.provided.acl), and then run: %s")
                     .formatted(
                         path,
-                        resource.getMetadata().getNamespace(),
-                        PravegaOperator.RESOURCES,
-                        resource.getMetadata().getName(),
-                        ENFORCE_ACLS)));
+                        ShellLine.format(
+                            "kubectl -n %s annotate %s %s %s=true",
+                            resource.getMetadata().getNamespace(),
+                            PravegaOperator.RESOURCES,
+                            resource.getMetadata().getName(),
+                            ENFORCE_ACLS))));
   }
 
   static Optional<ConditionValue> checkHeap(DataSize size, long heapMebibytes) {

@@ -231,4 +231,19 @@ class ClusterCheckupTest {
   void formingEnsembleHasNoOutage() {
     assertThat(doctor(ClusterFactsFixture.of("forming"))).doesNotContainIgnoringCase("outage");
   }
+
+  @Test
+  void observerIsComparedWithTheRevisionOfTheObservers() {
+    var fixture =
+        ClusterFactsFixture.of("ready")
+            .withStatusField(
+                "members",
+                "[{name: new, id: 101, revision: b}, {name: old, id: 102, revision: a}]");
+    var facts = fixture.withStatusField("rollout", "{revision: a, observerRevision: b}").facts();
+    assertThat(facts.pendingAction("new")).isEmpty();
+    assertThat(facts.pendingAction("old")).contains("restart");
+    assertThat(fixture.withStatusField("rollout", "{revision: a}").facts().pendingAction("new"))
+        .as("an earlier operator does not report the revision")
+        .isEmpty();
+  }
 }

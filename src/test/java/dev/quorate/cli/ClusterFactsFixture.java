@@ -267,6 +267,7 @@ final class ClusterFactsFixture {
           volumes,
           applications,
           backups,
+          List.of(),
           NOW);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

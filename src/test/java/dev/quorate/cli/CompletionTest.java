@@ -128,4 +128,10 @@ class CompletionTest {
   void completionOffersNoNamesWithoutAReachableCluster() throws Exception {
     assertThat(completionsFor("status", "-n", "team-a", "")).containsExactly(":4");
   }
+
+  @Test
+  void completionAcceptsOptionsBeforeTheCommand() throws Exception {
+    assertThat(completionsFor("--context", "a", "")).contains("status");
+    assertThat(completionsFor("-n", "a", "doctor", "-")).contains("--lease");
+  }
 }

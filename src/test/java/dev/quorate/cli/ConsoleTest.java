@@ -4,26 +4,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterOptions;
+import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.OperatorHealth;
 import dev.quorate.cli.console.ConsolePages;
 import dev.quorate.cli.console.ConsoleServer;
 import dev.quorate.cli.screen.ClusterCheckup;
+import dev.quorate.testing.EmbeddedZooKeeper;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** Tests the web console over HTTP, with clusters that no operator manages. */
 @Tag("slow")
@@ -140,7 +148,9 @@ class ConsoleTest {
     assertThat(get("%3Cb%3E").statusCode()).isEqualTo(404);
     assertThat(get("zk/znodes?path=%3Cb%3E").body())
         .contains("&lt;b&gt; is not a valid znode path");
-    assertThat(get("zk/znodes").body()).contains("Cannot connect to any member of zk");
+    var unreachable = get("zk/znodes");
+    assertThat(unreachable.statusCode()).isEqualTo(502);
+    assertThat(unreachable.body()).contains("<h1>Cannot connect</h1>", "any member of zk");
     assertThat(get("zk/other").statusCode()).isEqualTo(404);
   }
 
@@ -152,5 +162,43 @@ class ConsoleTest {
             "Critical NoQuorum",
             "not known to cause the outage",
             "Critical LongPauses");
+  }
+
+  @Test
+  void commandsAreQuotedAndRepeatTheContext(@TempDir Path folder) throws Exception {
+    var options = CommandLine.populateCommand(new ClusterOptions(), "--context=quorate-local");
+    var environment = Map.of("KUBECONFIG", served.kubeconfig(folder).toString());
+    var out = new PrintWriter(Writer.nullWriter());
+    try (var zooKeeper = EmbeddedZooKeeper.start()) {
+      var client = zooKeeper.newClient();
+      for (var path : List.of("/x'$(echo MARK)'y", "/bidi" + Character.toString(0x202e))) {
+        client.create(path, new byte[1], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      }
+      client.close();
+      var context =
+          new CommandContext(
+              out,
+              out,
+              Clock.systemUTC(),
+              environment,
+              false,
+              LocalRoute.to(zooKeeper),
+              Thread::sleep);
+      try (var api = ApiConnection.open(options, context);
+          var console =
+              new ConsolePages(
+                  context,
+                  api,
+                  facts -> ClusterCheckup.of(facts, new OperatorHealth(List.of(), List.of())))) {
+        assertThat(console.render("/zk/znodes", "/x'$(echo MARK)'y").html().replace("&#x27;", "'"))
+            .contains(
+                "kubectl zk --context quorate-local shell zk -n default get '/x'\\''$(echo MARK)'\\''y'<");
+        assertThat(console.render("/zk/znodes", "/").html())
+            .contains(">bidi\\u202e<", "path=%2Fbidi%E2%80%AE");
+        assertThat(console.render("/zk", "").html())
+            .contains("kubectl")
+            .doesNotContainPattern("kubectl(?!( zk)? --context quorate-local )");
+      }
+    }
   }
 }

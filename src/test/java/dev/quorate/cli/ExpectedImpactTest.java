@@ -67,4 +67,12 @@ class ExpectedImpactTest {
         .asString()
         .startsWith("The session timeouts could not be read from zk-0.");
   }
+
+  @Test
+  void pauseIsNeverLongerThanTheOperation() {
+    assertThat(new ExpectedImpact(6, 6600).describe("It"))
+        .isEqualTo("It takes about 6.6s. Writes pause for about 6.6s.");
+    assertThat(new ExpectedImpact(150, 150_600).describe("It"))
+        .isEqualTo("It takes about 2m. Writes pause for about 2m.");
+  }
 }

@@ -159,4 +159,10 @@ class LauncherTest {
     assertThat(SCRIPTS.resolve("kubectl-zk")).isExecutable();
     assertThat(SCRIPTS.resolve("kubectl_complete-zk")).isExecutable();
   }
+
+  @Test
+  void heapSizeDoesNotDependOnThePositionOfTheCommand() throws Exception {
+    assertThat(launch(home.resolve("bin/quorate"), "--context", "a", "recover", "zk"))
+        .contains("-XX:MaxRAMPercentage=60");
+  }
 }

@@ -3,6 +3,7 @@ package dev.quorate.application.tree;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.ShellLine;
 import dev.quorate.zookeeper.AclEntry;
 import dev.quorate.zookeeper.Permission;
 import dev.quorate.zookeeper.RequestFailedException;
@@ -89,8 +90,10 @@ public record SubtreeProvisioner(
     boolean isOpen = others.stream().anyMatch(AclEntry::isForAnyone);
     var remedy =
         isOpen && parent.equals("/")
-            ? "if no client has to delete top-level znodes, run: kubectl zk shell %s -n %s --superuser setAcl / world:anyone:cr"
-                .formatted(names.cluster(), names.namespace())
+            ? "if no client has to delete top-level znodes, run: "
+                + ShellLine.format(
+                    "kubectl zk shell %s -n %s --superuser setAcl / world:anyone:cr",
+                    names.cluster(), names.namespace())
             : "remove its permissions Delete and Admin there, or use a path with a different parent";
     return Optional.of(
         ConditionValue.ofFalse(

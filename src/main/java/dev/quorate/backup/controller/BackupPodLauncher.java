@@ -10,6 +10,7 @@ import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ShellLine;
 import dev.quorate.model.job.BackupEnvVar;
 import dev.quorate.model.job.BackupTask;
 import dev.quorate.runtime.resource.BackupImageProvider;
@@ -213,8 +214,12 @@ record BackupPodLauncher(
         .orElseGet(() ->
             JobPodStatus.isRunning(pod)
                 ? "pod %s is copying the data".formatted(name)
-                : "pod %1$s is pending; for details, run kubectl describe pod %1$s"
-                    .formatted(name));
+                : "pod %s is pending; for details, run %s"
+                    .formatted(
+                        name,
+                        ShellLine.format(
+                            "kubectl describe pod %s -n %s",
+                            name, pod.getMetadata().getNamespace())));
   }
 
   /**

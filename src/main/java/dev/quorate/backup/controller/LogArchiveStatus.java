@@ -6,6 +6,7 @@ import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import java.time.Duration;
@@ -118,14 +119,20 @@ record LogArchiveStatus(boolean isArchiving, Instant since, String message) {
   private static String describeUnreadyPod(Pod pod) {
     var name = OwnedPods.name(pod);
     if (JobPodStatus.hasRestarted(pod)) {
-      return "pod %s exited and was restarted; for the cause, run kubectl logs %s --previous"
-          .formatted(name, name);
+      return "pod %s exited and was restarted; for the cause, run %s"
+          .formatted(
+              name,
+              ShellLine.format(
+                  "kubectl logs %s --previous -n %s", name, pod.getMetadata().getNamespace()));
     }
     return JobPodStatus.waitingReason(pod)
         .map(cause -> "pod %s is waiting: %s".formatted(name, cause))
         .orElseGet(() ->
-            "pod %s has not archived the latest transactions; for the cause, run kubectl logs %s"
-                .formatted(name, name));
+            "pod %s has not archived the latest transactions; for the cause, run %s"
+                .formatted(
+                    name,
+                    ShellLine.format(
+                        "kubectl logs %s -n %s", name, pod.getMetadata().getNamespace())));
   }
 
   /** Returns whether archiving has been interrupted for long enough to raise an alert. */

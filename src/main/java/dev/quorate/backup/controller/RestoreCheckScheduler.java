@@ -10,6 +10,7 @@ import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ShellLine;
 import dev.quorate.model.job.RestoreCheckResult;
 import dev.quorate.runtime.metrics.BackupMeters;
 import dev.quorate.runtime.resource.StatusConditions;
@@ -124,8 +125,13 @@ record RestoreCheckScheduler(
     }
     var message =
         isRunning
-            ? "pod %1$s has not finished within %2$d minutes; for the cause, run kubectl logs %1$s"
-                .formatted(OwnedPods.name(pod), timeout)
+            ? "pod %s has not finished within %d minutes; for the cause, run %s"
+                .formatted(
+                    OwnedPods.name(pod),
+                    timeout,
+                    ShellLine.format(
+                        "kubectl logs %s -n %s",
+                        OwnedPods.name(pod), pod.getMetadata().getNamespace()))
             : "the check has not started within %d minutes: %s"
                 .formatted(timeout, pods.describeProgress(pod, now));
     if (isOlderThan(isRunning ? maxAge : REPLACE_WAITING_POD_MINUTES, pod, now)) {

@@ -19,6 +19,7 @@ import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RequestExpiry;
+import dev.quorate.model.ShellLine;
 import dev.quorate.model.job.SubtreeResult;
 import dev.quorate.model.job.SubtreeTask;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
@@ -261,8 +262,13 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
         ? Optional.empty()
         : Optional.of(
             failed(
-                "%d pods ended without a result, so the subtree may be incomplete; for the cause, run kubectl describe pod %s"
-                    .formatted(owned.all().size(), OwnedPods.name(owned.all().getLast()))));
+                "%d pods ended without a result, so the subtree may be incomplete; for the cause, run %s"
+                    .formatted(
+                        owned.all().size(),
+                        ShellLine.format(
+                            "kubectl describe pod %s -n %s",
+                            OwnedPods.name(owned.all().getLast()),
+                            owned.all().getLast().getMetadata().getNamespace()))));
   }
 
   /** Returns empty if a different installation of the operator manages the ensemble. */
@@ -330,8 +336,10 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
       case FAILED ->
           Optional.of(
               failed(
-                  "no znode was changed, because the backup of the current data failed; for the cause, run kubectl describe zkbackup "
-                      + name));
+                  "no znode was changed, because the backup of the current data failed; for the cause, run "
+                      + ShellLine.format(
+                          "kubectl describe zkbackup %s -n %s",
+                          name, restore.getMetadata().getNamespace())));
     };
   }
 

@@ -11,6 +11,7 @@ import dev.quorate.ensemble.validation.rule.OriginRules;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.ShellLine;
 import dev.quorate.model.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -94,15 +95,18 @@ final class AdoptionBlockers {
     for (var owner : owners) {
       blockers.add(
           owner.getKind().equals("SolrCloud")
-              ? ("The SolrCloud %1$s owns the source, and Solr's operator would recreate it. To keep it that way, let the operator take the"
-                      + " ensemble over with the Helm value pravegaApi.enabled=true; see docs/how-to/solr-operator.md. To separate the two, first set"
-                      + " spec.zookeeperRef.connectionInfo in the SolrCloud to the internalConnectionString and chroot in its"
-                      + " status.zookeeperConnectionInfo, which restarts Solr. Then remove the owner reference: kubectl -n %2$s patch"
-                      + " zookeeperclusters.zookeeper.pravega.io %3$s --type=merge -p '{\"metadata\":{\"ownerReferences\":null}}'")
+              ? ("The SolrCloud %s owns the source, and Solr's operator would recreate it. To keep it"
+                      + " that way, let the operator take the ensemble over with the Helm value"
+                      + " pravegaApi.enabled=true; see docs/how-to/solr-operator.md. To separate the two,"
+                      + " first set spec.zookeeperRef.connectionInfo in the SolrCloud to the"
+                      + " internalConnectionString and chroot in its status.zookeeperConnectionInfo, which"
+                      + " restarts Solr. Then remove the owner reference: %s")
                   .formatted(
                       owner.getName(),
-                      objects.statefulSet().getMetadata().getNamespace(),
-                      objects.statefulSet().getMetadata().getName())
+                      ShellLine.format(
+                          "kubectl -n %s patch zookeeperclusters.zookeeper.pravega.io %s --type=merge -p {\"metadata\":{\"ownerReferences\":null}}",
+                          objects.statefulSet().getMetadata().getNamespace(),
+                          objects.statefulSet().getMetadata().getName()))
               : ("The %s %s owns the source, and its controller would undo the migration. Make that controller release the source"
                       + " without deleting it, or %s.")
                   .formatted(owner.getKind(), owner.getName(), IMPORT_OFFLINE));
@@ -126,9 +130,10 @@ final class AdoptionBlockers {
         .filter(name -> !name.equals(source.name()))
         .forEach(name ->
             blockers.add(
-                ("The operator creates a PodDisruptionBudget (PDB), and Kubernetes cannot evict a pod that has"
-                        + " two PDBs. Delete the existing PDB: kubectl -n %s delete poddisruptionbudget %s")
-                    .formatted(source.namespace(), name)));
+                "The operator creates a PodDisruptionBudget (PDB), and Kubernetes cannot evict a pod"
+                    + " that has two PDBs. Delete the existing PDB: "
+                    + ShellLine.format(
+                        "kubectl -n %s delete poddisruptionbudget %s", source.namespace(), name)));
   }
 
   private static void checkMigration(SourceEnsemble source, List<String> blockers) {
@@ -188,7 +193,7 @@ final class AdoptionBlockers {
   /** Names the command only if it has something left to do. */
   private static String howToPrepare(SourceEnsemble source, SourceObjects objects) {
     String command =
-        "kubectl zk adopt prepare %s -n %s".formatted(source.name(), source.namespace());
+        ShellLine.format("kubectl zk adopt prepare %s -n %s", source.name(), source.namespace());
     if (SourcePreparation.isInProgress(objects.statefulSet())) {
       return "%s. If adopt prepare was only interrupted, run it again instead: %s"
           .formatted(SourcePreparation.MANUAL_STEPS, command);

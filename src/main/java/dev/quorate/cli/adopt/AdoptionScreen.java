@@ -4,6 +4,7 @@ import dev.quorate.cli.adopt.manifest.AdoptionMode;
 import dev.quorate.cli.adopt.source.SourceCredentials;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
 import dev.quorate.cli.text.ColorMode;
+import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.TextPage;
 import dev.quorate.cli.text.Tone;
 import java.util.ArrayList;
@@ -61,25 +62,15 @@ public record AdoptionScreen(AdoptionCheck check, ColorMode colorMode) {
   }
 
   private static List<String> steps(SourceEnsemble source, AdoptionMode mode) {
-    String cluster = "%s -n %s".formatted(mode.name(), mode.namespace());
-    String start =
-        mode.inPlace() || source.objects().isEmpty()
-            ? cluster
-            : "%s -n %s --to %s/%s"
-                .formatted(source.name(), source.namespace(), mode.namespace(), mode.name());
+    var hints = new CommandHints(mode.namespace(), mode.name());
     List<String> steps = new ArrayList<>();
     steps.add(
         "Back up the source. To change the manifest below, save it with --manifest, edit it and apply it.");
-    steps.add(
-        "Start: kubectl zk adopt start "
-            + start
-            + (source.objects().isEmpty()
-                ? " --servers " + String.join(",", source.members().keySet())
-                : ""));
+    steps.add("Start: " + startCommand(source, mode, hints));
     if (!mode.inPlace()) {
-      steps.add("Replace the source's servers: kubectl zk adopt cutover " + cluster);
+      steps.add("Replace the source's servers: " + hints.command("adopt cutover"));
     }
-    steps.add("Check your applications, and finish: kubectl zk adopt finish " + cluster);
+    steps.add("Check your applications, and finish: " + hints.command("adopt finish"));
     return steps;
   }
 
@@ -129,5 +120,15 @@ public record AdoptionScreen(AdoptionCheck check, ColorMode colorMode) {
           "After adopt finish, the members restart up to five more times, to use the operator's certificates between them.");
     }
     return effects;
+  }
+
+  private static String startCommand(SourceEnsemble source, AdoptionMode mode, CommandHints hints) {
+    if (source.objects().isEmpty()) {
+      return hints.command("adopt start", "--servers", String.join(",", source.members().keySet()));
+    }
+    return mode.inPlace()
+        ? hints.command("adopt start")
+        : new CommandHints(source.namespace(), source.name())
+            .command("adopt start", "--to", mode.namespace() + "/" + mode.name());
   }
 }

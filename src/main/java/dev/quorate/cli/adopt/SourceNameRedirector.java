@@ -11,6 +11,7 @@ import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ServiceClientPort;
+import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -92,12 +93,12 @@ public final class SourceNameRedirector {
     boolean alreadyRedirected = isRedirected(client, statefulSet);
     if (clientService == null || !(alreadyRedirected || isAnyVoterReady(resourceNames))) {
       throw new CommandException(
-          ("Nothing was redirected because no member of %s is ready yet."
-                  + " Wait for a ready member: kubectl zk status %s -n %s")
+          "Nothing was redirected because no member of %s is ready yet. Wait for a ready member: %s"
               .formatted(
                   resourceNames.qualifiedName(),
-                  resourceNames.cluster(),
-                  resourceNames.namespace()));
+                  ShellLine.format(
+                      "kubectl zk status %s -n %s",
+                      resourceNames.cluster(), resourceNames.namespace())));
     }
     List<String> messages = new ArrayList<>();
     clientServices()

@@ -11,8 +11,8 @@ import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Conditions;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,8 +24,20 @@ import java.util.stream.Stream;
  * namespaces, or only the ZookeeperCluster's namespace if that is not permitted. Also finds its
  * backups, which are always in its namespace.
  */
-record ApplicationReader(KubernetesClient client) {
+final class ApplicationReader {
   private static final int NEWEST_BACKUPS = 3;
+
+  private final ApiConnection apiConnection;
+  private final List<String> unread = new ArrayList<>();
+
+  ApplicationReader(ApiConnection apiConnection) {
+    this.apiConnection = apiConnection;
+  }
+
+  /** Describes the resources that the calls so far could not list. */
+  List<String> unread() {
+    return List.copyOf(unread);
+  }
 
   /** Returns the backup schedules, the newest backups and the unfinished restores. */
   List<ApplicationSummary> readBackups(ZookeeperCluster cluster) {
@@ -110,7 +122,7 @@ record ApplicationReader(KubernetesClient client) {
   /** Returns an empty list if the CRDs are not installed. */
   private <R extends HasMetadata> List<R> list(Class<R> type, ZookeeperCluster cluster) {
     try {
-      return client.resources(type).inAnyNamespace().list().getItems();
+      return apiConnection.client().resources(type).inAnyNamespace().list().getItems();
     } catch (KubernetesClientException _) {
       return listIn(cluster.getMetadata().getNamespace(), type);
     }
@@ -118,8 +130,12 @@ record ApplicationReader(KubernetesClient client) {
 
   private <R extends HasMetadata> List<R> listIn(String namespace, Class<R> type) {
     try {
-      return client.resources(type).inNamespace(namespace).list().getItems();
-    } catch (KubernetesClientException _) {
+      return apiConnection.client().resources(type).inNamespace(namespace).list().getItems();
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+        unread.add(
+            "Cannot list the %ss. %s".formatted(type.getSimpleName(), apiConnection.explain(e)));
+      }
       return List.of();
     }
   }

@@ -13,11 +13,15 @@ import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Conditions;
+import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Role;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -33,6 +37,7 @@ import java.util.function.Function;
  * @param applications the ZookeeperUsers and ZookeeperZnodes, those that are not ready first
  * @param backups the ZookeeperBackupSchedules and the newest ZookeeperBackups, and the unfinished
  *     ZookeeperRestores
+ * @param unread which users, znodes, backups or restores could not be listed, and why
  * @param now when the facts were read
  */
 public record ClusterFacts(
@@ -42,6 +47,7 @@ public record ClusterFacts(
     Map<String, VolumeSizes> volumes,
     List<ApplicationSummary> applications,
     List<ApplicationSummary> backups,
+    List<String> unread,
     Instant now) {
 
   public String name() {
@@ -71,6 +77,13 @@ public record ClusterFacts(
   /** Returns the value of an annotation of the resource. */
   public Optional<String> annotation(String key) {
     return Optional.ofNullable(resource.getMetadata().getAnnotations()).map(all -> all.get(key));
+  }
+
+  /** Returns the entries of {@code spec.config} that have a value. */
+  public static Map<String, String> configOf(ZookeeperCluster cluster) {
+    var config = new HashMap<>(Objects.requireNonNullElse(cluster.getSpec().config(), Map.of()));
+    config.values().removeIf(Objects::isNull);
+    return config;
   }
 
   public boolean hasEphemeralStorage() {
@@ -148,6 +161,18 @@ public record ClusterFacts(
     };
   }
 
+  /** Returns whether the pods and all related resources could be listed. */
+  public boolean isComplete() {
+    return unread.isEmpty() && pods instanceof Probed.Known<?>;
+  }
+
+  /** Returns whether the status describes the current spec. */
+  public boolean isReconciled() {
+    Long generation = resource.getMetadata().getGeneration();
+    Long observed = status().map(ZookeeperClusterStatus::observedGeneration).orElse(null);
+    return observed != null && (generation == null || observed >= generation);
+  }
+
   public Optional<PodSummary> pod(String name) {
     return pods.ifKnown().map(all -> all.get(name));
   }
@@ -164,8 +189,11 @@ public record ClusterFacts(
   }
 
   private boolean isOutdated(MemberStatus member) {
+    boolean isObserver = member.id() != null && new MemberId(member.id()).role() == Role.OBSERVER;
     var desiredRevision =
-        status().map(ZookeeperClusterStatus::rollout).map(RolloutStatus::revision);
+        status()
+            .map(ZookeeperClusterStatus::rollout)
+            .map(isObserver ? RolloutStatus::observerRevision : RolloutStatus::revision);
     return member.revision() != null
         && desiredRevision.filter(r -> !r.equals(member.revision())).isPresent();
   }

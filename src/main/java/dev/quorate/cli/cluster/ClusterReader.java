@@ -44,7 +44,7 @@ public final class ClusterReader {
     var pods = readPods(resource);
     Map<String, Probed<LiveMember>> live =
         pods.ifKnown().map(all -> queryMembers(resource, all.values())).orElse(Map.of());
-    var applications = new ApplicationReader(apiConnection.client());
+    var applications = new ApplicationReader(apiConnection);
     return new ClusterFacts(
         resource,
         pods,
@@ -52,6 +52,7 @@ public final class ClusterReader {
         readVolumeSizes(resource),
         applications.read(resource),
         applications.readBackups(resource),
+        applications.unread(),
         clock.instant());
   }
 
@@ -64,18 +65,29 @@ public final class ClusterReader {
   public ClusterFacts readWithoutMembers(String name) {
     var resource = new ClusterFinder(apiConnection).require(name);
     return new ClusterFacts(
-        resource, readPods(resource), Map.of(), Map.of(), List.of(), List.of(), clock.instant());
+        resource,
+        readPods(resource),
+        Map.of(),
+        Map.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        clock.instant());
   }
 
-  /** Describes the destructive requests that may still run, or that the operator ignores. */
+  /**
+   * Describes the destructive requests that may still run, or that the operator ignores. Also
+   * reports if they cannot be listed.
+   */
   public List<String> describeRequests(ClusterFacts facts) {
-    var restores =
-        new ApplicationReader(apiConnection.client()).readUnfinishedRestores(facts.resource());
+    var reader = new ApplicationReader(apiConnection);
+    var restores = reader.readUnfinishedRestores(facts.resource());
     return Stream.concat(
             facts.blocked().stream()
                 .filter(blocked -> Reason.isRequestNotice(blocked.reason()))
                 .map(BlockedStatus::message),
-            restores.stream().map(ApplicationSummary::message))
+            Stream.concat(
+                restores.stream().map(ApplicationSummary::message), reader.unread().stream()))
         .toList();
   }
 

@@ -39,6 +39,11 @@ public record CommandContext(
     this(out, out, err, clock, environment, terminal, routes, sleeper);
   }
 
+  /** Returns a copy for a screen with users' data. The caller adds the options to its commands. */
+  public CommandContext forData() {
+    return new CommandContext(data, err, clock, environment, terminal, routes, sleeper);
+  }
+
   /**
    * Returns a copy whose writers escape control characters, because commands print untrusted text.
    *

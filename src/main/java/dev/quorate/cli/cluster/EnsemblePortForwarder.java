@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /**
  * A loopback port that forwards to an ensemble. Each new connection goes to a member that is ready
@@ -23,6 +24,7 @@ public final class EnsemblePortForwarder implements AutoCloseable {
   private final int port;
   private final ServerSocket server;
   private final AtomicReference<String> failure = new AtomicReference<>();
+  private volatile Consumer<String> failureListener = _ -> {};
 
   private EnsemblePortForwarder(
       CommandContext context,
@@ -72,6 +74,11 @@ public final class EnsemblePortForwarder implements AutoCloseable {
     return Optional.ofNullable(failure.get());
   }
 
+  /** Reports the reason for each connection that fails from now on. */
+  public void onFailure(Consumer<String> listener) {
+    failureListener = listener;
+  }
+
   private void accept() {
     while (!server.isClosed()) {
       try {
@@ -93,6 +100,7 @@ public final class EnsemblePortForwarder implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       failure.set(e.getMessage());
     }
+    failure().ifPresent(failureListener);
   }
 
   private MemberRoutes.Route openRoute() {

@@ -8,6 +8,7 @@ import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -108,7 +109,6 @@ final class LastChangeReader {
 
   private LastChange toLastChange(
       ClusterFacts facts, List<String> fields, String time, Optional<Pod> outdatedPod) {
-    var resource = "zkc %s -n %s".formatted(facts.name(), facts.namespace());
     return new LastChange(
         fields,
         time,
@@ -116,8 +116,12 @@ final class LastChangeReader {
             .flatMap(pod ->
                 new PreviousSettings(facts.resource(), pod, readConfigMap(pod))
                     .buildUndoPatch(fields))
-            .map(patch -> "kubectl patch %s --type=merge -p '%s'".formatted(resource, patch))
-            .orElse("kubectl edit " + resource));
+            .map(patch ->
+                ShellLine.format(
+                    "kubectl patch zkc %s -n %s --type=merge -p %s",
+                    facts.name(), facts.namespace(), patch))
+            .orElse(
+                ShellLine.format("kubectl edit zkc %s -n %s", facts.name(), facts.namespace())));
   }
 
   /**

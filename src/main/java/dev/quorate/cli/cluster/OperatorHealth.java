@@ -5,6 +5,7 @@ import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.ConditionType;
+import dev.quorate.model.ShellLine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,17 +60,19 @@ public record OperatorHealth(List<String> problems, List<String> notes) {
                     .formatted(HumanFormat.duration(lease.unchangedFor()), holder))
             .orElse("was released");
     return Optional.of(
-        ("No operator is active: the Lease in namespace %s %s, so the status is out"
-                + " of date. Check the operator's pods: kubectl get pods -n %s")
-            .formatted(lease.namespace(), since, lease.namespace()));
+        ("No operator is active: the Lease in namespace %s %s, so the status is out of date."
+                + " Check the operator's pods: %s")
+            .formatted(
+                lease.namespace(),
+                since,
+                ShellLine.format("kubectl get pods -n %s", lease.namespace())));
   }
 
   private static Optional<String> checkObservedGeneration(
       ClusterFacts facts, Optional<ObservedLease> lease) {
     Long generation = facts.resource().getMetadata().getGeneration();
     Long observed = facts.status().map(ZookeeperClusterStatus::observedGeneration).orElse(null);
-    boolean isBehind = observed == null || (generation != null && observed < generation);
-    if (!isBehind || isRecentlyChanged(facts, lease)) {
+    if (facts.isReconciled() || isRecentlyChanged(facts, lease)) {
       return Optional.empty();
     }
     return Optional.of(

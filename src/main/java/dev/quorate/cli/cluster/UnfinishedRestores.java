@@ -6,6 +6,7 @@ import dev.quorate.ensemble.validation.rule.SubtreeRestoreRules;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ShellLine;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,8 +40,9 @@ public final class UnfinishedRestores {
   }
 
   public static String cancelCommand(ZookeeperRestore restore) {
-    return "kubectl delete zkrestore %s -n %s"
-        .formatted(restore.getMetadata().getName(), restore.getMetadata().getNamespace());
+    return ShellLine.format(
+        "kubectl delete zkrestore %s -n %s",
+        restore.getMetadata().getName(), restore.getMetadata().getNamespace());
   }
 
   /** Returns a sentence about the restore that ends in the command that cancels it. */

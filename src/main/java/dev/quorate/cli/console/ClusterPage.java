@@ -20,6 +20,7 @@ import dev.quorate.api.QuorumStatus;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.cluster.ApplicationSummary;
 import dev.quorate.cli.cluster.ClusterFacts;
+import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.screen.ClusterCheckup;
 import dev.quorate.cli.screen.ClusterScreen;
 import dev.quorate.cli.screen.MemberTable;
@@ -42,7 +43,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The web console's page for one ensemble: its state, problems, members and request load. */
-record ClusterPage(ClusterFacts facts, ClusterCheckup examination, RequestHistory history) {
+record ClusterPage(
+    ClusterFacts facts,
+    ClusterCheckup examination,
+    RequestHistory history,
+    ClusterOptions options) {
 
   String html(Map<String, String> breadcrumbs) {
     return Html.page(
@@ -54,6 +59,7 @@ record ClusterPage(ClusterFacts facts, ClusterCheckup examination, RequestHistor
         members(),
         tableSection("Users and znodes", facts.applications(), ClusterScreen::applicationTable),
         tableSection("Backups", facts.backups(), ClusterScreen::backupTable),
+        each(facts.unread(), reason -> p(Html.withTone(Tone.WARNING, reason))),
         loadPlots());
   }
 
@@ -127,7 +133,9 @@ record ClusterPage(ClusterFacts facts, ClusterCheckup examination, RequestHistor
         each(
             examination.notReady().stream().toList(),
             notReady -> p(Html.withTone(readyCell().tone(), "Not ready: " + notReady.reason()))),
-        each(operatorProblems, operatorProblem -> p(Html.withTone(Tone.BAD, operatorProblem))),
+        each(
+            operatorProblems,
+            operatorProblem -> p(Html.withTone(Tone.BAD, options.addToCommands(operatorProblem)))),
         each(examination.outageCauses(), this::problem),
         iff(
             examination.outage().isPresent() && !examination.otherCauses().isEmpty(),
@@ -140,8 +148,10 @@ record ClusterPage(ClusterFacts facts, ClusterCheckup examination, RequestHistor
             p(
                 Html.withTone(SeverityTone.of(problem), problem.level() + " " + problem.rule()),
                 text(ClusterCheckup.formatMemberAndAge(problem, facts.now()))),
-            p(ClusterCheckup.toSentence(problem)),
-            iff(problem.command() != null, p(code(Objects.toString(problem.command(), "")))),
+            p(options.addToCommands(ClusterCheckup.toSentence(problem))),
+            iff(
+                problem.command() != null,
+                p(code(options.addToCommands(Objects.toString(problem.command(), ""))))),
             each(examination.consequencesOf(problem), this::problem))
         .withClass("problem");
   }
@@ -181,14 +191,14 @@ record ClusterPage(ClusterFacts facts, ClusterCheckup examination, RequestHistor
                                 c.status(),
                                 c.reason(),
                                 HumanFormat.age(c.lastTransitionTime(), facts.now()))))),
-        text(message));
+        text(options.addToCommands(message)));
   }
 
   private DomContent blocked(BlockedStatus blocked) {
     var memberPrefix = blocked.member() == null ? "" : blocked.member() + ": ";
     return li(
         Html.withTone(Tone.WARNING, blocked.reason()),
-        text(" " + memberPrefix + Objects.toString(blocked.message(), "")));
+        text(" " + memberPrefix + options.addToCommands(Objects.toString(blocked.message(), ""))));
   }
 
   private DomContent members() {
@@ -197,6 +207,6 @@ record ClusterPage(ClusterFacts facts, ClusterCheckup examination, RequestHistor
         h2("Members"),
         div(Html.of(table.table(), cell -> text(cell.text()))).withClass("wide"),
         each(table.notes(), note -> p(note).withClass("faint")),
-        each(table.messages(), message -> p(message)));
+        each(table.messages(), message -> p(options.addToCommands(message))));
   }
 }

@@ -79,21 +79,20 @@ public final class ConsolePages implements ConsoleServer.Pages, AutoCloseable {
       }
       breadcrumbs.put(parts[0], rootPath + parts[0]);
       if (parts.length == 2 && parts[1].equals("znodes")) {
-        return new Page(
-            200, znodePage(parts[0], argument.isEmpty() ? "/" : argument).html(breadcrumbs));
+        return znodePage(parts[0], argument.isEmpty() ? "/" : argument, breadcrumbs);
       }
       return new Page(404, Html.page("Not found", breadcrumbs, h1("This page does not exist")));
     } catch (CommandException e) {
-      return new Page(404, Html.page("Not found", breadcrumbs, h1("Not found"), p(e.getMessage())));
+      return errorPage(404, "Not found", breadcrumbs, e.getMessage());
     } catch (KubernetesClientException e) {
-      return new Page(
-          502,
-          Html.page(
-              "Kubernetes API error",
-              breadcrumbs,
-              h1("Kubernetes API error"),
-              p(apiConnection.explain(e))));
+      return errorPage(502, "Kubernetes API error", breadcrumbs, apiConnection.explain(e));
     }
+  }
+
+  private Page errorPage(
+      int status, String title, Map<String, String> breadcrumbs, String message) {
+    var text = apiConnection.options().addToCommands(message);
+    return new Page(status, Html.page(title, breadcrumbs, h1(title), p(text)));
   }
 
   private String clusterListHtml() {
@@ -108,7 +107,7 @@ public final class ConsolePages implements ConsoleServer.Pages, AutoCloseable {
                 text(
                     "There is no ZookeeperCluster in namespace %s. To view a different namespace, run: "
                         .formatted(namespace)),
-                code(CommandHints.PROGRAM + " console -n <namespace>"))
+                code(apiConnection.options().addToCommands("kubectl zk console -n NAMESPACE")))
             : Html.of(
                 ClusterList.table(clusters, false, context.clock().instant()),
                 name -> a(name.text()).withHref(name.text())));
@@ -119,7 +118,7 @@ public final class ConsolePages implements ConsoleServer.Pages, AutoCloseable {
         histories.computeIfAbsent(resource.getMetadata().getName(), _ -> startPolling(resource));
     var facts = reader.readWithMembers(resource);
     synchronized (examine) {
-      return new ClusterPage(facts, examine.apply(facts), history);
+      return new ClusterPage(facts, examine.apply(facts), history, apiConnection.options());
     }
   }
 
@@ -145,18 +144,25 @@ public final class ConsolePages implements ConsoleServer.Pages, AutoCloseable {
     return history;
   }
 
-  private ZnodePage znodePage(String name, String path) {
+  private Page znodePage(String name, String path, Map<String, String> breadcrumbs) {
     ZnodeBrowser.findPathError(path)
         .ifPresent(reason -> {
           throw new CommandException("%s is not a valid znode path: %s.".formatted(path, reason));
         });
     var facts = reader.readWithoutMembers(name);
-    var access = SessionAccess.of(apiConnection, facts);
-    var tree = new MemberTreeReader(context, apiConnection, access, ZnodePage.MAX_CHILDREN);
-    return new ZnodePage(
-        new CommandHints(apiConnection.namespace(), name),
-        path,
-        tree.read(name, facts.requirePods(), path, 1));
+    try {
+      var access = SessionAccess.of(apiConnection, facts);
+      var tree = new MemberTreeReader(context, apiConnection, access, ZnodePage.MAX_CHILDREN);
+      var page =
+          new ZnodePage(
+              new CommandHints(apiConnection.namespace(), name),
+              apiConnection.options(),
+              path,
+              tree.read(name, facts.requirePods(), path, 1));
+      return new Page(200, page.html(breadcrumbs));
+    } catch (CommandException e) {
+      return errorPage(502, "Cannot connect", breadcrumbs, e.getMessage());
+    }
   }
 
   @Override

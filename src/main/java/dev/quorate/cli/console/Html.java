@@ -25,6 +25,7 @@ import static j2html.TagCreator.tr;
 
 import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.Table;
+import dev.quorate.cli.text.TerminalSanitizer;
 import dev.quorate.cli.text.Tone;
 import j2html.tags.DomContent;
 import java.util.List;
@@ -41,34 +42,38 @@ final class Html {
   private Html() {}
 
   /**
-   * Renders a whole page.
+   * Renders a whole page. Control characters are escaped, so that a name cannot pose as another.
    *
    * @param breadcrumbs the URLs of the parent pages by title, starting with the top page
    */
   static String page(String title, Map<String, String> breadcrumbs, DomContent... contents) {
     var rootPath = breadcrumbs.values().stream().findFirst().orElse("./");
-    return document(
-        html(
-                head(
-                    meta().withCharset("utf-8"),
-                    meta().withName("viewport").withContent("width=device-width, initial-scale=1"),
-                    title(title + " - ZooKeeper"),
-                    link().withRel("stylesheet").withHref(rootPath + "console.css"),
-                    script().withSrc(rootPath + "console.js").attr("defer"),
-                    noscript(
+    var page =
+        document(
+            html(
+                    head(
+                        meta().withCharset("utf-8"),
                         meta()
-                            .attr("http-equiv", "refresh")
-                            .withContent(Integer.toString(REFRESH_SECONDS)))),
-                body(
-                    header(
-                        nav(
-                                each(
-                                    breadcrumbs.entrySet(),
-                                    parent -> a(parent.getKey()).withHref(parent.getValue())),
-                                span(title).attr("aria-current", "page"))
-                            .attr("aria-label", "Breadcrumb")),
-                    main(contents)))
-            .withLang("en"));
+                            .withName("viewport")
+                            .withContent("width=device-width, initial-scale=1"),
+                        title(title + " - ZooKeeper"),
+                        link().withRel("stylesheet").withHref(rootPath + "console.css"),
+                        script().withSrc(rootPath + "console.js").attr("defer"),
+                        noscript(
+                            meta()
+                                .attr("http-equiv", "refresh")
+                                .withContent(Integer.toString(REFRESH_SECONDS)))),
+                    body(
+                        header(
+                            nav(
+                                    each(
+                                        breadcrumbs.entrySet(),
+                                        parent -> a(parent.getKey()).withHref(parent.getValue())),
+                                    span(title).attr("aria-current", "page"))
+                                .attr("aria-label", "Breadcrumb")),
+                        main(contents)))
+                .withLang("en"));
+    return TerminalSanitizer.sanitize(page);
   }
 
   /**

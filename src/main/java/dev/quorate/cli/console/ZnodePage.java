@@ -8,6 +8,7 @@ import static j2html.TagCreator.iff;
 import static j2html.TagCreator.p;
 import static j2html.TagCreator.text;
 
+import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.screen.TreeScreen;
 import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.CommandHints;
@@ -18,29 +19,30 @@ import dev.quorate.zookeeper.ZnodeMetadata;
 import j2html.tags.DomContent;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * The web console's page for a znode and its direct children, without their data.
  *
  * @param commandHints builds CLI commands for the ensemble
  */
-record ZnodePage(CommandHints commandHints, String path, Subtree subtree) {
+record ZnodePage(CommandHints commandHints, ClusterOptions options, String path, Subtree subtree) {
   /** The maximum number of children that are listed. */
   static final int MAX_CHILDREN = 500;
-
-  private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[-\\w./:@%+=,]+");
 
   String html(Map<String, String> breadcrumbs) {
     var ancestors = new LinkedHashMap<>(breadcrumbs);
     var table = new Table("ZNODE", "DETAILS");
-    subtree
-        .children()
-        .forEach(child ->
-            table.addRow(List.of(Cell.of(child.name()), TreeScreen.describe(child.lookup()))));
+    // A cell has the escaped name, but its link needs the real one.
+    var names = new IdentityHashMap<Cell, String>();
+    for (var child : subtree.children()) {
+      var cell = Cell.of(child.name());
+      names.put(cell, child.name());
+      table.addRow(List.of(cell, TreeScreen.describe(child.lookup())));
+    }
     for (int end = 0; end >= 0 && !path.equals("/"); end = path.indexOf('/', end + 1)) {
       ancestors.put(
           end == 0 ? "/" : path.substring(path.lastIndexOf('/', end - 1), end), ancestorUrl(end));
@@ -55,15 +57,15 @@ record ZnodePage(CommandHints commandHints, String path, Subtree subtree) {
                 && node.bytes() > 0,
             p(
                     text("The console does not show znode data. To read the data, run: "),
-                    code(getCommand()))
+                    command("shell", "get", path))
                 .withClass("faint")),
         iff(
             subtree.hasDeniedZnode(),
             p(
                     text("The console does not bypass ACLs. To list the hidden znodes, run: "),
-                    code("%s %s --superuser".formatted(commandHints.command("tree"), quotedPath())))
+                    command("tree", path, "--superuser"))
                 .withClass("faint")),
-        iff(!subtree.children().isEmpty(), Html.of(table, this::childLink)),
+        iff(!subtree.children().isEmpty(), Html.of(table, cell -> childLink(names.get(cell)))),
         each(
             subtree.omittedChildren() == 0
                 ? List.<Integer>of()
@@ -71,20 +73,13 @@ record ZnodePage(CommandHints commandHints, String path, Subtree subtree) {
             more -> p("and %d more".formatted(more))));
   }
 
-  private String getCommand() {
-    var quoted = NEEDS_NO_QUOTES.matcher(path).matches() ? path : "'\"%s\"'".formatted(path);
-    return commandHints.command("shell") + " get " + quoted;
+  private DomContent command(String verb, Object... arguments) {
+    return code(options.addToCommands(commandHints.command(verb, arguments)));
   }
 
-  private String quotedPath() {
-    return NEEDS_NO_QUOTES.matcher(path).matches()
-        ? path
-        : "'%s'".formatted(path.replace("'", "'\\''"));
-  }
-
-  private DomContent childLink(Cell name) {
+  private DomContent childLink(String name) {
     var prefix = path.equals("/") ? "/" : path + "/";
-    return a(text(name.text())).withHref(urlOf(prefix + name.text()));
+    return a(text(name)).withHref(urlOf(prefix + name));
   }
 
   /** Returns the URL of the ancestor whose path ends at this index. */

@@ -39,7 +39,7 @@ public record ClusterCheckup(
    * No period is appended to a message that ends in a command, because the user will copy the
    * command.
    */
-  private static final Pattern ENDS_IN_COMMAND = Pattern.compile(": kubectl [^;]*$");
+  private static final Pattern ENDS_IN_COMMAND = Pattern.compile("(:|run|see|with) kubectl [^;]*$");
 
   public static ClusterCheckup of(ClusterFacts facts, OperatorHealth operator) {
     return new ClusterCheckup(
@@ -172,6 +172,6 @@ public record ClusterCheckup(
    */
   public static Optional<String> explainCommand(ProblemStatus problem) {
     return DiagnosticRules.findByName(problem.rule())
-        .map(rule -> CommandHints.PROGRAM + " explain " + rule.name());
+        .map(rule -> CommandHints.explain(rule.name()));
   }
 }

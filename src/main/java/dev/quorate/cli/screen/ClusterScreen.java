@@ -58,6 +58,7 @@ public final class ClusterScreen {
     addMembers();
     addApplications(facts.applications());
     addBackups();
+    facts.unread().forEach(reason -> textPage.blankLine().paragraph("", reason));
     addProblems();
     addBlockers();
     addRollout();

@@ -83,8 +83,7 @@ public final class DoctorScreen {
         .blankLine()
         .line(textPage.colorMode().style(Tone.BAD, outage.title(examination.now())));
     textPage.paragraph(INDENT, ClusterCheckup.toSentence(outage.message()));
-    textPage.line(
-        INDENT + "more: " + CommandHints.PROGRAM + " explain " + DiagnosticRules.NO_QUORUM);
+    textPage.line(INDENT + "more: " + CommandHints.explain(DiagnosticRules.NO_QUORUM));
   }
 
   private boolean repeatsOutage(NotReady notReady) {

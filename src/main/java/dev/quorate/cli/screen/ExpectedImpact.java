@@ -96,13 +96,15 @@ public record ExpectedImpact(long durationSeconds, long writePauseMillis) {
 
   /** Returns one or two sentences about the change that {@code subject} names. */
   public String describe(String subject) {
+    // The status has whole seconds for the operation, but not for the pause that is part of it.
+    long totalMillis = Math.max(Duration.ofSeconds(durationSeconds).toMillis(), writePauseMillis);
     return "%s takes about %s. %s"
         .formatted(
             subject,
-            HumanFormat.duration(Duration.ofSeconds(durationSeconds)),
+            estimate(totalMillis),
             writePauseMillis == 0
                 ? "Writes do not pause."
-                : "Writes pause for about %s.".formatted(seconds(writePauseMillis)));
+                : "Writes pause for about %s.".formatted(estimate(writePauseMillis)));
   }
 
   /**
@@ -138,6 +140,11 @@ public record ExpectedImpact(long durationSeconds, long writePauseMillis) {
             "The session timeouts could not be read from %s. Check that they exceed the pause."
                 .formatted(unknown.isEmpty() ? "the members" : String.join(", ", unknown)))
         : Optional.empty();
+  }
+
+  private static String estimate(long millis) {
+    var duration = Duration.ofMillis(millis);
+    return duration.toMinutes() == 0 ? seconds(millis) : HumanFormat.duration(duration);
   }
 
   private static String seconds(long millis) {

@@ -22,11 +22,16 @@ public final class MemberResolver {
     this.facts = facts;
   }
 
+  public static String toPodName(String cluster, String argument) {
+    return argument.matches("\\d+") ? cluster + "-" + argument : argument;
+  }
+
   /** Returns the member's pod name. Throws if there is no such member, or if it has no pod. */
   public String resolvePod(String argument) {
     var names = facts.memberNames();
-    var name = argument.matches("\\d+") ? facts.name() + "-" + argument : argument;
+    var name = toPodName(facts.name(), argument);
     if (!names.contains(name)) {
+      facts.requirePods(); // The member may be among the pods that could not be read.
       throw new CommandException(
           "%s has no member %s. Its members: %s."
               .formatted(facts.name(), name, names.isEmpty() ? "none" : String.join(", ", names)));

@@ -42,6 +42,14 @@ public final class PlanScreen {
   private void addNoPlanMessage() {
     String prefix =
         "%s in %s: ".formatted(textPage.colorMode().bold(facts.name()), facts.namespace());
+    if (isUnknown(facts)) {
+      textPage.paragraph(
+          "",
+          prefix
+              + "the plan is unknown, because the operator has not reconciled the current spec. If this lasts: "
+              + commandHints.doctor());
+      return;
+    }
     if (requiresApproval(facts)) {
       textPage.paragraph(
           "", prefix + "no change is pending. The next change will wait for your approval.");
@@ -50,6 +58,11 @@ public final class PlanScreen {
     textPage.paragraph("", prefix + "no plan, because changes do not require approval.");
     textPage.paragraph("", "To review the next change before it starts:");
     textPage.line(INDENT + textPage.colorMode().bold(commandHints.annotate(Labels.PLAN, "true")));
+  }
+
+  /** Returns whether the plan may be missing only because the operator has not seen the spec. */
+  public static boolean isUnknown(ClusterFacts facts) {
+    return facts.plan().isEmpty() && requiresApproval(facts) && !facts.isReconciled();
   }
 
   /** Returns whether changes need manual approval, because of the spec or an annotation. */
@@ -85,7 +98,8 @@ public final class PlanScreen {
     if (!APPROVED.equals(plan.approval())) {
       textPage.blankLine().line("To approve this plan:");
       textPage.line(
-          INDENT + textPage.colorMode().bold(commandHints.plan() + " --approve " + plan.hash()));
+          INDENT
+              + textPage.colorMode().bold(commandHints.command("plan", "--approve", plan.hash())));
     }
   }
 

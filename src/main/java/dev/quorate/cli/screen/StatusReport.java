@@ -1,5 +1,6 @@
 package dev.quorate.cli.screen;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.cluster.ApplicationSummary;
 import dev.quorate.cli.cluster.ClusterFacts;
@@ -7,11 +8,14 @@ import dev.quorate.cli.cluster.LiveMember;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.cluster.VolumeSizes;
 import dev.quorate.ensemble.state.Probed;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
  * The result of the {@code status} command as a JSON or YAML document: the status that the operator
  * wrote, and what the members report themselves.
+ *
+ * @param unread which resources could not be listed, and why
  */
 public record StatusReport(
     String namespace,
@@ -19,7 +23,8 @@ public record StatusReport(
     ZookeeperClusterStatus status,
     List<MemberReport> members,
     List<ApplicationSummary> applications,
-    List<ApplicationSummary> backups) {
+    List<ApplicationSummary> backups,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> unread) {
 
   /**
    * The state of one member.
@@ -45,13 +50,18 @@ public record StatusReport(
 
   public static StatusReport of(ClusterFacts facts) {
     var members = facts.memberNames().stream().map(name -> memberReport(facts, name)).toList();
+    var unread = new ArrayList<>(facts.unread());
+    if (facts.pods() instanceof Probed.Unknown<?>(String reason)) {
+      unread.add("Cannot list the pods. " + reason);
+    }
     return new StatusReport(
         facts.namespace(),
         facts.name(),
         facts.status().orElse(null),
         members,
         facts.applications(),
-        facts.backups());
+        facts.backups(),
+        unread);
   }
 
   private static MemberReport memberReport(ClusterFacts facts, String name) {

@@ -8,8 +8,9 @@ import java.util.List;
  * Builds the commands that the CLI suggests to the user as the next step for one ZookeeperCluster.
  */
 public record CommandHints(String namespace, String cluster) {
-  /** The name of the program when it runs as a kubectl plugin. */
-  public static final String PROGRAM = "kubectl zk";
+  public static String explain(String rule) {
+    return ShellLine.format("kubectl zk explain %s", rule);
+  }
 
   public String status() {
     return command("status");

@@ -18,8 +18,14 @@ public final class TerminalSanitizer {
   /** A random marker for the CLI's own escape sequences. Untrusted text cannot guess it. */
   private static final String TRUSTED_ESCAPE = "\u001b" + UUID.randomUUID();
 
+  /**
+   * Characters that reorder or hide text. The joiners that some scripts need are not among them.
+   */
+  private static final String FORMAT_CHARACTERS =
+      "[\\x{61c}\\x{200b}\\x{200e}\\x{200f}\\x{2028}-\\x{202e}\\x{2060}-\\x{206f}\\x{feff}]";
+
   private static final Pattern CONTROL_CHARACTERS =
-      Pattern.compile(TRUSTED_ESCAPE + "|\r(?!\n)|[\\p{Cc}&&[^\r\n\t]]");
+      Pattern.compile(TRUSTED_ESCAPE + "|\r(?!\n)|[\\p{Cc}&&[^\r\n\t]]|" + FORMAT_CHARACTERS);
 
   private static final Pattern LINE_BREAKS = Pattern.compile("\\s*[\r\n\t]\\s*");
 
@@ -65,8 +71,11 @@ public final class TerminalSanitizer {
           }
 
           @Override
-          public void flush() {
-            terminal.flush();
+          public void flush() throws IOException {
+            // A PrintWriter hides its errors. This call flushes it, and reports them.
+            if (terminal.checkError()) {
+              throw new IOException("the output is closed");
+            }
           }
 
           @Override

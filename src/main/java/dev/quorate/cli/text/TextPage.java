@@ -1,5 +1,6 @@
 package dev.quorate.cli.text;
 
+import dev.quorate.model.ShellLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -10,12 +11,14 @@ public final class TextPage {
   /** The column at which paragraphs wrap. Commands are never wrapped. */
   private static final int WIDTH = 80;
 
-  /**
-   * Matches one unbreakable unit. A command in an operator's message follows a colon, and extends
-   * to the end of the sentence.
-   */
+  /** Punctuation within a quoted argument does not end a command. */
+  private static final String REST_OF_CLAUSE =
+      "(?>\\\\'|(?<=[ $='])'[^']*'|.)*?(?:[;.,](?= )|(?=\\s*$))";
+
+  /** Matches one unbreakable unit: a command, a text in backquotes, or a word. */
   private static final Pattern WORD =
-      Pattern.compile("(?<=: )kubectl .*?(?:[;.](?= )|(?=\\s*$))|(?:`[^`]*`|\\S)+");
+      Pattern.compile(
+          "[(\"]?(?:%s)%s|(?:`[^`]*`|\\S)+".formatted(ShellLine.PROGRAM, REST_OF_CLAUSE));
 
   private final ColorMode colorMode;
   private final List<String> lines = new ArrayList<>();
@@ -58,7 +61,7 @@ public final class TextPage {
 
   /**
    * Adds a paragraph with a different indent after the first line. Text in backquotes is not
-   * wrapped because it may be a command, and neither is a kubectl command after a colon.
+   * wrapped because it may be a command, and neither is a command without them.
    */
   public TextPage paragraph(String firstIndent, String nextIndent, String text) {
     var line = new StringBuilder(firstIndent);

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.plan;
 
+import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.Optional;
@@ -54,9 +55,11 @@ public final class AdmissionRemedies {
               + " and until this write succeeds, the PDB does not block node drains";
       case Action.Apply(PodDisruptionBudget pdb) ->
           ("; until then the PDB is missing or keeps its previous value, and if that is"
-                  + " maxUnavailable: 0, node drains and rolling restarts wait (kubectl delete pdb"
-                  + " %s -n %s releases them)")
-              .formatted(pdb.getMetadata().getName(), pdb.getMetadata().getNamespace());
+                  + " maxUnavailable: 0, node drains and rolling restarts wait (%s releases them)")
+              .formatted(
+                  ShellLine.format(
+                      "kubectl delete pdb %s -n %s",
+                      pdb.getMetadata().getName(), pdb.getMetadata().getNamespace()));
       case Action.Apply(NetworkPolicy _) ->
           "; until then the members run without the restrictions of spec.networkPolicy, or with the"
               + " previous ones";

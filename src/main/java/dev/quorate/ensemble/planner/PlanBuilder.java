@@ -25,6 +25,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.ShellLine;
 import dev.quorate.model.Topology;
 import java.time.Duration;
 import java.time.Instant;
@@ -210,18 +211,24 @@ record PlanBuilder(
   private static Blocker blockingPdbWarning(ResourceNames resourceNames, LiveObject pdb) {
     return Blocker.of(
         Reason.EVICTION_REFUSED,
-        ("PodDisruptionBudget %s has maxUnavailable: 0 and blocks node drains and upgrades; set"
-                + " spec.paused to false, or run: kubectl patch pdb %s -n %s --type=merge -p"
-                + " '{\"spec\":{\"maxUnavailable\":1}}'")
-            .formatted(pdb.name(), pdb.name(), resourceNames.namespace()));
+        ("PodDisruptionBudget %s has maxUnavailable: 0 and blocks node drains and upgrades;"
+                + " set spec.paused to false, or run: %s")
+            .formatted(
+                pdb.name(),
+                ShellLine.format(
+                    "kubectl patch pdb %s -n %s --type=merge -p {\"spec\":{\"maxUnavailable\":1}}",
+                    pdb.name(), resourceNames.namespace())));
   }
 
   private static Blocker pvcDeletionWarning(ResourceNames resourceNames, LiveObject set) {
     return Blocker.of(
         Reason.PAUSED,
-        ("StatefulSet %s has whenScaled: Delete, so scaling it down deletes PVCs; set spec.paused"
-                + " to false, or run: kubectl patch sts %s -n %s -p"
-                + " '{\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"whenScaled\":\"Retain\"}}}'")
-            .formatted(set.name(), set.name(), resourceNames.namespace()));
+        ("StatefulSet %s has whenScaled: Delete, so scaling it down deletes PVCs; set"
+                + " spec.paused to false, or run: %s")
+            .formatted(
+                set.name(),
+                ShellLine.format(
+                    "kubectl patch sts %s -n %s -p {\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"whenScaled\":\"Retain\"}}}",
+                    set.name(), resourceNames.namespace())));
   }
 }

@@ -12,6 +12,7 @@ import dev.quorate.model.MemberMount;
 import dev.quorate.model.PvcSettings;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.model.ShellLine;
 import dev.quorate.model.StatefulSetEdit;
 import dev.quorate.model.TlsSettings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -105,9 +106,13 @@ record LiveStateWarnings(
     return specWarning(
         additions,
         role == Role.VOTER ? "spec.pod" : "spec.observers.pod",
-        ("StatefulSet %1$s differs from the spec, and members get the difference at their next restart: %2$s."
-                + " Set it in the spec instead, or stop that program and remove it with kubectl edit statefulset %1$s -n %3$s")
-            .formatted(name, additions, ensemble.names().namespace()));
+        ("StatefulSet %s differs from the spec, and members get the difference at their next"
+                + " restart: %s. Set it in the spec instead, or stop that program and remove it with %s")
+            .formatted(
+                name,
+                additions,
+                ShellLine.format(
+                    "kubectl edit statefulset %s -n %s", name, ensemble.names().namespace())));
   }
 
   private Optional<SpecWarning> ignoredAttributesClass() {
@@ -170,8 +175,10 @@ record LiveStateWarnings(
                 secret,
                 missing,
                 source.get().issuer().isPresent()
-                    ? "If cert-manager does not reissue it, see kubectl describe certificate "
-                        + secret
+                    ? "If cert-manager does not reissue it, see "
+                        + ShellLine.format(
+                            "kubectl describe certificate %s -n %s",
+                            secret, ensemble.names().namespace())
                     : "Reissue it with these subject alternative names"));
   }
 
@@ -196,8 +203,14 @@ record LiveStateWarnings(
     return specWarning(
         ungated,
         shared ? "spec.clientService.annotations" : "spec.clientService.perMember.annotations",
-        "the AWS load balancer uses IP targets, and no readiness gate is set on %s, so a rolling restart can leave it without a healthy target. Run kubectl label namespace %s elbv2.k8s.aws/pod-readiness-gate-inject=enabled; pods get the gate at their next restart"
-            .formatted(ungated, ensemble.names().namespace()));
+        ("the AWS load balancer uses IP targets, and no readiness gate is set on %s, so a"
+                + " rolling restart can leave it without a healthy target. Run %s; pods get the gate at"
+                + " their next restart")
+            .formatted(
+                ungated,
+                ShellLine.format(
+                    "kubectl label namespace %s elbv2.k8s.aws/pod-readiness-gate-inject=enabled",
+                    ensemble.names().namespace())));
   }
 
   private static boolean hasIpTargets(Service service) {

@@ -4,6 +4,7 @@ import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.SpecWarning;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NodeAffinity;
@@ -13,7 +14,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -59,13 +59,15 @@ record LocalVolumeWarnings(Ensemble ensemble, List<PersistentVolumeClaim> pvcs) 
         new SpecWarning(
             Reason.SPEC_WARNING,
             "spec.stopped",
-            "PVC %s %s a local volume (%s). Node autoscalers delete nodes without pods, and with them every copy of the data on local volumes. Keep a backup, and protect the nodes: kubectl annotate node %s cluster-autoscaler.kubernetes.io/scale-down-disabled=true %s=true"
+            ("PVC %s %s a local volume (%s). Node autoscalers delete nodes without pods, and with"
+                    + " them every copy of the data on local volumes. Keep a backup, and protect the nodes: %s")
                 .formatted(
                     example.getMetadata().getName(),
                     local.isPresent() ? "uses" : "may use",
                     provisioner(example).map("provisioner "::concat).orElse("no provisioner"),
-                    nodes(atRisk),
-                    DO_NOT_DISRUPT)));
+                    ShellLine.format(
+                        "kubectl annotate node %s cluster-autoscaler.kubernetes.io/scale-down-disabled=true %s=true",
+                        nodes(atRisk), DO_NOT_DISRUPT))));
   }
 
   /** Karpenter ignores the node affinity of a local volume when it plans to move a pod. */
@@ -73,20 +75,24 @@ record LocalVolumeWarnings(Ensemble ensemble, List<PersistentVolumeClaim> pvcs) 
     if (!selectsKarpenterNodes() || pvcsAtRisk().noneMatch(LocalVolumeWarnings::isLocal)) {
       return Optional.empty();
     }
-    String movable =
+    var movable =
         pods.stream()
             .filter(pod -> annotation(pod, DO_NOT_DISRUPT).filter("true"::equals).isEmpty())
             .map(pod -> pod.getMetadata().getName())
-            .collect(Collectors.joining(" "));
+            .toList();
     return movable.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new SpecWarning(
                 Reason.SPEC_WARNING,
                 "spec.pod.annotations",
-                "members use local volumes on Karpenter's nodes, and Karpenter can delete such a node with its data. Add %s: \"true\" here (a rolling restart), or protect the running pods: kubectl annotate pod -n %s %s %s=true"
+                ("members use local volumes on Karpenter's nodes, and Karpenter can delete such a node"
+                        + " with its data. Add %s: \"true\" here (a rolling restart), or protect the running pods: %s")
                     .formatted(
-                        DO_NOT_DISRUPT, ensemble.names().namespace(), movable, DO_NOT_DISRUPT)));
+                        DO_NOT_DISRUPT,
+                        ShellLine.format(
+                            "kubectl annotate pod -n %s %s %s=true",
+                            ensemble.names().namespace(), movable, DO_NOT_DISRUPT))));
   }
 
   private Stream<PersistentVolumeClaim> pvcsAtRisk() {
@@ -112,11 +118,11 @@ record LocalVolumeWarnings(Ensemble ensemble, List<PersistentVolumeClaim> pvcs) 
    * The scheduler records the node only on PVCs whose provisioning waited for the pod to be
    * scheduled.
    */
-  private static String nodes(List<PersistentVolumeClaim> pvcs) {
+  private static List<String> nodes(List<PersistentVolumeClaim> pvcs) {
     return pvcs.stream()
-        .map(pvc -> annotation(pvc, "volume.kubernetes.io/selected-node").orElse("<node>"))
+        .map(pvc -> annotation(pvc, "volume.kubernetes.io/selected-node").orElse("NODE"))
         .distinct()
-        .collect(Collectors.joining(" "));
+        .toList();
   }
 
   private boolean selectsKarpenterNodes() {

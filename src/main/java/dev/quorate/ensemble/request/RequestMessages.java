@@ -7,6 +7,7 @@ import dev.quorate.model.CancelCommands;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RequestExpiry;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.ShellLine;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -39,8 +40,10 @@ public record RequestMessages(ResourceNames names) {
         };
     var remedy =
         request.kind() == Kind.REPLACEMENT
-            ? "If you still want it, run: kubectl zk replace %s -n %s --member %s"
-                .formatted(names.cluster(), names.namespace(), request.value())
+            ? "If you still want it, run: "
+                + ShellLine.format(
+                    "kubectl zk replace %s -n %s --member %s",
+                    names.cluster(), names.namespace(), request.value())
             : "If you still want it, give the annotation a new value, for example by appending a space and the time. Otherwise remove it: "
                 + cancelCommand(request);
     return notice(

@@ -23,6 +23,7 @@ import java.util.Set;
  */
 record RolloutProgress(
     String revision,
+    Optional<String> observerRevision,
     int updated,
     int outdated,
     int total,
@@ -47,6 +48,7 @@ record RolloutProgress(
     int updated = (int) pods.stream().filter(input::isUpToDate).count();
     return new RolloutProgress(
         revisions.voters(),
+        revisions.observers(),
         updated,
         pods.size() - updated,
         input.health().size(),

@@ -184,6 +184,7 @@ public final class StatusComputer {
   private static RolloutStatus completedRollout(RolloutProgress rolloutProgress) {
     return new RolloutStatus(
         rolloutProgress.revision(),
+        rolloutProgress.observerRevision().orElse(null),
         rolloutProgress.updated(),
         rolloutProgress.total(),
         null,
@@ -195,6 +196,7 @@ public final class StatusComputer {
       RolloutProgress rolloutProgress, StatusView before, Instant now) {
     return new RolloutStatus(
         rolloutProgress.revision(),
+        rolloutProgress.observerRevision().orElse(null),
         rolloutProgress.updated(),
         rolloutProgress.total(),
         rolloutProgress.member().orElse(null),

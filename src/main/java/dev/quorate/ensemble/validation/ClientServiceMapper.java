@@ -14,6 +14,7 @@ import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServiceClientPort;
+import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -152,8 +153,11 @@ record ClientServiceMapper(
             new SpecWarning(
                 Reason.SPEC_WARNING,
                 "spec.clientService.perMember",
-                ("no load balancer address has been assigned to %s yet; check the events with"
-                        + " kubectl describe service %s")
-                    .formatted(String.join(", ", waiting), waiting.getFirst())));
+                "no load balancer address has been assigned to %s yet; check the events with %s"
+                    .formatted(
+                        String.join(", ", waiting),
+                        ShellLine.format(
+                            "kubectl describe service %s -n %s",
+                            waiting.getFirst(), ensemble.names().namespace()))));
   }
 }

@@ -8,6 +8,7 @@ import dev.quorate.ensemble.observe.ServerFactsReader;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.ShellLine;
 import dev.quorate.zookeeper.AclSample;
 import dev.quorate.zookeeper.ConfReport;
 import dev.quorate.zookeeper.DigestMd5Login;
@@ -52,8 +53,11 @@ public final class SourceEnsembleReader {
     }
     if (Labels.MANAGER.equals(statefulSet.getMetadata().getLabels().get(Labels.MANAGED_BY))) {
       throw new CommandException(
-          "Quorate already manages %s in namespace %s. To see its status: kubectl zk status %s -n %s"
-              .formatted(name, namespace, name, namespace));
+          "Quorate already manages %s in namespace %s. To see its status: %s"
+              .formatted(
+                  name,
+                  namespace,
+                  ShellLine.format("kubectl zk status %s -n %s", name, namespace)));
     }
     return statefulSet;
   }
@@ -79,11 +83,9 @@ public final class SourceEnsembleReader {
     int port = clientPort(settings);
     Map<String, Probed<SourceServer>> members = new TreeMap<>();
     for (int n = 0; n < objects.replicas(); n++) {
-      members.put(name + "-" + n, pods.query(pod(name + "-" + n), port, SourceServer::probe));
+      members.put(name + "-" + n, pods.query(pod(name + "-" + n), port, this::probe));
     }
-    var acls =
-        firstServing(members)
-            .map(pod -> pods.query(pod(pod), port, SourceEnsembleReader::readAcls));
+    var acls = firstServing(members).map(pod -> pods.query(pod(pod), port, this::readAcls));
     var credentials =
         settings.securityKeys().isEmpty() || members.isEmpty()
             ? SourceCredentials.NONE
@@ -119,7 +121,7 @@ public final class SourceEnsembleReader {
                 (host, localPort) ->
                     ServerFactsReader.toProbed(
                         new DigestMd5Login(login, password)
-                            .tryAt(host, localPort, SourceServer.TIMEOUT))));
+                            .tryAt(host, localPort, pods.timeout()))));
   }
 
   private MemberScript.Target target(StatefulSet statefulSet, String pod) {
@@ -136,8 +138,7 @@ public final class SourceEnsembleReader {
     Map<String, Probed<SourceServer>> members = new TreeMap<>();
     addresses.stream()
         .map(SourceEnsembleReader::parseAddress)
-        .forEach(server ->
-            members.put(server.address(), SourceServer.probe(server.host(), server.number())));
+        .forEach(server -> members.put(server.address(), probe(server.host(), server.number())));
     unread.add("External servers report only a few of their settings. " + COPY_BY_HAND);
     var acls =
         firstServing(members)
@@ -187,8 +188,12 @@ public final class SourceEnsembleReader {
         .findFirst();
   }
 
-  private static Probed<AclSample> readAcls(String host, int port) {
-    return ServerFactsReader.toProbed(AclSample.read(host, port, SourceServer.TIMEOUT));
+  private Probed<SourceServer> probe(String host, int port) {
+    return SourceServer.probe(host, port, pods.timeout());
+  }
+
+  private Probed<AclSample> readAcls(String host, int port) {
+    return ServerFactsReader.toProbed(AclSample.read(host, port, pods.timeout()));
   }
 
   private SourceEnsemble build(

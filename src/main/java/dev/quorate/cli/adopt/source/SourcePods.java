@@ -1,5 +1,6 @@
 package dev.quorate.cli.adopt.source;
 
+import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.MemberRoutes;
 import dev.quorate.cli.cluster.MemberScript;
 import dev.quorate.cli.cluster.PodSummaries;
@@ -12,10 +13,14 @@ import dev.quorate.zookeeper.ParsedResponse;
 import dev.quorate.zookeeper.SrvrReport;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
 import java.util.function.BiFunction;
 
 /** Queries ZooKeeper servers from the user's machine. It works for source pods and for members. */
-public record SourcePods(KubernetesClient client, MemberRoutes routes) {
+public record SourcePods(KubernetesClient client, MemberRoutes routes, Duration timeout) {
+  public SourcePods(ApiConnection api, MemberRoutes routes) {
+    this(api.client(), routes, api.timeout(SourceServer.TIMEOUT));
+  }
 
   /**
    * Returns the mode of a server that serves in a quorum or alone; unknown, with the reason, for
@@ -61,9 +66,8 @@ public record SourcePods(KubernetesClient client, MemberRoutes routes) {
         .map(SourcePreparation::isPrepared);
   }
 
-  private static ParsedResponse<SrvrReport> srvr(String host, int port) {
-    return new MemberProbe(new FourLetterClient(SourceServer.TIMEOUT))
-        .srvr(host, port, SourceServer.TIMEOUT);
+  private ParsedResponse<SrvrReport> srvr(String host, int port) {
+    return new MemberProbe(new FourLetterClient(timeout)).srvr(host, port, timeout);
   }
 
   <T> Probed<T> query(Pod pod, int port, BiFunction<String, Integer, Probed<T>> query) {

@@ -44,14 +44,14 @@ public record SourceServer(
   }
 
   /** Queries a server; unknown, with the reason, unless it is serving. */
-  static Probed<SourceServer> probe(String host, int port) {
-    var reports = new MemberProbe(new FourLetterClient(TIMEOUT)).probe(host, port, TIMEOUT);
+  static Probed<SourceServer> probe(String host, int port, Duration timeout) {
+    var reports = new MemberProbe(new FourLetterClient(timeout)).probe(host, port, timeout);
     return ServerFactsReader.toProbed(reports.srvr())
         .map(srvr ->
             new SourceServer(
                 srvr.version(),
                 srvr.mode(),
-                readMembership(reports, srvr, host, port),
+                readMembership(reports, srvr, host, port, timeout),
                 !(reports.conf() instanceof ParsedResponse.Unanswered)
                     && !(reports.mntr() instanceof ParsedResponse.Unanswered),
                 reportedSettings(reports),
@@ -76,7 +76,7 @@ public record SourceServer(
   }
 
   private static Probed<SourceMembership> readMembership(
-      MemberReports reports, SrvrReport srvr, String host, int port) {
+      MemberReports reports, SrvrReport srvr, String host, int port, Duration timeout) {
     var reported =
         ServerFactsReader.toProbed(reports.conf()).ifKnown().flatMap(ConfReport::membership);
     if (reported.isPresent()) {
@@ -85,7 +85,7 @@ public record SourceServer(
     if (srvr.mode() != ServerMode.LEADER) {
       return Probed.unknown("the server does not report its server list");
     }
-    return switch (ServerFactsReader.toProbed(ConfigZnodeReader.readText(host, port, TIMEOUT))
+    return switch (ServerFactsReader.toProbed(ConfigZnodeReader.readText(host, port, timeout))
         .map(SourceMembership::parse)) {
       case Probed.Unknown<Optional<SourceMembership>>(String reason) -> Probed.unknown(reason);
       case Probed.Known<Optional<SourceMembership>>(var parsed) ->

@@ -12,6 +12,7 @@ import dev.quorate.cli.cluster.ChangeProgress;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Conditions;
+import dev.quorate.model.ShellLine;
 import dev.quorate.model.SourceRequest;
 import dev.quorate.model.SourceRequest.Action;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -54,6 +55,7 @@ public final class Cutover {
 
   /** Moves the votes to the new members. */
   public void run(boolean keepLast) {
+    takeover.reportUnreadableSource();
     takeover
         .sourceStatefulSet()
         .filter(_ -> Conditions.isTrue(takeover.readyEvenIfStalled()))
@@ -189,8 +191,9 @@ public final class Cutover {
   private Optional<String> findUnconfirmedServer(StatefulSet source) {
     String namespace = source.getMetadata().getNamespace();
     String scale =
-        "kubectl -n %s scale statefulset %s --replicas=0"
-            .formatted(namespace, source.getMetadata().getName());
+        ShellLine.format(
+            "kubectl -n %s scale statefulset %s --replicas=0",
+            namespace, source.getMetadata().getName());
     Optional<String> unconfirmed = Optional.empty();
     for (int n = 0; n < replicas(source); n++) {
       String pod = podName(source, n);

@@ -5,6 +5,7 @@ import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.validation.context.LabelSelectors;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -63,8 +64,9 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
       finishAdoption();
     }
     steps.conclude(
-        "The migration is finished. Keep the ZookeeperCluster with your manifests: kubectl get zkc %s -n %s -o yaml"
-            .formatted(names().cluster(), names().namespace()));
+        "The migration is finished. Keep the ZookeeperCluster with your manifests: "
+            + ShellLine.format(
+                "kubectl get zkc %s -n %s -o yaml", names().cluster(), names().namespace()));
   }
 
   private ResourceNames names() {
@@ -151,14 +153,14 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
     steps.say(
         "If the ZookeeperCluster is in Git, remove spec.adopt.members there now. Otherwise the next sync restores it, and the members"
             + " return to the previous credentials.");
-    String secrets =
+    var secrets =
         Stream.of(members.tlsSecretName(), members.saslSecretName())
             .filter(Objects::nonNull)
-            .collect(Collectors.joining(" "));
+            .toList();
     if (!secrets.isEmpty()) {
       steps.say(
-          "When the ensemble is Ready again, delete the previous credentials: kubectl -n %s delete secret %s"
-              .formatted(names().namespace(), secrets));
+          "When the ensemble is Ready again, delete the previous credentials: "
+              + ShellLine.format("kubectl -n %s delete secret %s", names().namespace(), secrets));
     }
   }
 
@@ -176,9 +178,13 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
           case Probed.Known<Optional<StatefulSet>>(var found) -> found;
           case Probed.Unknown<Optional<StatefulSet>>(String reason) ->
               throw new Steps.Stopped(
-                  ("Nothing was changed, because %s. If the source runs there, get that permission. If it runs outside this Kubernetes"
-                          + " cluster, only remove spec.migrateFrom: kubectl -n %s patch zkc %s --type=merge -p '%s'")
-                      .formatted(reason, names().namespace(), names().cluster(), REMOVE_MIGRATION));
+                  ("Nothing was changed, because %s. If the source runs there, get that permission. If"
+                          + " it runs outside this Kubernetes cluster, only remove spec.migrateFrom: %s")
+                      .formatted(
+                          reason,
+                          ShellLine.format(
+                              "kubectl -n %s patch zkc %s --type=merge -p %s",
+                              names().namespace(), names().cluster(), REMOVE_MIGRATION)));
         };
     source
         .filter(statefulSet -> !isPlaceholder(statefulSet))
@@ -236,12 +242,10 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
       deletePvcs(pvcs, namespace);
     } else if (!pvcs.isEmpty()) {
       steps.say(
-          "The old volumes remain. To delete them: kubectl -n %s delete pvc %s"
-              .formatted(
-                  namespace,
-                  pvcs.stream()
-                      .map(pvc -> pvc.getMetadata().getName())
-                      .collect(Collectors.joining(" "))));
+          "The old volumes remain. To delete them: "
+              + ShellLine.format(
+                  "kubectl -n %s delete pvc %s",
+                  namespace, pvcs.stream().map(pvc -> pvc.getMetadata().getName()).toList()));
     }
     var resource = steps.client().resource(source);
     steps.change(

@@ -30,6 +30,7 @@ public final class MigrationRollback {
 
   /** Returns the votes and the clients to the source. The new members keep following it. */
   public void run() {
+    takeover.reportUnreadableSource();
     var source = takeover.sourceStatefulSet();
     if (source.filter(statefulSet -> replicas(statefulSet) == 0).isPresent()
         || Conditions.isTrue(takeover.readyEvenIfStalled())) {

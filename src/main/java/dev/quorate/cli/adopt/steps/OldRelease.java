@@ -7,6 +7,7 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ServiceClientPort;
+import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -57,9 +58,12 @@ record OldRelease(
     var isSuspended = release.isSuspended(steps.client());
     if (isSuspended.equals(Probed.known(false))) {
       throw new Steps.Stopped(
-          ("Nothing was changed, because Flux would undo it. Set spec.suspend to true in the HelmRelease %1$s, also in Git:"
-                  + " flux suspend helmrelease %1$s -n %2$s")
-              .formatted(release.name(), release.namespace()));
+          ("Nothing was changed, because Flux would undo it. Set spec.suspend to true in the"
+                  + " HelmRelease %s, also in Git: %s")
+              .formatted(
+                  release.name(),
+                  ShellLine.format(
+                      "flux suspend helmrelease %s -n %s", release.name(), release.namespace())));
     }
     if (isSuspended instanceof Probed.Unknown<?>(String reason) && !isConfirmed) {
       throw new Steps.Stopped(

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.quorate.cli.adopt.source.FluxRelease;
 import dev.quorate.cli.adopt.source.HelmRelease;
 import dev.quorate.cli.adopt.source.SourceOwner;
+import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,8 +73,9 @@ record OldReleaseAdvice(
             release.isEmpty()
                 ? "Helm's record was not changed, so never uninstall the release %s."
                     .formatted(name)
-                : "You can uninstall the old release now: helm uninstall %s -n %s"
-                    .formatted(name, service.getMetadata().getNamespace()));
+                : "You can uninstall the old release now: "
+                    + ShellLine.format(
+                        "helm uninstall %s -n %s", name, service.getMetadata().getNamespace()));
   }
 
   private String address() {

@@ -8,6 +8,7 @@ import dev.quorate.cli.adopt.source.SourcePreparation;
 import dev.quorate.cli.adopt.source.StatefulSetSettings;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.validation.context.ValidationTables;
+import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Service;
@@ -113,8 +114,11 @@ public record Preparation(Steps steps, Optional<String> image) {
                       : "Instead, " + SourcePreparation.MANUAL_STEPS));
     }
     steps.say(
-        "%1$s is prepared. Next: kubectl zk adopt check %1$s -n %2$s"
-            .formatted(source.name(), source.namespace()));
+        "%s is prepared. Next: %s"
+            .formatted(
+                source.name(),
+                ShellLine.format(
+                    "kubectl zk adopt check %s -n %s", source.name(), source.namespace())));
   }
 
   private static void requireKnown(String subject, Probed<?> fact) {

@@ -39,7 +39,7 @@ public final class Steps {
 
   public Steps(ApiConnection api, CommandContext context, boolean dryRun, Duration timeout) {
     this.api = api;
-    this.servers = new SourcePods(api.client(), context.routes());
+    this.servers = new SourcePods(api, context.routes());
     this.printer = new ProgressPrinter(context.out());
     this.dryRun = dryRun;
     this.poller = new Poller(api, printer, timeout);

@@ -119,6 +119,13 @@ public record Takeover(Steps steps, ResourceNames names) {
     return readSourceStatefulSet().ifKnown().flatMap(set -> set);
   }
 
+  /** Tells the user if the source counts as external only because it cannot be read. */
+  void reportUnreadableSource() {
+    if (readSourceStatefulSet() instanceof Probed.Unknown<?>(String reason)) {
+      steps.say("The source is treated as external, because %s.".formatted(reason));
+    }
+  }
+
   /** Like {@link #sourceStatefulSet}, but unknown if the source may or may not be external. */
   Probed<Optional<StatefulSet>> readSourceStatefulSet() {
     try {

@@ -56,12 +56,11 @@ final class AdoptCheckCommand implements Callable<Integer> {
     try (var apiConnection = ApiConnection.open(options, context)) {
       var check = source.check(apiConnection, context, source.image());
       var blockers = check.blockers();
-      context
-          .out()
-          .print(
-              manifest
-                  ? check.manifest().yaml()
-                  : Lines.join(new AdoptionScreen(check, options.colorMode(context)).lines()));
+      if (manifest) {
+        context.data().print(check.manifest().yaml());
+      } else {
+        Lines.print(context.out(), new AdoptionScreen(check, options.colorMode(context)).lines());
+      }
       context.out().flush();
       if (manifest && !blockers.isEmpty()) {
         context.err().print(Lines.join(blockers));

@@ -6,6 +6,7 @@ import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.command.DefaultFileName;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.model.ShellLine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
@@ -106,11 +107,7 @@ final class AdoptImportCommand implements Callable<Integer> {
         result.sessionCount(), result.ephemeralCount());
     result.warnings().forEach(warning -> out.println("Warning: " + warning));
     out.printf(
-        "To restore it into a ZookeeperCluster with one member: kubectl zk restore NAME %s%n",
-        quote(target.toString()));
-  }
-
-  private static String quote(String path) {
-    return path.matches("[\\w./:\\\\+-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
+        "To restore it into a ZookeeperCluster with one member: %s%n",
+        ShellLine.format("kubectl zk restore NAME %s", target));
   }
 }

@@ -60,8 +60,7 @@ final class SourceOptions {
 
   AdoptionCheck check(ApiConnection apiConnection, CommandContext context, String memberImage) {
     var reader =
-        new SourceEnsembleReader(
-            apiConnection, new SourcePods(apiConnection.client(), context.routes()));
+        new SourceEnsembleReader(apiConnection, new SourcePods(apiConnection, context.routes()));
     var source =
         servers.isEmpty()
             ? reader.read(name, target(apiConnection).namespace())

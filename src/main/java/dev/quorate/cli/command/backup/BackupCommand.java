@@ -11,6 +11,7 @@ import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.command.DefaultFileName;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.text.CommandHints;
 import dev.quorate.model.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -131,7 +132,7 @@ public final class BackupCommand implements Callable<Integer> {
                 .thenComparing(Comparator.naturalOrder()))
         .orElseThrow(() ->
             new CommandException(
-                "Cannot back up %s because no member is ready. To find the cause, run kubectl zk doctor."
-                    .formatted(name)));
+                "Cannot back up %s because no member is ready. To find the cause: %s"
+                    .formatted(name, new CommandHints(facts.namespace(), name).doctor())));
   }
 }

@@ -73,7 +73,8 @@ public final class ChangesCommand implements Callable<Integer> {
           limit,
           status -> {
             var report = readReport(apiConnection, status.pod());
-            output.print(context, () -> lines(report, apiConnection.namespace()), () -> report);
+            output.print(
+                context.forData(), () -> lines(report, apiConnection.namespace()), () -> report);
             return ExitCode.OK;
           });
     }
@@ -128,13 +129,15 @@ public final class ChangesCommand implements Callable<Integer> {
       lines.add(
           "Session %s deleted %d znodes under %s, starting at %s. To preview a restore to the time before:"
               .formatted(deletion.session(), deletion.count(), deletion.path(), deletion.from()));
-      lines.add(
-          "  %s --path '%s' --until %s"
-              .formatted(
-                  new CommandHints(namespace, name).command("restore"),
-                  (report.path().equals("/") ? deletion.path() : report.path())
-                      .replace("'", "'\\''"),
-                  report.restorePoint()));
+      var restore =
+          new CommandHints(namespace, name)
+              .command(
+                  "restore",
+                  "--path",
+                  report.path().equals("/") ? deletion.path() : report.path(),
+                  "--until",
+                  report.restorePoint());
+      lines.add("  " + options.addToCommands(restore));
     }
     return lines;
   }

@@ -16,6 +16,7 @@ import dev.quorate.cli.command.RequestGuard;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.ProgressPrinter;
 import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.PodResource;
@@ -137,9 +138,12 @@ record FileRestore(
       context
           .out()
           .printf(
-              "Restore complete: %s serves %d znodes, up to zxid 0x%x. To add"
-                  + " members: kubectl scale zkc/%s -n %s --replicas=3%n",
-              member, offlineDatabase.znodeCount(), backupZxid, facts.name(), facts.namespace());
+              "Restore complete: %s serves %d znodes, up to zxid 0x%x. To add" + " members: %s%n",
+              member,
+              offlineDatabase.znodeCount(),
+              backupZxid,
+              ShellLine.format(
+                  "kubectl scale zkc/%s -n %s --replicas=3", facts.name(), facts.namespace()));
     }
     return exitCode;
   }
@@ -210,8 +214,9 @@ record FileRestore(
   }
 
   private String cancelCommand() {
-    return "kubectl exec %s -n %s -c %s -- bash -c '%s'"
-        .formatted(member, facts.namespace(), ResourceKeys.SERVER_CONTAINER, REMOVE_UPLOAD.text());
+    return ShellLine.format(
+        "kubectl exec %s -n %s -c %s -- bash -c %s",
+        member, facts.namespace(), ResourceKeys.SERVER_CONTAINER, REMOVE_UPLOAD.text());
   }
 
   /** Waits until the restarted member serves the backup, and returns the exit code. */
@@ -239,10 +244,11 @@ record FileRestore(
     REMOVE_UPLOAD.run(scriptTarget(), InputStream::readAllBytes);
     return Optional.of(
         fail(
-            ("Nothing was restored: %s still serves its previous data. To find the cause,"
-                    + " run \"kubectl logs %s -n %s\". If the log does not mention the restore, the"
-                    + " operator is older than this CLI; upgrade the operator.")
-                .formatted(member, member, facts.namespace())));
+            ("Nothing was restored: %s still serves its previous data. To find the cause, run"
+                    + " \"%s\". If the log does not mention the restore, the operator is older than this"
+                    + " CLI; upgrade the operator.")
+                .formatted(
+                    member, ShellLine.format("kubectl logs %s -n %s", member, facts.namespace()))));
   }
 
   private int fail(String message) {

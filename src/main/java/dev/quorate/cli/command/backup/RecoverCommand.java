@@ -16,6 +16,7 @@ import dev.quorate.cli.text.Lines;
 import dev.quorate.ensemble.request.Request;
 import dev.quorate.model.CancelCommands;
 import dev.quorate.model.Labels;
+import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -176,8 +177,8 @@ public final class RecoverCommand implements Callable<Integer> {
   private String withdraw(ApiConnection apiConnection, String request) {
     var records = new RequestRecords(apiConnection, name);
     var started =
-        "The recovery has started, and cannot be withdrawn. To continue it: %s --yes"
-            .formatted(new CommandHints(apiConnection.namespace(), name).command("recover"));
+        "The recovery has started, and cannot be withdrawn. To continue it: "
+            + new CommandHints(apiConnection.namespace(), name).command("recover", "--yes");
     if (records.hasBegunHistory(request)) {
       return started;
     }
@@ -215,11 +216,11 @@ public final class RecoverCommand implements Callable<Integer> {
     var text = new StringBuilder();
     if (!found.isEmpty()) {
       text.append(
-          " Members have set data aside: %s. To download it: %s --from %s"
+          " Members have set data aside: %s. To download it: %s"
               .formatted(
                   join(found),
-                  new CommandHints(facts.namespace(), name).command("backup"),
-                  found.getFirst()));
+                  new CommandHints(facts.namespace(), name)
+                      .command("backup", "--from", found.getFirst())));
     }
     if (!unreadable.isEmpty()) {
       text.insert(
@@ -268,11 +269,11 @@ public final class RecoverCommand implements Callable<Integer> {
       return "No member has a pod, so no volume could be inspected. Run the command again when the pods exist.";
     }
     if (!survey.setAside().isEmpty()) {
-      return "No current data could be read, but there is set-aside data: %s. To preview a recovery from it: %s --from %s"
+      return "No current data could be read, but there is set-aside data: %s. To preview a recovery from it: %s"
           .formatted(
               join(survey.setAside()),
-              new CommandHints(facts.namespace(), name).command("recover"),
-              survey.setAside().getLast());
+              new CommandHints(facts.namespace(), name)
+                  .command("recover", "--from", survey.setAside().getLast()));
     }
     if (!survey.unknown().isEmpty()) {
       return ("The volumes of these members could not be inspected, and may have intact data: %s. If you know"
@@ -280,8 +281,11 @@ public final class RecoverCommand implements Callable<Integer> {
           .formatted(survey.describeUnknown());
     }
     return facts.hasEphemeralStorage()
-        ? "No voter has data. Restore a backup (docs/how-to/restore.md), or start empty: remove spec.restoreFrom if it is set, and delete the pods: kubectl delete pod -n %s -l %s=%s,%s"
-            .formatted(facts.namespace(), Labels.CLUSTER, facts.name(), Labels.ROLE)
+        ? "No voter has data. Restore a backup (docs/how-to/restore.md), or start empty: remove"
+            + " spec.restoreFrom if it is set, and delete the pods: "
+            + ShellLine.format(
+                "kubectl delete pod -n %s -l %s=%s,%s",
+                facts.namespace(), Labels.CLUSTER, facts.name(), Labels.ROLE)
         : RESTORE_ADVICE;
   }
 
@@ -313,9 +317,9 @@ public final class RecoverCommand implements Callable<Integer> {
       lines.addAll(
           List.of(
               "",
-              "Nothing was changed. To start the recovery: %s --from %s --yes"
-                  .formatted(
-                      new CommandHints(facts.namespace(), name).command("recover"), chosen)));
+              "Nothing was changed. To start the recovery: "
+                  + new CommandHints(facts.namespace(), name)
+                      .command("recover", "--from", chosen, "--yes")));
     }
     return lines;
   }

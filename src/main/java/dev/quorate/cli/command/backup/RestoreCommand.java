@@ -20,6 +20,7 @@ import dev.quorate.cli.tree.MemberTreeReader;
 import dev.quorate.ensemble.validation.rule.BackupEligibility;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.RequestExpiry;
+import dev.quorate.model.ShellLine;
 import dev.quorate.zookeeper.ZnodeLookup;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -158,6 +159,7 @@ public final class RestoreCommand implements Callable<Integer> {
     var limit = timeout.parse();
     try (var apiConnection = ApiConnection.open(options, context)) {
       var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
+      facts.requirePods(); // They show whether the data fits into the members' heap.
       var backupResource =
           apiConnection
               .client()
@@ -199,10 +201,9 @@ public final class RestoreCommand implements Callable<Integer> {
         context
             .out()
             .printf(
-                "Nothing was changed. %s: %s --backup %s --yes%n",
+                "Nothing was changed. %s: %s%n",
                 expectedRejections.isEmpty() ? "To start the restore" : override,
-                commandHints.command("restore"),
-                backup);
+                commandHints.command("restore", "--backup", backup, "--yes"));
         return expectedRejections.isEmpty() ? ExitCode.OK : ExitCode.PROBLEMS;
       }
       var request = new RestoreRequest(apiConnection, context, facts, backup, limit);
@@ -253,15 +254,14 @@ public final class RestoreCommand implements Callable<Integer> {
     return exitCode;
   }
 
-  private static List<String> predictRejections(
+  private List<String> predictRejections(
       ApiConnection apiConnection, ClusterFacts facts, ZookeeperBackup backupResource) {
     var limits = new RestoreTarget(apiConnection, facts.resource()).limits();
     return new RestorePrediction(facts, backupResource, listSchedules(apiConnection), limits)
         .expectedRejections();
   }
 
-  private static Optional<List<ZookeeperBackupSchedule>> listSchedules(
-      ApiConnection apiConnection) {
+  private Optional<List<ZookeeperBackupSchedule>> listSchedules(ApiConnection apiConnection) {
     try {
       return Optional.of(
           apiConnection
@@ -270,7 +270,10 @@ public final class RestoreCommand implements Callable<Integer> {
               .inNamespace(apiConnection.namespace())
               .list()
               .getItems());
-    } catch (KubernetesClientException _) {
+    } catch (KubernetesClientException e) {
+      context
+          .out()
+          .println("Cannot check the transaction log archive. " + apiConnection.explain(e));
       return Optional.empty();
     }
   }
@@ -326,6 +329,7 @@ public final class RestoreCommand implements Callable<Integer> {
   private Integer restoreFromFile() throws InterruptedException {
     try (var apiConnection = ApiConnection.open(options, context)) {
       var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
+      facts.requirePods(); // They show whether the data fits into the members' heap.
       var member = requireSingleMember(facts);
       var restore = new FileRestore(apiConnection, context, facts, member);
       if (restore.isAlreadyRestored(file)) {
@@ -386,9 +390,12 @@ public final class RestoreCommand implements Callable<Integer> {
     if (desiredReplicas == null || desiredReplicas != 1) {
       throw new CommandException(
           ("%s has spec.replicas %s, but a file can be restored only into an ensemble with one"
-                  + " member. Scale down first: kubectl scale zkc/%s -n %s --replicas=1")
+                  + " member. Scale down first: %s")
               .formatted(
-                  name, desiredReplicas == null ? "3" : desiredReplicas, name, facts.namespace()));
+                  name,
+                  desiredReplicas == null ? "3" : desiredReplicas,
+                  ShellLine.format(
+                      "kubectl scale zkc/%s -n %s --replicas=1", name, facts.namespace())));
     }
     var names = facts.memberNames();
     if (names.size() != 1) {

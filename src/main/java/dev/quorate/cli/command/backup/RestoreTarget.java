@@ -3,6 +3,7 @@ package dev.quorate.cli.command.backup;
 import dev.quorate.api.JvmSpec;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.model.JvmSettings;
 import dev.quorate.model.Labels;
 import dev.quorate.model.NewHistoryRequest;
@@ -13,9 +14,7 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -43,17 +42,12 @@ public record RestoreTarget(ApiConnection apiConnection, ZookeeperCluster cluste
             .max()
             .orElse(0);
     var options = Optional.ofNullable(cluster.getSpec().jvm()).map(JvmSpec::options);
-    return MemberLimits.of(config(), new JvmSettings(heap, options.orElse(List.of())));
+    return MemberLimits.of(
+        ClusterFacts.configOf(cluster), new JvmSettings(heap, options.orElse(List.of())));
   }
 
   boolean supportsTtlZnodes() {
-    return MemberLimits.supportsTtlZnodes(config());
-  }
-
-  private Map<String, String> config() {
-    var config = new HashMap<>(Objects.requireNonNullElse(cluster.getSpec().config(), Map.of()));
-    config.values().removeIf(Objects::isNull);
-    return config;
+    return MemberLimits.supportsTtlZnodes(ClusterFacts.configOf(cluster));
   }
 
   /**
@@ -77,22 +71,18 @@ public record RestoreTarget(ApiConnection apiConnection, ZookeeperCluster cluste
   private boolean hasNoVoterReplicas() {
     var name = cluster.getMetadata().getName();
     var voters = new ResourceNames(apiConnection.namespace(), name, "").votersStatefulSet();
-    try {
-      return apiConnection
-          .client()
-          .apps()
-          .statefulSets()
-          .inNamespace(apiConnection.namespace())
-          .withLabels(Labels.clusterSelector(name))
-          .list()
-          .getItems()
-          .stream()
-          .anyMatch(set ->
-              voters.equals(set.getMetadata().getName())
-                  && Objects.equals(set.getSpec().getReplicas(), 0));
-    } catch (KubernetesClientException _) {
-      return false;
-    }
+    return apiConnection
+        .client()
+        .apps()
+        .statefulSets()
+        .inNamespace(apiConnection.namespace())
+        .withLabels(Labels.clusterSelector(name))
+        .list()
+        .getItems()
+        .stream()
+        .anyMatch(set ->
+            voters.equals(set.getMetadata().getName())
+                && Objects.equals(set.getSpec().getReplicas(), 0));
   }
 
   boolean hasPod(String name) {

@@ -24,6 +24,7 @@ import dev.quorate.ensemble.validation.rule.SubtreeRestoreRules;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
 import dev.quorate.model.RequestExpiry;
+import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -130,11 +131,12 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
         .await(() -> findResult(restore, progress))
         .orElseThrow(() ->
             new CommandException(
-                "ZookeeperRestore %s has not finished after %d s. To see the state of restores: kubectl get zkrestore -n %s"
+                "ZookeeperRestore %s has not finished after %d s. To see the state of restores: %s"
                     .formatted(
                         restore.getMetadata().getName(),
                         timeout.toSeconds(),
-                        apiConnection.namespace())));
+                        ShellLine.format(
+                            "kubectl get zkrestore -n %s", apiConnection.namespace()))));
   }
 
   private Optional<ZookeeperRestoreStatus> findResult(
@@ -168,7 +170,7 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
   int preview(String path, Instant until, RestoreMode mode, Duration timeout)
       throws InterruptedException {
     var nextStep =
-        "Nothing was changed. To restore, stop the application, and run the command with --until %s --yes."
+        "Nothing was changed. To restore, stop the application, and run the command with --yes --until %s"
             .formatted(until);
     return inspect(
         build(path, until, mode, true), timeout, status -> printResult(path, status, nextStep));

@@ -80,7 +80,7 @@ public final class PlanCommand implements Callable<Integer> {
         }
       }
       context.out().flush();
-      return ExitCode.OK;
+      return PlanScreen.isUnknown(facts) ? ExitCode.PROBLEMS : ExitCode.OK;
     }
   }
 
@@ -122,7 +122,8 @@ public final class PlanCommand implements Callable<Integer> {
             .map(PlanStatus::hash)
             .orElseThrow(() ->
                 new CommandException(
-                    "There is no plan to approve: no change is waiting for approval."));
+                    "There is no plan to approve: the status has none. For details: "
+                        + commandHints.plan()));
     if (!currentHash.equals(hash)) {
       throw new CommandException(
           "Nothing was approved because the current plan has a different hash, %s. Review it first: %s"

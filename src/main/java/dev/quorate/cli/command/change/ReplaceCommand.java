@@ -92,8 +92,8 @@ public final class ReplaceCommand implements Callable<Integer> {
           .ifPresent(impact -> printer.print("The replacement", impact));
       if (!sure) {
         throw new CommandException(
-            "Nothing was changed. To replace the member: %s --member %s --yes"
-                .formatted(commandHints.command("replace"), pod));
+            "Nothing was changed. To replace the member: "
+                + commandHints.command("replace", "--member", pod, "--yes"));
       }
       var waiter =
           wait

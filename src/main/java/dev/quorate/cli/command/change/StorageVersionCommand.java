@@ -59,8 +59,8 @@ public final class StorageVersionCommand implements Callable<Integer> {
       var kinds = storageVersionMigrator.installedKinds();
       if (kinds.isEmpty()) {
         throw new CommandException(
-            "No Quorate CRDs are installed in this Kubernetes cluster."
-                + " Check the context: kubectl config current-context");
+            "No Quorate CRDs are installed at %s. Select the Kubernetes cluster with --context."
+                .formatted(apiConnection.api()));
       }
       boolean allRewritten = true;
       for (var kind : kinds) {

@@ -50,10 +50,13 @@ public final class PortForwardCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     try (var apiConnection = ApiConnection.open(options, context)) {
       var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
+      facts.requirePods(); // Without them, every connection would fail.
       int memberPort = SessionAccess.of(apiConnection, facts).port();
       try (var ensemblePortForwarder =
           EnsemblePortForwarder.open(
               context, apiConnection, name, memberPort, port.orElse(memberPort))) {
+        ensemblePortForwarder.onFailure(
+            reason -> context.err().println("A connection failed: " + reason));
         context
             .out()
             .printf(

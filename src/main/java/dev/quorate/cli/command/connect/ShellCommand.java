@@ -1,6 +1,7 @@
 package dev.quorate.cli.command.connect;
 
 import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
@@ -8,6 +9,8 @@ import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.EnsemblePortForwarder;
 import dev.quorate.cli.cluster.SessionAccess;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.text.CommandHints;
+import dev.quorate.model.RecordLimit;
 import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
 import dev.quorate.zookeeper.Timeouts;
 import dev.quorate.zookeeper.ZooKeeperShell;
@@ -15,6 +18,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +45,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Run the ZooKeeper shell (zkCli.sh).",
       "Opens an interactive shell, or runs one command and exits. The"
-          + " connection is tunneled through the Kubernetes API."
+          + " connection is tunneled through the Kubernetes API.",
+      "Like zkCli.sh, get prints text, and corrupts data that is not UTF-8. For binary data, use get -b, which prints Base64."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -58,6 +63,9 @@ import picocli.CommandLine.Parameters;
 public final class ShellCommand implements Callable<Integer> {
   private static final Timeouts TIMEOUTS =
       new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofSeconds(30));
+
+  /** A generous size for the header and the ACL of a request. */
+  private static final int REQUEST_OVERHEAD_BYTES = 100;
 
   @Parameters(index = "0", paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
   private String name;
@@ -81,6 +89,9 @@ public final class ShellCommand implements Callable<Integer> {
 
   private final CommandContext context;
 
+  /** The members' {@code jute.maxbuffer}. */
+  private long maxRequestBytes;
+
   public ShellCommand(CommandContext context) {
     this.context = context;
   }
@@ -89,6 +100,7 @@ public final class ShellCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     try (var apiConnection = ApiConnection.open(options, context)) {
       var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
+      maxRequestBytes = RecordLimit.ofMember(ClusterFacts.configOf(facts.resource())).request();
       var clientAccess = SessionAccess.of(apiConnection, facts);
       var access = superuser ? clientAccess.asSuperuser(apiConnection, name) : clientAccess;
       try (var ensemblePortForwarder =
@@ -111,8 +123,11 @@ public final class ShellCommand implements Callable<Integer> {
           : ExitCode.PROBLEMS;
     } catch (IOException e) {
       throw new CommandException(
-          "Cannot connect to any member of %s: %s. To find the cause, run kubectl zk doctor."
-              .formatted(name, ensemblePortForwarder.failure().orElse(e.getMessage())));
+          "Cannot connect to any member of %s: %s. To find the cause: %s"
+              .formatted(
+                  name,
+                  ensemblePortForwarder.failure().orElse(e.getMessage()),
+                  new CommandHints(apiConnection.namespace(), name).doctor()));
     }
   }
 
@@ -131,8 +146,33 @@ public final class ShellCommand implements Callable<Integer> {
     if (result.stderr().contains("Insufficient permission") && !superuser) {
       context.err().println("The znode's ACL denies access. To bypass ACLs, add --superuser.");
     }
+    if (!result.hasSucceeded()) {
+      explainSize(String.join(" ", words));
+    }
     context.err().flush();
     return result.hasSucceeded();
+  }
+
+  private boolean execute(ZooKeeperShell shell, String line)
+      throws IOException, InterruptedException {
+    boolean hasSucceeded = shell.execute(line);
+    if (!hasSucceeded) {
+      explainSize(line);
+    }
+    return hasSucceeded;
+  }
+
+  /** A member closes the connection when a request is too large, and gives the client no reason. */
+  private void explainSize(String failedCommand) {
+    int bytes = failedCommand.getBytes(StandardCharsets.UTF_8).length;
+    if (bytes + REQUEST_OVERHEAD_BYTES > maxRequestBytes) {
+      context
+          .err()
+          .printf(
+              "The command has %d bytes, and a request with its header may have at most %d bytes."
+                  + " Write less data, or increase jute.maxbuffer in spec.config and in all clients.%n",
+              bytes, maxRequestBytes);
+    }
   }
 
   /**
@@ -149,7 +189,7 @@ public final class ShellCommand implements Callable<Integer> {
     var piped = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
     boolean hasSucceeded = true;
     for (var line = piped.readLine(); line != null; line = piped.readLine()) {
-      hasSucceeded = shell.execute(line.strip());
+      hasSucceeded = execute(shell, line.strip());
     }
     return hasSucceeded;
   }
@@ -174,7 +214,7 @@ public final class ShellCommand implements Callable<Integer> {
         terminal.writer().println("ACLs may hide znodes. To bypass them, start with --superuser.");
       }
       while (true) {
-        shell.execute(reader.readLine(name + "> ").strip());
+        execute(shell, reader.readLine(name + "> ").strip());
       }
     } catch (EndOfFileException | UserInterruptException _) {
       // The user pressed Ctrl-D or Ctrl-C.

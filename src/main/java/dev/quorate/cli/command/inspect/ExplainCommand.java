@@ -6,7 +6,6 @@ import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.screen.ManualFormatter;
 import dev.quorate.cli.text.Cell;
-import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.Lines;
 import dev.quorate.cli.text.Table;
 import dev.quorate.ensemble.diagnosis.DiagnosticRules;
@@ -95,8 +94,8 @@ public final class ExplainCommand implements Callable<Integer> {
         .orElseThrow(() ->
             new CommandException(
                 ("%s is not a diagnostic rule, alert, reason, condition or member state."
-                        + " To list the rules: %s explain")
-                    .formatted(name, CommandHints.PROGRAM)));
+                        + " To list the rules: kubectl zk explain")
+                    .formatted(name)));
   }
 
   private static Path requireReadable(Path path) {

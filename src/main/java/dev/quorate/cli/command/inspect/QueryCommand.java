@@ -8,6 +8,7 @@ import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.LiveMemberReader;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.screen.MemberResolver;
 import dev.quorate.ensemble.state.Probed;
 import java.util.Collection;
 import java.util.List;
@@ -35,7 +36,10 @@ public final class QueryCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
   private String name;
 
-  @Parameters(index = "1", paramLabel = "POD", description = "Name of the member's pod.")
+  @Parameters(
+      index = "1",
+      paramLabel = "POD",
+      description = "Name of the member's pod, or a voter's ordinal.")
   private String podName;
 
   @Parameters(
@@ -59,11 +63,12 @@ public final class QueryCommand implements Callable<Integer> {
       throw new CommandException(
           "There is no query %s. Use one of: %s.".formatted(command, String.join(", ", COMMANDS)));
     }
+    podName = MemberResolver.toPodName(name, podName);
     try (var apiConnection = ApiConnection.open(options, context)) {
       var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
       var reader = new LiveMemberReader(context.routes(), apiConnection, apiConnection.namespace());
       switch (reader.query(findPod(facts.requirePods()), command)) {
-        case Probed.Known<String>(var json) -> json.lines().forEach(context.out()::println);
+        case Probed.Known<String>(var json) -> json.lines().forEach(context.data()::println);
         case Probed.Unknown<String>(var reason) ->
             throw new CommandException("Cannot query %s: %s.".formatted(podName, reason));
       }

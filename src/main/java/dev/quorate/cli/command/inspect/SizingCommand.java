@@ -14,6 +14,7 @@ import dev.quorate.cli.screen.ExpectedImpact;
 import dev.quorate.cli.screen.MemberSize;
 import dev.quorate.cli.screen.SizingReport;
 import dev.quorate.cli.screen.SizingScreen;
+import dev.quorate.ensemble.state.Probed;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,6 +55,13 @@ public final class SizingCommand implements Callable<Integer> {
               .readReports(facts.requirePods()).values().stream()
                   .flatMap(member -> member.ifKnown().flatMap(MemberSize::of).stream())
                   .toList();
+      facts
+          .live()
+          .forEach((pod, member) -> {
+            if (member instanceof Probed.Unknown<?>(String reason)) {
+              context.err().printf("Cannot query %s: %s.%n", pod, reason);
+            }
+          });
       int heap = new RestoreTarget(apiConnection, resource).limits().heapMebibytes();
       var report = SizingReport.of(facts, members, heap);
       output.print(
@@ -66,6 +74,12 @@ public final class SizingCommand implements Callable<Integer> {
                     .print("A rolling restart", impact));
       }
       context.out().flush();
+      if (members.size() < facts.requirePods().size()) {
+        context
+            .err()
+            .println("Not all members reported their size, so the figures may be too low.");
+        return ExitCode.PROBLEMS;
+      }
       return ExitCode.OK;
     }
   }

@@ -92,6 +92,7 @@ public final class StatusCommand implements Callable<Integer> {
             context,
             () -> ClusterScreen.of(facts, options.colorMode(context)),
             () -> StatusReport.of(facts));
+        return facts.isComplete() ? ExitCode.OK : ExitCode.PROBLEMS;
       }
       return ExitCode.OK;
     }
@@ -144,7 +145,7 @@ public final class StatusCommand implements Callable<Integer> {
     // The watch is opened before the first read, so that no change is missed between the two.
     try (var clusterChangeWatch = new ClusterChangeWatch(apiConnection, name)) {
       draw(renderStatus(apiConnection));
-      while (!Thread.currentThread().isInterrupted()) {
+      while (!Thread.currentThread().isInterrupted() && !context.out().checkError()) {
         clusterChangeWatch.awaitChange(Duration.ofSeconds(interval));
         draw(renderStatusOrError(apiConnection));
       }

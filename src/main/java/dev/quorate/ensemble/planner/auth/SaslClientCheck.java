@@ -10,6 +10,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ShellLine;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -105,8 +106,9 @@ public final class SaslClientCheck {
   }
 
   private static String forceHint(Ensemble ensemble) {
-    return "To continue anyway: kubectl annotate zkc %s -n %s %s=true %s"
-        .formatted(
+    return "To continue anyway: "
+        + ShellLine.format(
+            "kubectl annotate zkc %s -n %s %s=true %s",
             ensemble.names().cluster(),
             ensemble.names().namespace(),
             Labels.FORCE_SASL_CHANGE,

@@ -21,6 +21,7 @@ import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.RestoreSource;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.List;
@@ -124,8 +125,11 @@ public final class RecoveryRule implements PlanningRule {
             .notApplicable(); // NoQuorumRule advises a recovery from a different member.
       }
       String message =
-          "%s starts as the only member when its container restarts. Do not delete the pod; run: kubectl zk recover %s -n %s --yes"
-              .formatted(member, names.cluster(), names.namespace());
+          "%s starts as the only member when its container restarts. Do not delete the pod; run: %s"
+              .formatted(
+                  member,
+                  ShellLine.format(
+                      "kubectl zk recover %s -n %s --yes", names.cluster(), names.namespace()));
       return new RuleResult.Wait(stage(message), List.of(Blocker.of(Reason.RECOVERING, message)));
     }
     var voters = voters(input);
@@ -152,14 +156,16 @@ public final class RecoveryRule implements PlanningRule {
           List.of(
               Blocker.of(
                   Reason.RECOVERY_REFUSED,
-                  ("a recovery with ephemeral storage requires that %s has data, and that most voters have none, but %d of %d may have data."
-                          + " If that member has the newest data, delete the pods of the other voters. To compare the members: kubectl zk recover %s -n %s")
+                  ("a recovery with ephemeral storage requires that %s has data, and that most voters"
+                          + " have none, but %d of %d may have data. If that member has the newest data, delete"
+                          + " the pods of the other voters. To compare the members: %s")
                       .formatted(
                           member,
                           withData.size(),
                           voters.size(),
-                          names.cluster(),
-                          names.namespace()))));
+                          ShellLine.format(
+                              "kubectl zk recover %s -n %s",
+                              names.cluster(), names.namespace())))));
     }
     return beginHistory(input, request, input.state().replicas(Role.VOTER));
   }
@@ -182,14 +188,14 @@ public final class RecoveryRule implements PlanningRule {
   private static RuleResult finishEarlierRecoveryFirst(PlanInput input, String marker) {
     var names = input.ensemble().names();
     String message =
-        ("the earlier recovery has already started. To finish it, run: kubectl annotate zkc %1$s -n %2$s"
-                + " --overwrite %3$s='%4$s', and then: kubectl zk recover %1$s -n %2$s --yes."
-                + " If its member cannot start, delete that member's pod, which discards its data")
+        ("the earlier recovery has already started. To finish it, run: %s, and then: %s. If"
+                + " its member cannot start, delete that member's pod, which discards its data")
             .formatted(
-                names.cluster(),
-                names.namespace(),
-                Labels.RECOVER_FROM,
-                marker.replace("'", "'\\''"));
+                ShellLine.format(
+                    "kubectl annotate zkc %s -n %s --overwrite %s=%s",
+                    names.cluster(), names.namespace(), Labels.RECOVER_FROM, marker),
+                ShellLine.format(
+                    "kubectl zk recover %s -n %s --yes", names.cluster(), names.namespace()));
     return RuleResult.waitIfBlocked(List.of(Blocker.of(Reason.RECOVERY_REFUSED, message)));
   }
 

@@ -8,6 +8,7 @@ import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ShellLine;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -57,15 +58,16 @@ public record ApprovalGate(PlanPreview planPreview) {
             ? "; the current annotation approves a different plan, %s"
                 .formatted(input.ensemble().approval().approvedHash().orElseThrow())
             : "";
-    return ("the plan in status.plan (steps: %d) needs your approval: kubectl"
-            + " -n %s annotate zkc/%s %s=%s --overwrite %s%s")
+    return "the plan in status.plan (steps: %d) needs your approval: %s%s"
         .formatted(
             pendingSteps.steps().size(),
-            resourceNames.namespace(),
-            resourceNames.cluster(),
-            Labels.APPROVE,
-            pendingSteps.hash(),
-            Labels.FLUX_FIELD_MANAGER_OPTION,
+            ShellLine.format(
+                "kubectl -n %s annotate zkc/%s %s=%s --overwrite %s",
+                resourceNames.namespace(),
+                resourceNames.cluster(),
+                Labels.APPROVE,
+                pendingSteps.hash(),
+                Labels.FLUX_FIELD_MANAGER_OPTION),
             outdated);
   }
 }

@@ -13,6 +13,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ShellLine;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -37,10 +38,14 @@ public final class RestoreConflictCheck {
     }
     if (!isRecreatedWithSamePvcs(ensemble, state, formationState)) {
       return blocked(
-          ("the operator does not apply spec.restoreFrom and starts no member, because an earlier"
-                  + " ensemble of this name has left data%s. To restore the backup, delete those PVCs"
-                  + " (kubectl delete pvc -l %s=%s); to keep the existing data, remove spec.restoreFrom")
-              .formatted(describePvcs(pvcs(state)), Labels.CLUSTER, ensemble.owner().name()));
+          ("the operator does not apply spec.restoreFrom and starts no member, because an"
+                  + " earlier ensemble of this name has left data%s. To restore the backup, delete those"
+                  + " PVCs (%s); to keep the existing data, remove spec.restoreFrom")
+              .formatted(
+                  describePvcs(pvcs(state)),
+                  ShellLine.format(
+                      "kubectl delete pvc -l %s=%s -n %s",
+                      Labels.CLUSTER, ensemble.owner().name(), ensemble.names().namespace())));
     }
     return ensemble.requests().newHistory().flatMap(NewHistoryRequest::backup).isEmpty()
         ? List.of()

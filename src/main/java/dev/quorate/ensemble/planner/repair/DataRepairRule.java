@@ -12,6 +12,7 @@ import dev.quorate.ensemble.state.RepairMark;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.model.ShellLine;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -113,15 +114,14 @@ public final class DataRepairRule implements PlanningRule {
       PlanInput input, ObservedMember member, RepairMark last, String damage) {
     String name = input.podName(member.id());
     String message =
-        ("%s: %s, although the member was repaired at %s; check its disk, or"
-                + " replace its volumes: kubectl annotate pod %s -n %s --overwrite %s=true")
+        "%s: %s, although the member was repaired at %s; check its disk, or replace its volumes: %s"
             .formatted(
                 name,
                 damage,
                 last.startedAt(),
-                name,
-                input.ensemble().names().namespace(),
-                Labels.REPLACE);
+                ShellLine.format(
+                    "kubectl annotate pod %s -n %s --overwrite %s=true",
+                    name, input.ensemble().names().namespace(), Labels.REPLACE));
     return RejoinSteps.waitResult(input, Reason.REPAIR_FAILED, name, message);
   }
 

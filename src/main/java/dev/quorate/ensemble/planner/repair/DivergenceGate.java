@@ -11,6 +11,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.model.ShellLine;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -65,8 +66,10 @@ public final class DivergenceGate {
         pod,
         finding
             + "it keeps its vote, but rejects clients. Save any data that only it has, and then replace its"
-            + " volumes: kubectl annotate pod %s -n %s --overwrite %s=true"
-                .formatted(pod, input.ensemble().names().namespace(), Labels.REPLACE));
+            + " volumes: "
+            + ShellLine.format(
+                "kubectl annotate pod %s -n %s --overwrite %s=true",
+                pod, input.ensemble().names().namespace(), Labels.REPLACE));
   }
 
   /** Waits instead of reporting, so that the retention policy deletes no PVC either. */

@@ -8,6 +8,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.model.ShellLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -130,15 +131,16 @@ public record CanaryCheck(PlanInput input, ObservedMember member, List<ObservedM
     return Blocker.of(
         Reason.CANARY_REGRESSED,
         podName(),
-        ("%s; the rollout of revision %s is stopped. Revert the spec, or"
-                + " continue anyway: kubectl annotate pod %s -n %s %s=%s")
+        "%s; the rollout of revision %s is stopped. Revert the spec, or continue anyway: %s"
             .formatted(
                 message,
                 pod().revision().orElseThrow(),
-                podName(),
-                input.ensemble().names().namespace(),
-                Labels.CANARY,
-                Labels.ACCEPTED));
+                ShellLine.format(
+                    "kubectl annotate pod %s -n %s %s=%s",
+                    podName(),
+                    input.ensemble().names().namespace(),
+                    Labels.CANARY,
+                    Labels.ACCEPTED)));
   }
 
   private String podName() {

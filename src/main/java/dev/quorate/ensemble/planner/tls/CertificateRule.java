@@ -12,6 +12,7 @@ import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.model.CertificateSource;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ShellLine;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -191,19 +192,20 @@ public final class CertificateRule implements PlanningRule {
         ? Optional.of(
             Blocker.of(
                 Reason.CHANGING_AUTHORITIES,
-                ("the certificate in Secret %s has a new CA, and members serve it from %s."
-                        + " Before then, restart applications that started before %s, because they do"
-                        + " not trust the new CA. To serve the certificate now: kubectl annotate"
-                        + " --overwrite zkc %s -n %s %s=%s %s")
+                ("the certificate in Secret %s has a new CA, and members serve it from %s. Before"
+                        + " then, restart applications that started before %s, because they do not trust the"
+                        + " new CA. To serve the certificate now: %s")
                     .formatted(
                         secret,
                         due.truncatedTo(ChronoUnit.SECONDS),
                         publishedAt,
-                        resourceNames.cluster(),
-                        resourceNames.namespace(),
-                        Labels.RENEW_CAS,
-                        earliestSwitchTime,
-                        Labels.FLUX_FIELD_MANAGER_OPTION)))
+                        ShellLine.format(
+                            "kubectl annotate --overwrite zkc %s -n %s %s=%s %s",
+                            resourceNames.cluster(),
+                            resourceNames.namespace(),
+                            Labels.RENEW_CAS,
+                            earliestSwitchTime,
+                            Labels.FLUX_FIELD_MANAGER_OPTION))))
         : Optional.empty();
   }
 
@@ -247,6 +249,7 @@ public final class CertificateRule implements PlanningRule {
    * it.
    */
   private static Optional<Blocker> checkExpiry(CertificateState certificateState) {
+    var namespace = certificateState.input().ensemble().names().namespace();
     var now = certificateState.input().state().now();
     return certificateState
         .source()
@@ -260,14 +263,14 @@ public final class CertificateRule implements PlanningRule {
                     Blocker.of(
                         Reason.CERTIFICATE_EXPIRING,
                         "the server certificate for clients expires at %s; %s"
-                            .formatted(server.expiresAt(), remedy(source)))));
+                            .formatted(server.expiresAt(), remedy(source, namespace)))));
   }
 
-  private static String remedy(CertificateSource source) {
+  private static String remedy(CertificateSource source, String namespace) {
     return source.issuer().isPresent()
         ? "either its CA expires at that time, or cert-manager has failed"
-            + " to renew it: kubectl describe certificate "
-            + source.secret()
+            + " to renew it: "
+            + ShellLine.format("kubectl describe certificate %s -n %s", source.secret(), namespace)
         : "store a renewed certificate in Secret " + source.secret();
   }
 

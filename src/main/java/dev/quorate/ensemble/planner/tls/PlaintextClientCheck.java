@@ -9,6 +9,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.ShellLine;
 import dev.quorate.model.TlsSettings;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -62,8 +63,9 @@ public final class PlaintextClientCheck {
 
   private static String remedy(PlanInput input) {
     var resourceNames = input.ensemble().names();
-    return "To reject clients without a certificate anyway: kubectl annotate zkc %s -n %s %s=true %s"
-        .formatted(
+    return "To reject clients without a certificate anyway: "
+        + ShellLine.format(
+            "kubectl annotate zkc %s -n %s %s=true %s",
             resourceNames.cluster(),
             resourceNames.namespace(),
             Labels.REFUSE_PLAINTEXT,

@@ -7,6 +7,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.ShellLine;
 import dev.quorate.model.TlsStage;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -38,15 +39,17 @@ final class TlsClientCheck {
         : Optional.of(
             Blocker.of(
                 Reason.SWITCHING_TLS,
-                ("disabling TLS would disconnect clients that use it: %s. Switch them to plaintext on port %d, or"
-                        + " restore spec.tls. To continue anyway: kubectl annotate zkc %s -n %s %s=true %s")
+                ("disabling TLS would disconnect clients that use it: %s. Switch them to plaintext on"
+                        + " port %d, or restore spec.tls. To continue anyway: %s")
                     .formatted(
                         sessions,
                         ServerLine.CLIENT_PORT,
-                        names.cluster(),
-                        names.namespace(),
-                        Labels.FORCE_SASL_CHANGE,
-                        Labels.FLUX_FIELD_MANAGER_OPTION)));
+                        ShellLine.format(
+                            "kubectl annotate zkc %s -n %s %s=true %s",
+                            names.cluster(),
+                            names.namespace(),
+                            Labels.FORCE_SASL_CHANGE,
+                            Labels.FLUX_FIELD_MANAGER_OPTION))));
   }
 
   private static String describe(Probed<Integer> sessions, String pod) {

@@ -9,6 +9,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.model.ShellLine;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -85,8 +86,10 @@ public final class StorageClassMismatchRule implements PlanningRule {
         ? ("the StorageClass of a PVC cannot be changed, and %s is the only voter;"
                 + " set spec.replicas to 3 first, then replace that member")
             .formatted(input.podName(next))
-        : ("the StorageClass of a PVC cannot be changed, so replace these members one at a"
-                + " time, the leader last; next: kubectl annotate pod %s -n %s --overwrite %s=true")
-            .formatted(input.podName(next), input.ensemble().names().namespace(), Labels.REPLACE);
+        : "the StorageClass of a PVC cannot be changed, so replace these members one at a time,"
+            + " the leader last; next: "
+            + ShellLine.format(
+                "kubectl annotate pod %s -n %s --overwrite %s=true",
+                input.podName(next), input.ensemble().names().namespace(), Labels.REPLACE);
   }
 }

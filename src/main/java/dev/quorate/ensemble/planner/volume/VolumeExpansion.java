@@ -8,6 +8,7 @@ import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Comparator;
 import java.util.List;
@@ -192,8 +193,14 @@ record VolumeExpansion(PlanInput input, PvcTemplates templates) {
             stage,
             volume,
             Reason.VOLUME_NEEDS_RESTART,
-            "%s: %s; if the driver expands only detached volumes, set spec.stopped to true, which is an outage, and back to false when kubectl describe pvc %s shows the new size or FileSystemResizePending"
-                .formatted(message, error, volume.pvcName()))
+            ("%s: %s; if the driver expands only detached volumes, set spec.stopped to true, which"
+                    + " is an outage, and back to false when %s shows the new size or FileSystemResizePending")
+                .formatted(
+                    message,
+                    error,
+                    ShellLine.format(
+                        "kubectl describe pvc %s -n %s",
+                        volume.pvcName(), input.ensemble().names().namespace())))
         : waitFor(stage, volume, Reason.VOLUME_RESIZE_ERROR, message + ": " + error);
   }
 

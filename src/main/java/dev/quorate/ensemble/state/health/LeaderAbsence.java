@@ -9,6 +9,7 @@ import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerMode;
+import dev.quorate.model.ShellLine;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
@@ -104,33 +105,35 @@ public record LeaderAbsence(
    * can decide that a lost volume will not come back.
    */
   public Optional<String> findRemedy(ResourceNames resourceNames) {
-    String cluster = "%s -n %s".formatted(resourceNames.cluster(), resourceNames.namespace());
+    String recover =
+        ShellLine.format(
+            "kubectl zk recover %s -n %s", resourceNames.cluster(), resourceNames.namespace());
     if (reason == Reason.NO_LEADER && isOverdue) {
-      return explainEndlessElection(cluster);
+      return explainEndlessElection(recover);
     }
     if (reason != Reason.QUORUM_LOST || withoutData == 0 || voters - withoutData >= majority()) {
       return Optional.empty();
     }
     String remedy =
         isEphemeral
-            ? ". Do not delete the other pods, which may have the last copy. To check the recovery options: kubectl zk recover "
-            : " until their volumes are restored. If the volumes are permanently lost, check the recovery options: kubectl zk recover ";
+            ? ". Do not delete the other pods, which may have the last copy. To check the recovery options: "
+            : " until their volumes are restored. If the volumes are permanently lost, check the recovery options: ";
     return Optional.of(
         "%d of %d voters have lost their data, so no leader can be elected%s%s"
-            .formatted(withoutData, voters, remedy, cluster));
+            .formatted(withoutData, voters, remedy, recover));
   }
 
-  private Optional<String> explainEndlessElection(String cluster) {
+  private Optional<String> explainEndlessElection(String recover) {
     // The members may have committed a smaller configuration that the operator has not seen.
     if (withoutData > 0) {
       return Optional.of(
-          "the election may depend on a voter that has lost its data. If it does not end, check the recovery options: kubectl zk recover "
-              + cluster);
+          "the election may depend on a voter that has lost its data. If it does not end, check the recovery options: "
+              + recover);
     }
     return voters == 1
         ? Optional.of(
-            "the only voter may be waiting for the voters from before an interrupted restore or recovery. Request it again, or check the recovery options: kubectl zk recover "
-                + cluster)
+            "the only voter may be waiting for the voters from before an interrupted restore or recovery. Request it again, or check the recovery options: "
+                + recover)
         : Optional.empty();
   }
 

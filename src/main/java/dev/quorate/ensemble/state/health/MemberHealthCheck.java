@@ -16,6 +16,7 @@ import dev.quorate.model.LogExcerpt;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ServerLine;
+import dev.quorate.model.ShellLine;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
@@ -185,9 +186,12 @@ public final class MemberHealthCheck {
                 .readinessIssue()
                 .equals(Optional.of(new PodReadinessIssue.NotReadyCondition("", ""))))
         .map(node ->
-            (", but its node %1$s does not respond. Repair the node, or power it off and run kubectl taint"
-                    + " node %1$s node.kubernetes.io/out-of-service=nodeshutdown:NoExecute")
-                .formatted(node))
+            ", but its node %s does not respond. Repair the node, or power it off and run %s"
+                .formatted(
+                    node,
+                    ShellLine.format(
+                        "kubectl taint node %s node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
+                        node)))
         .orElse("");
   }
 

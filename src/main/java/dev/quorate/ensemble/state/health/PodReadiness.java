@@ -5,6 +5,7 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.PodReadinessIssue;
+import dev.quorate.model.ShellLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -93,8 +94,9 @@ public final class PodReadiness {
             exit.code(),
             exit.reason(),
             summary.isEmpty()
-                ? "see kubectl logs --previous %s -c %s"
-                    .formatted(pod.name(), otherContainer.name())
+                ? "see "
+                    + ShellLine.format(
+                        "kubectl logs --previous %s -c %s", pod.name(), otherContainer.name())
                 : "log: " + summary);
   }
 }
