@@ -3725,6 +3725,9 @@ spec:
                   member:
                     description: Pod name of the member that is being updated.
                     type: string
+                  observerRevision:
+                    description: Desired revision of the observers.
+                    type: string
                   reason:
                     description: Why the members are being updated.
                     type: string
@@ -5782,6 +5785,8 @@ spec:
               rollout:
                 properties:
                   member:
+                    type: string
+                  observerRevision:
                     type: string
                   reason:
                     type: string

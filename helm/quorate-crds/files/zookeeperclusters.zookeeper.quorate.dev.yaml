@@ -2130,6 +2130,9 @@ spec:
                   member:
                     description: Pod name of the member that is being updated.
                     type: string
+                  observerRevision:
+                    description: Desired revision of the observers.
+                    type: string
                   reason:
                     description: Why the members are being updated.
                     type: string
@@ -4094,6 +4097,8 @@ spec:
               rollout:
                 properties:
                   member:
+                    type: string
+                  observerRevision:
                     type: string
                   reason:
                     type: string
