@@ -2128,6 +2128,9 @@ spec:
                   member:
                     description: Pod name of the member that is being updated.
                     type: string
+                  observerRevision:
+                    description: Desired revision of the observers.
+                    type: string
                   reason:
                     description: Why the members are being updated.
                     type: string
@@ -4090,6 +4093,8 @@ spec:
               rollout:
                 properties:
                   member:
+                    type: string
+                  observerRevision:
                     type: string
                   reason:
                     type: string

@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -17,8 +18,14 @@ public final class TerminalSanitizer {
   /** A random marker for the CLI's own escape sequences. Untrusted text cannot guess it. */
   private static final String TRUSTED_ESCAPE = "\u001b" + UUID.randomUUID();
 
+  /**
+   * Characters that reorder or hide text. The joiners that some scripts need are not among them.
+   */
+  private static final String FORMAT_CHARACTERS =
+      "[\\x{61c}\\x{200b}\\x{200e}\\x{200f}\\x{2028}-\\x{202e}\\x{2060}-\\x{206f}\\x{feff}]";
+
   private static final Pattern CONTROL_CHARACTERS =
-      Pattern.compile(TRUSTED_ESCAPE + "|\r(?!\n)|[\\p{Cc}&&[^\r\n\t]]");
+      Pattern.compile(TRUSTED_ESCAPE + "|\r(?!\n)|[\\p{Cc}&&[^\r\n\t]]|" + FORMAT_CHARACTERS);
 
   private static final Pattern LINE_BREAKS = Pattern.compile("\\s*[\r\n\t]\\s*");
 
@@ -49,23 +56,26 @@ public final class TerminalSanitizer {
     return sanitize(LINE_BREAKS.matcher(text).replaceAll(" "));
   }
 
-  /** Wraps a writer so that untrusted text can be written to it. */
-  public static PrintWriter sanitizingWriter(PrintWriter terminal) {
+  /** Wraps a writer so that untrusted text can be written to it. The filter is applied first. */
+  public static PrintWriter sanitizingWriter(PrintWriter terminal, UnaryOperator<String> filter) {
     return new PrintWriter(
         new Writer() {
           @Override
           public void write(char[] text, int start, int length) {
-            terminal.write(sanitize(new String(text, start, length)));
+            write(new String(text, start, length), 0, length);
           }
 
           @Override
           public void write(String text, int start, int length) {
-            terminal.write(sanitize(text.substring(start, start + length)));
+            terminal.write(sanitize(filter.apply(text.substring(start, start + length))));
           }
 
           @Override
-          public void flush() {
-            terminal.flush();
+          public void flush() throws IOException {
+            // A PrintWriter hides its errors. This call flushes it, and reports them.
+            if (terminal.checkError()) {
+              throw new IOException("the output is closed");
+            }
           }
 
           @Override

@@ -71,18 +71,16 @@ public final class PlanCommand implements Callable<Integer> {
       if (hash != null) {
         approve(apiConnection, facts);
       } else {
-        context
-            .out()
-            .print(
-                output.render(
-                    () -> PlanScreen.of(facts, options.colorMode(context)),
-                    () -> toDocument(facts)));
+        output.print(
+            context,
+            () -> PlanScreen.of(facts, options.colorMode(context)),
+            () -> toDocument(facts));
         if (!output.isMachineReadable()) {
           printImpact(apiConnection, facts);
         }
       }
       context.out().flush();
-      return ExitCode.OK;
+      return PlanScreen.isUnknown(facts) ? ExitCode.PROBLEMS : ExitCode.OK;
     }
   }
 
@@ -124,7 +122,8 @@ public final class PlanCommand implements Callable<Integer> {
             .map(PlanStatus::hash)
             .orElseThrow(() ->
                 new CommandException(
-                    "There is no plan to approve: no change is waiting for approval."));
+                    "There is no plan to approve: the status has none. For details: "
+                        + commandHints.plan()));
     if (!currentHash.equals(hash)) {
       throw new CommandException(
           "Nothing was approved because the current plan has a different hash, %s. Review it first: %s"
