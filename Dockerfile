@@ -1,6 +1,6 @@
 # Builds the operator image: docker build -t quorate:dev .
 # Without Docker, ./mvnw -Pimage builds an image with the same contents.
-FROM docker.io/library/eclipse-temurin:25-jdk AS build
+FROM docker.io/library/eclipse-temurin:25-jdk-noble AS build
 WORKDIR /source
 COPY . .
 # Writes a minimal Java runtime, the jars and an ahead-of-time (AOT) cache from a training run to target/image.

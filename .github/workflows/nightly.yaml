@@ -1,4 +1,5 @@
-# Searches for faults with seeds that no earlier run has used. Actions are pinned by commit.
+# Searches for faults with seeds that no earlier run has used, and runs the parts of dev/check-all that need no test node.
+# Actions are pinned by commit.
 name: Nightly
 on:
   schedule:
@@ -42,3 +43,39 @@ jobs:
           path: |
             target/*-reports
             target/scenarios/campaign-*
+  check-all:
+    name: check-all ${{ matrix.part }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [simulation, campaign, crash, roll, versions, tls, clients, sasl, membership, storage, cli, failure, diagnosis, gameday,
+          idle, apiserver, kubernetes, prometheus]
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: |
+            25
+            17
+          cache: maven
+      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        with:
+          go-version: "1.26"
+          check-latest: true
+          cache-dependency-path: dev/install/**/go.sum
+      - if: matrix.part == 'storage'
+        run: sudo apt-get -qq update && sudo apt-get -qq install -y clickhouse-server
+      - run: PATH=$PATH:$CONDA/bin dev/check-all ${{ matrix.part }}
+      - name: Test the volume permissions, which needs root
+        if: matrix.part == 'storage'
+        run: sudo --preserve-env env "PATH=$PATH" ./mvnw test -Dtest=VolumePermissionsTest
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        if: failure()
+        with:
+          name: reports-${{ matrix.part }}
+          path: target/*-reports

@@ -21,7 +21,7 @@ jobs:
         run: |
           digest=$(docker buildx imagetools inspect docker.io/library/debian:trixie-slim --format '{{.Manifest.Digest}}')
           echo "image=docker.io/library/debian@$digest" >>"$GITHUB_OUTPUT"
-          digest=$(docker buildx imagetools inspect docker.io/library/eclipse-temurin:17-jre --format '{{.Manifest.Digest}}')
+          digest=$(docker buildx imagetools inspect docker.io/library/eclipse-temurin:17-jre-noble --format '{{.Manifest.Digest}}')
           echo "member-image=docker.io/library/eclipse-temurin@$digest" >>"$GITHUB_OUTPUT"
       # The release that was published last has the most complete chart index, even if it is a prerelease or a backport.
       - id: previous
@@ -90,17 +90,42 @@ jobs:
         with:
           name: first
           path: target/release
-      - name: Scan both images and the SBOM
+      - name: Scan the operator images, the member images and the SBOM
         run: |
-          images=(target/release/quorate-image-*.tar)
+          images=(target/release/{quorate,zookeeper}-image-*.tar)
           PATH=$PATH:$CONDA/bin dev/release.d/scan "${images[@]/#/docker-archive:}" "sbom:target/release/quorate-${GITHUB_REF_NAME#v}.cdx.json"
       - name: Form an ensemble with the amd64 image
         run: |
           sudo env CI=true "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./mvnw -Pimage-test verify -Dtest=none -Dit.test='OperatorImageIT#operatorImageBringsUpAnEnsemble' \
             -Dfailsafe.failIfNoSpecifiedTests=true -Dquorate.image="target/release/quorate-image-${GITHUB_REF_NAME#v}-linux-amd64.tar"
+  member-image:
+    name: Run ensembles with a member image
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: "25"
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: first
+          path: target/release
+      - run: go install "$KIND"
+        env:
+          KIND: sigs.k8s.io/kind@v0.30.0
+      - run: |
+          archive=$(echo target/release/zookeeper-image-3.9.*-linux-amd64.tar)
+          image=$(tar -xOf "$archive" manifest.json | jq -r '.[0].RepoTags[0]')
+          PATH=$(go env GOPATH)/bin:$PATH QUORATE_NODE_IMAGES=$archive \
+            dev/kind -Dtest=none -Dit.test=EnsembleLifecycleE2E -Dquorate.member.image="$image"
   publish:
     name: Sign and publish
-    needs: test
+    needs: [test, member-image]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:

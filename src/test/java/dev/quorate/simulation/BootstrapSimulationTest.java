@@ -32,7 +32,7 @@ class BootstrapSimulationTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void bootstrapIsSafeAndConvergesInEveryOrder(int voters) {
+  void bootstrapIsSafeAndConvergesInTheExploredOrders(int voters) {
     var faultBudget = FaultBudget.NONE.faults(1).crashes(1).writes(1).losses(1);
     assertThat(
             search(Set.of(), SimState.newlyCreated(voters, voters), faultBudget, ALL)

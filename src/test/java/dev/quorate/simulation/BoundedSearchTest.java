@@ -13,28 +13,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /**
- * Explores every order of events during a change, with one member failure, one operator crash and
- * one client write. To explore all states, use {@code -Dquorate.states=10000000}.
+ * Explores the orders of events during a change, with one member failure, one operator crash and
+ * one client write. The search is not exhaustive: it stops after {@code -Dquorate.states} states.
  */
 @Tag("slow")
-class ExhaustiveSearchTest {
+class BoundedSearchTest {
   private static final int STATES = Integer.getInteger("quorate.states", 600);
 
   @ParameterizedTest
   @CsvSource({"3, 1", "1, 3", "3, 5"})
-  void scalingIsSafeAndConvergesInEveryOrder(int voters, int desired) {
+  void scalingIsSafeAndConvergesInTheExploredOrders(int voters, int desired) {
     search("%d to %d".formatted(voters, desired), scaled(voters, desired));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void rollingRestartIsSafeAndConvergesInEveryOrder(int voters) {
+  void rollingRestartIsSafeAndConvergesInTheExploredOrders(int voters) {
     search("roll of " + voters, SimState.serving(voters, voters).withOtherTemplate());
   }
 
   @ParameterizedTest
   @CsvSource({"3, 1", "1, 3"})
-  void scalingWithARestartIsSafeAndConvergesInEveryOrder(int voters, int desired) {
+  void scalingWithARestartIsSafeAndConvergesInTheExploredOrders(int voters, int desired) {
     search(
         "%d to %d, and a roll".formatted(voters, desired),
         scaled(voters, desired).withOtherTemplate());
@@ -71,7 +71,7 @@ class ExhaustiveSearchTest {
                   List.of(),
                   EnumSet.allOf(Invariant.class))
               .run(first, faultBudget, STATES);
-      LoggerFactory.getLogger(ExhaustiveSearchTest.class)
+      LoggerFactory.getLogger(BoundedSearchTest.class)
           .info(
               "{}: {} states, {}",
               description,
