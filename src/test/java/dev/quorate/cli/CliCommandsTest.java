@@ -12,6 +12,8 @@ import dev.quorate.local.api.ApiServer;
 import dev.quorate.local.api.rest.FaultInjector.Fault;
 import dev.quorate.model.Labels;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -168,6 +170,30 @@ class CliCommandsTest {
       assertThat(cliRunner.run("status", "zk").out())
           .contains(
               "pods: Permission denied: ", "docs/reference/cli.md", "Warning MemberMissing (zk-2)");
+    }
+  }
+
+  @Test
+  void statusReportsThatItCannotSeeTheUsersOfAdmittedNamespaces() {
+    client
+        .resources(ZookeeperCluster.class)
+        .inNamespace("default")
+        .withName("zk")
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"spec\":{\"applications\":{\"namespaces\":[\"team-a\"]}}}");
+    try (var _ =
+        served
+            .server()
+            .faultInjector()
+            .inject(
+                r -> r.resource().equals("zookeeperusers") && !"default".equals(r.namespace()),
+                FORBIDDEN)) {
+      var status = cliRunner.run("status", "zk");
+
+      assertThat(status.out()).contains("Cannot list the ZookeeperUsers of other namespaces");
+      assertThat(status.exitCode()).isOne();
+      assertThat(cliRunner.run("status", "asks").out()).doesNotContain("Cannot list");
     }
   }
 

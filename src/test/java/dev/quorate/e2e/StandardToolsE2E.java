@@ -1,6 +1,5 @@
 package dev.quorate.e2e;
 
-import org.apache.zookeeper.client.FourLetterWordMain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
@@ -11,6 +10,7 @@ import java.util.Collections;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.curator.framework.CuratorFramework;
+import org.apache.zookeeper.client.FourLetterWordMain;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -134,14 +134,17 @@ class StandardToolsE2E extends NodeTestBase {
     int service = page.indexOf("apiVersion: v1\nkind: Service");
     zk.apply(page.substring(service, page.indexOf("```", service)));
     zk.patchSpec("{\"clientService\":{\"type\":\"NodePort\"}}");
-    await(() -> kubectl("patch", "service/zk-client", "-p", "spec: {ports: [{port: 2181, nodePort: 32181}]}"));
+    await(() ->
+        kubectl(
+            "patch", "service/zk-client", "-p", "spec: {ports: [{port: 2181, nodePort: 32181}]}"));
 
     zk.patchSpec("{\"clientService\":{\"labels\":{\"updated\":\"yes\"}}}");
     await(() -> assertThat(kubectl("get", "services", "-l", "updated")).contains("zk-client"));
 
     var node = kubectl("get", "pod/zk-0", "-o", "jsonpath={.status.hostIP}").strip();
     for (int port : new int[] {32181, 32182}) {
-      await(() -> assertThat(FourLetterWordMain.send4LetterWord(node, port, "srvr")).contains("Mode: "));
+      await(() ->
+          assertThat(FourLetterWordMain.send4LetterWord(node, port, "srvr")).contains("Mode: "));
     }
   }
 

@@ -296,6 +296,7 @@ record SimStateCollector(
     var clock = objects.clock();
     var status = pod.status();
     return new PodFacts(
+        resourceNames.namespace(),
         resourceNames.pod(id),
         Integer.toString(pod.uid()),
         "1",

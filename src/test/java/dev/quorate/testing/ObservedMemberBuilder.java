@@ -255,6 +255,7 @@ public final class ObservedMemberBuilder {
     return hasPod
         ? Optional.of(
             new PodFacts(
+                "default",
                 name,
                 "uid-of-" + name + podUidSuffix,
                 "100",

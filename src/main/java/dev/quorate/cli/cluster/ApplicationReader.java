@@ -123,9 +123,21 @@ final class ApplicationReader {
   private <R extends HasMetadata> List<R> list(Class<R> type, ZookeeperCluster cluster) {
     try {
       return apiConnection.client().resources(type).inAnyNamespace().list().getItems();
-    } catch (KubernetesClientException _) {
+    } catch (KubernetesClientException e) {
+      if (admitsOtherNamespaces(cluster) && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+        unread.add(
+            "Cannot list the %ss of other namespaces. %s"
+                .formatted(type.getSimpleName(), apiConnection.explain(e)));
+      }
       return listIn(cluster.getMetadata().getNamespace(), type);
     }
+  }
+
+  private static boolean admitsOtherNamespaces(ZookeeperCluster cluster) {
+    var applications = cluster.getSpec().applications();
+    return applications != null
+        && applications.namespaces() != null
+        && !applications.namespaces().isEmpty();
   }
 
   private <R extends HasMetadata> List<R> listIn(String namespace, Class<R> type) {

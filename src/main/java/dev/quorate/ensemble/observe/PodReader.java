@@ -66,6 +66,7 @@ final class PodReader {
     var meta = pod.getMetadata();
     Optional<ContainerStatus> container = serverContainerStatus(pod);
     return new PodFacts(
+        meta.getNamespace(),
         meta.getName(),
         meta.getUid(),
         meta.getResourceVersion(),

@@ -20,6 +20,7 @@ import java.util.Set;
  * @param userRequests the actions that the user requested for this pod: restart or replace
  */
 public record PodFacts(
+    String namespace,
     String name,
     String uid,
     String resourceVersion,

@@ -88,6 +88,7 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
       PodFacts.UserRequests requests,
       Set<PodFacts.Flag> flags) {
     return new PodFacts(
+        input.ensemble().names().namespace(),
         input.podName(member.id()),
         uid,
         resourceVersion,

@@ -96,7 +96,8 @@ public final class PodReadiness {
             summary.isEmpty()
                 ? "see "
                     + ShellLine.format(
-                        "kubectl logs --previous %s -c %s", pod.name(), otherContainer.name())
+                        "kubectl logs --previous %s -c %s -n %s",
+                        pod.name(), otherContainer.name(), pod.namespace())
                 : "log: " + summary);
   }
 }
