@@ -138,6 +138,16 @@ class EphemeralDataLossTest {
     assertThat(plan.actions()).noneMatch(Action.DeletePod.class::isInstance);
   }
 
+  /** The other pods have the only copy. */
+  @Test
+  void recoveryFromAnEmptyMemberDoesNotAdviseDeletingPods() {
+    var plan = planner.plan(RECOVERING, killed(confirmedBy(1, 3), 2));
+
+    assertThat(plan.stage().message())
+        .contains("zk-0 has no data", "kubectl zk recover")
+        .doesNotContain("delete the pods");
+  }
+
   /** Otherwise two voters with data could elect a leader beside the recovered member. */
   @Test
   void recoveryStartsOnlyAfterTheOtherVotersHaveConfirmed() {

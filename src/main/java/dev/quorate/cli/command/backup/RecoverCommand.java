@@ -126,7 +126,8 @@ public final class RecoverCommand implements Callable<Integer> {
       if (!survey.isEmpty()) {
         Lines.print(context.out(), survey.toTable().lines(options.colorMode(context)));
       }
-      var chosen = from == null ? chooseNewest(facts, survey) : chooseRequested(survey);
+      var chosen =
+          from == null ? chooseNewest(apiConnection, facts, survey) : chooseRequested(survey);
       if (chosen.isSetAside()
           && facts.hasEphemeralStorage()
           && survey.readable().contains(chosen)) {
@@ -251,7 +252,8 @@ public final class RecoverCommand implements Callable<Integer> {
                     : "Set --from to one of these: %s.".formatted(join(usable))));
   }
 
-  private MemberDatabase chooseNewest(ClusterFacts facts, VolumeSurvey survey) {
+  private MemberDatabase chooseNewest(
+      ApiConnection apiConnection, ClusterFacts facts, VolumeSurvey survey) {
     // A recovery from the only member discards nothing, so it is safe without a look at the data.
     var unknown = survey.unknown();
     if (survey.size() == 1
@@ -261,10 +263,11 @@ public final class RecoverCommand implements Callable<Integer> {
     }
     return survey
         .findNewestCurrent()
-        .orElseThrow(() -> new CommandException(describeMissingData(facts, survey)));
+        .orElseThrow(() -> new CommandException(describeMissingData(apiConnection, facts, survey)));
   }
 
-  private String describeMissingData(ClusterFacts facts, VolumeSurvey survey) {
+  private String describeMissingData(
+      ApiConnection apiConnection, ClusterFacts facts, VolumeSurvey survey) {
     if (survey.isEmpty()) {
       return "No member has a pod, so no volume could be inspected. Run the command again when the pods exist.";
     }
@@ -277,8 +280,17 @@ public final class RecoverCommand implements Callable<Integer> {
     }
     if (!survey.unknown().isEmpty()) {
       return ("The volumes of these members could not be inspected, and may have intact data: %s. If you know"
-              + " which member has the newest data, name it with --from; see docs/how-to/disaster-recovery.md.")
+              + " which member has the newest data, name it with --from. If none has usable data, restore a backup. See docs/how-to/disaster-recovery.md.")
           .formatted(survey.describeUnknown());
+    }
+    var onObservers = VolumeSurvey.findObserverData(apiConnection, facts);
+    if (!onObservers.isEmpty()) {
+      return ("No voter has data, but an observer may have the last copy: %s. Download it before you delete any"
+              + " pod or restore a backup, and then see docs/how-to/disaster-recovery.md: %s")
+          .formatted(
+              join(onObservers),
+              new CommandHints(facts.namespace(), name)
+                  .command("backup", "--from", onObservers.getFirst()));
     }
     return facts.hasEphemeralStorage()
         ? "No voter has data. Restore a backup (docs/how-to/restore.md), or start empty: remove"
@@ -305,7 +317,8 @@ public final class RecoverCommand implements Callable<Integer> {
             "  - The other members keep their data until %s serves. Then they set it aside for at least a week, or until they need the disk space."
                 .formatted(chosen.pod()),
             "  - Writes that only the lost members had are lost. You"
-                + " cannot find out whether such writes exist."));
+                + " cannot find out whether such writes exist.",
+            "  - Stop the applications first. A client can keep its session, and not notice that its lock was lost."));
     if (survey.size() > 1 && !survey.unknown().isEmpty()) {
       lines.add(
           "  - The members that show \"unknown\" may have newer data, which would be lost too.");

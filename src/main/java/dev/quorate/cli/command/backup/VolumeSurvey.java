@@ -3,6 +3,7 @@ package dev.quorate.cli.command.backup;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.cluster.MemberScript;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.command.backup.RecoverCommand.DataSummary;
 import dev.quorate.cli.text.Cell;
@@ -24,13 +25,22 @@ import java.util.stream.Collectors;
 
 /** The databases on the voters' volumes, from which a recovery can start. */
 final class VolumeSurvey {
+  private static final MemberScript REQUIRE_NO_QUARANTINE =
+      new MemberScript(
+          """
+          if grep -qs "^$(cat "$QUORATE_DATA_DIR/myid")=" "$QUORATE_MEMBERSHIP_DIR/quarantine"; then
+            echo "it is quarantined, because its data differed from that of the majority" >&2
+            exit 1
+          fi
+          """);
+
   private final SortedMap<MemberDatabase, Finding> findings =
       new TreeMap<>(Comparator.comparing(MemberDatabase::toString));
 
   /**
    * A summary of one database, or the reason why there is none.
    *
-   * @param wasInspected false if the command could not look at the volume, which may have data
+   * @param wasInspected false if the command cannot vouch for the volume, which may have data
    */
   private record Finding(Optional<DataSummary> data, boolean wasInspected, String error) {
     static Finding none(String why) {
@@ -39,6 +49,10 @@ final class VolumeSurvey {
 
     static Finding unknown(String why) {
       return new Finding(Optional.empty(), false, why);
+    }
+
+    boolean mayBeUsable() {
+      return data.isPresent() || !wasInspected;
     }
   }
 
@@ -60,6 +74,16 @@ final class VolumeSurvey {
       }
     }
     return survey;
+  }
+
+  /** Returns the observers' databases, unless they are known to be empty. */
+  static List<MemberDatabase> findObserverData(ApiConnection apiConnection, ClusterFacts facts) {
+    var survey = new VolumeSurvey();
+    var names = new ResourceNames(facts.namespace(), facts.name(), "");
+    facts.requirePods().stream()
+        .filter(pod -> RecoveryRules.parseVoter(pod.name(), names).isEmpty())
+        .forEach(pod -> survey.inspect(apiConnection, pod));
+    return survey.where(Finding::mayBeUsable);
   }
 
   private void inspect(ApiConnection apiConnection, PodSummary pod) {
@@ -88,12 +112,14 @@ final class VolumeSurvey {
 
   private static Finding read(ApiConnection apiConnection, MemberDatabase database) {
     try {
+      if (!database.isSetAside()) {
+        REQUIRE_NO_QUARANTINE.readText(MemberDatabase.target(apiConnection, database.pod()));
+      }
       var data = database.download(apiConnection);
       var summary = new DataSummary(data.epoch(), data.zxid(), data.znodeCount());
       return new Finding(Optional.of(summary), true, "");
-    } catch (IOException e) {
-      return Finding.none(e.getMessage());
-    } catch (CommandException e) {
+    } catch (IOException | CommandException e) {
+      // The cause may be on this machine, and a server loads some files that this command rejects.
       return Finding.unknown(e.getMessage());
     } catch (KubernetesClientException e) {
       return Finding.unknown(apiConnection.explain(e));
@@ -119,9 +145,7 @@ final class VolumeSurvey {
 
   /** Returns the set-aside databases that may be usable. */
   List<MemberDatabase> setAside() {
-    return where(finding -> finding.data().isPresent() || !finding.wasInspected()).stream()
-        .filter(MemberDatabase::isSetAside)
-        .toList();
+    return where(Finding::mayBeUsable).stream().filter(MemberDatabase::isSetAside).toList();
   }
 
   private List<MemberDatabase> where(Predicate<Finding> condition) {

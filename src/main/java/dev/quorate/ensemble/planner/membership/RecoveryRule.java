@@ -152,22 +152,27 @@ public final class RecoveryRule implements PlanningRule {
     if (!EphemeralData.mayHaveData(input.state().member(request.member()))
         || withData.size() > voters.size() / 2
         || !isNoVoterServing(input)) {
-      return RuleResult.waitIfBlocked(
-          List.of(
-              Blocker.of(
-                  Reason.RECOVERY_REFUSED,
-                  ("a recovery with ephemeral storage requires that %s has data, and that most voters"
-                          + " have none, but %d of %d may have data. If that member has the newest data, delete"
-                          + " the pods of the other voters. To compare the members: %s")
-                      .formatted(
-                          member,
-                          withData.size(),
-                          voters.size(),
-                          ShellLine.format(
-                              "kubectl zk recover %s -n %s",
-                              names.cluster(), names.namespace())))));
+      return refuseInRunningPods(input, request, withData.size(), voters.size());
     }
     return beginHistory(input, request, input.state().replicas(Role.VOTER));
+  }
+
+  private static RuleResult refuseInRunningPods(
+      PlanInput input, NewHistoryRequest request, int withData, int voters) {
+    var names = input.ensemble().names();
+    String member = input.podName(request.member());
+    String cause =
+        EphemeralData.mayHaveData(input.state().member(request.member()))
+            ? ("a recovery with ephemeral storage requires that %s has data, and that most voters"
+                    + " have none, but %d of %d may have data. If that member has the newest data, delete"
+                    + " the pods of the other voters")
+                .formatted(member, withData, voters)
+            : member + " has no data. Keep all pods, and recover from a different member";
+    String compare =
+        ShellLine.format("kubectl zk recover %s -n %s", names.cluster(), names.namespace());
+    return RuleResult.waitIfBlocked(
+        List.of(
+            Blocker.of(Reason.RECOVERY_REFUSED, cause + ". To compare the members: " + compare)));
   }
 
   /** Whether too many voters may have data now, but not once the empty ones have confirmed. */
