@@ -7,6 +7,7 @@ hadoop() { # JVM options, class, arguments
 }
 
 format() {
+  mkdir -p webapps/{hdfs,datanode,static} # the HTTP servers need these folders, which the jars lack
   printf '%s' "${core_site_xml:?}" >core-site.xml
   {
     echo '<configuration>'
