@@ -2,6 +2,7 @@ package dev.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.backup.RecoverCommand;
@@ -151,6 +152,17 @@ class BackupCommandsTest {
         .contains("BackupCompleted", "1841", "1.2Mi", "2026-01-03T01:00:00Z")
         .doesNotContain("foreign");
     assertThat(cliRunner.run("backups").out()).contains("foreign", "nightly");
+  }
+
+  @Test
+  void backupsAsJsonAreSortedAndStayADocumentWhenThereAreNone() throws IOException {
+    var json = new ObjectMapper().readTree(cliRunner.run("backups", "zk", "-o", "json").out());
+    assertThat(json.get("backups").findValuesAsText("name"))
+        .containsSubsequence("new", "old")
+        .doesNotContain("foreign");
+    assertThat(json.at("/schedules/0/status/next").asText()).isEqualTo("2026-01-03T01:00:00Z");
+    assertThat(cliRunner.run("backups", "-n", "empty", "-o", "json").out())
+        .isEqualToIgnoringWhitespace("{\"backups\": [], \"schedules\": []}");
   }
 
   @Test

@@ -14,6 +14,7 @@ import dev.quorate.cli.screen.DisruptionPreview;
 import dev.quorate.cli.screen.DoctorScreen;
 import dev.quorate.cli.screen.PlanScreen;
 import dev.quorate.cli.screen.RequestRates;
+import dev.quorate.cli.screen.TopReport;
 import dev.quorate.cli.screen.TopScreen;
 import dev.quorate.cli.screen.TreeScreen;
 import dev.quorate.cli.text.ColorMode;
@@ -219,7 +220,10 @@ final class SampleScreens {
   }
 
   private static void addTopScreen(Map<String, List<String>> screens) {
-    screens.put("top", TopScreen.of(new RequestRates(loads(0), loads(2)), 20, ColorMode.PLAIN));
+    screens.put(
+        "top",
+        TopScreen.of(
+            TopReport.of(List.of(), new RequestRates(loads(0), loads(2)), 20), ColorMode.PLAIN));
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.quorate.cli.cluster.ExecTransport;
 import dev.quorate.cli.cluster.Tunnel;
+import dev.quorate.cli.text.CommandHints;
 import dev.quorate.testing.RequiresLinux;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.ExecWatch;
@@ -161,6 +162,19 @@ class TunnelTest {
       assertThat(client.getInputStream().readAllBytes()).isEmpty();
       await().until(() -> tunnel.failure().isPresent());
       assertThat(tunnel.failure()).contains("no relay; exec failed: 403 Forbidden");
+    }
+  }
+
+  @Test
+  void tunnelNamesThePermissionsIfEveryTransportIsForbidden() throws IOException {
+    Tunnel.Transport forbidden =
+        (_, _) -> Optional.of("exec failed: Unexpected HTTP response status code 403");
+    try (var tunnel = new Tunnel(List.of(forbidden));
+        var client = connect(tunnel)) {
+      assertThat(client.getInputStream().readAllBytes()).isEmpty();
+      assertThat(Tunnel.unreachable(tunnel.failure().orElseThrow(), new CommandHints("a", "zk")))
+          .hasMessageContaining("pods/exec or pods/portforward")
+          .hasMessageNotContaining("doctor");
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.quorate.cli.cluster;
 
+import dev.quorate.cli.text.CommandHints;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +20,11 @@ import java.util.stream.Stream;
  * the next transport gets the same connection from its first byte.
  */
 public final class Tunnel implements MemberRoutes.Route {
+  private static final Pattern FORBIDDEN =
+      Pattern.compile("status code 403|403 Forbidden|is forbidden");
+  private static final String PERMISSION_DENIED =
+      "permission denied (403); you need get and create on pods/exec or pods/portforward";
+
   private final List<Transport> transports;
   private final ServerSocket server;
   private final AtomicReference<Transport> lastWorking;
@@ -62,6 +69,14 @@ public final class Tunnel implements MemberRoutes.Route {
     return Optional.ofNullable(failure.get());
   }
 
+  /** Adds the next step to a message about routes. {@code doctor} does not check permissions. */
+  public static CommandException unreachable(String message, CommandHints hints) {
+    return new CommandException(
+        message.contains(PERMISSION_DENIED)
+            ? message
+            : message + " To find the cause, run: " + hints.doctor());
+  }
+
   private void accept() {
     while (!server.isClosed()) {
       try {
@@ -88,7 +103,10 @@ public final class Tunnel implements MemberRoutes.Route {
         }
         errors.add(error.get());
       }
-      failure.set(String.join("; ", errors));
+      failure.set(
+          errors.stream().allMatch(FORBIDDEN.asPredicate())
+              ? PERMISSION_DENIED
+              : String.join("; ", errors));
     } catch (IOException _) {
       // The local client has disconnected, and gets its own error.
     }

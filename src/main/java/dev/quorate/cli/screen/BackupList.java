@@ -22,11 +22,38 @@ import java.util.Optional;
  * Renders the output of the {@code backups} command: a table of backups and a table of backup
  * schedules.
  *
- * @param backups in any order
- * @param schedules in any order
+ * @param backups will be sorted, newest first
+ * @param schedules will be sorted by name
  */
 public record BackupList(List<ZookeeperBackup> backups, List<ZookeeperBackupSchedule> schedules) {
   private static final String PLACEHOLDER = "-";
+
+  public BackupList {
+    backups =
+        backups.stream().sorted(Comparator.comparing(BackupList::sortTime).reversed()).toList();
+    schedules =
+        schedules.stream().sorted(Comparator.comparing(s -> s.getMetadata().getName())).toList();
+  }
+
+  /** The document for scripts. */
+  public record Document(List<Entry> backups, List<Entry> schedules) {}
+
+  /** A backup or a schedule, with the status of its resource. */
+  public record Entry(String name, String cluster, Object status) {}
+
+  public Document document() {
+    return new Document(
+        backups.stream()
+            .map(b ->
+                new Entry(
+                    b.getMetadata().getName(), b.getSpec().clusterRef().name(), b.getStatus()))
+            .toList(),
+        schedules.stream()
+            .map(s ->
+                new Entry(
+                    s.getMetadata().getName(), s.getSpec().clusterRef().name(), s.getStatus()))
+            .toList());
+  }
 
   /** Returns only the backups and schedules of one cluster. */
   public BackupList forCluster(String cluster) {
@@ -48,9 +75,7 @@ public record BackupList(List<ZookeeperBackup> backups, List<ZookeeperBackupSche
     List<String> lines = new ArrayList<>();
     if (!backups.isEmpty()) {
       var table = new Table("BACKUP", "CLUSTER", "STATUS", "TAKEN", "ZNODES", "SIZE");
-      backups.stream()
-          .sorted(Comparator.comparing(BackupList::sortTime).reversed())
-          .forEach(b -> table.addRow(row(b, now)));
+      backups.forEach(b -> table.addRow(row(b, now)));
       lines.addAll(table.lines(colorMode));
       backups.forEach(backup -> progress(backup).ifPresent(lines::add));
     }
@@ -59,9 +84,7 @@ public record BackupList(List<ZookeeperBackup> backups, List<ZookeeperBackupSche
         lines.add("");
       }
       var table = new Table("SCHEDULE", "CLUSTER", "STATUS", "LAST BACKUP", "NEXT BACKUP");
-      schedules.stream()
-          .sorted(Comparator.comparing(s -> s.getMetadata().getName()))
-          .forEach(s -> table.addRow(row(s, now)));
+      schedules.forEach(s -> table.addRow(row(s, now)));
       lines.addAll(table.lines(colorMode));
     }
     return lines;

@@ -1,93 +1,111 @@
 package dev.quorate.cli.screen;
 
-import dev.quorate.api.ZookeeperClusterStatus;
+import dev.quorate.api.ProblemStatus;
+import dev.quorate.cli.cluster.ClientPods;
+import dev.quorate.cli.cluster.ClientSurvey;
+import dev.quorate.cli.cluster.ClusterFacts;
+import dev.quorate.cli.cluster.OperatorHealth;
 import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.ColorMode;
 import dev.quorate.cli.text.Table;
 import dev.quorate.cli.text.TextPage;
-import dev.quorate.ensemble.state.ClientPod;
-import dev.quorate.ensemble.state.Probed;
-import dev.quorate.zookeeper.ClientConnection;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Renders the output of the {@code clients} command: the sessions by client address, and the
- * clients that the operator reports as missing.
+ * The output of the {@code clients} command: the sessions by client address, and the clients that
+ * the operator reports as missing. Its components are the document for scripts.
  *
- * @param members the client connections of each member, by pod name
- * @param status the ZookeeperCluster's status; null if it has none
+ * @param unknown why some members' clients are not listed
+ * @param unknownPods why some clients' pods are not named
+ * @param missing the operator's {@code ClientsMissing} problem; null if there is none
+ * @param missingUnknown why the operator cannot tell whether clients are missing; null if it can
  */
 public record ClientsScreen(
-    Map<String, Probed<List<ClientConnection>>> members, ZookeeperClusterStatus status) {
+    List<Client> clients,
+    List<String> unknown,
+    List<String> unknownPods,
+    ProblemStatus missing,
+    String missingUnknown) {
 
-  /** Returns the addresses of all connected clients. */
-  public List<String> addresses() {
-    return List.copyOf(membersByAddress().keySet());
+  /** The sessions from one address. */
+  public record Client(
+      String address, String pod, List<String> users, int sessions, List<String> members) {}
+
+  public static ClientsScreen of(ClientSurvey survey, ClientPods pods, ClusterFacts facts) {
+    var clients = new ArrayList<Client>();
+    membersByAddress(survey)
+        .forEach((address, members) ->
+            clients.add(
+                new Client(
+                    address,
+                    pods.nameOf(address),
+                    pods.usersOf(address),
+                    members.size(),
+                    members.stream().distinct().toList())));
+    return new ClientsScreen(
+        clients,
+        survey.unknown(),
+        pods.unknown(),
+        facts.problems().stream()
+            .filter(problem -> "ClientsMissing".equals(problem.rule()))
+            .findFirst()
+            .orElse(null),
+        OperatorHealth.missingDiagnosisReason(facts).orElse(null));
   }
 
   /** Returns, for each client address, the member of each of its sessions. */
-  private SortedMap<String, List<String>> membersByAddress() {
+  private static SortedMap<String, List<String>> membersByAddress(ClientSurvey survey) {
     SortedMap<String, List<String>> sessions = new TreeMap<>();
-    members.forEach((pod, connections) ->
-        connections
-            .ifKnown()
-            .orElse(List.of())
-            .forEach(connection ->
-                sessions.computeIfAbsent(connection.host(), _ -> new ArrayList<>()).add(pod)));
+    survey
+        .members()
+        .forEach((pod, connections) ->
+            connections
+                .ifKnown()
+                .orElse(List.of())
+                .forEach(connection ->
+                    sessions.computeIfAbsent(connection.host(), _ -> new ArrayList<>()).add(pod)));
     return sessions;
   }
 
-  /**
-   * Renders the screen.
-   *
-   * @param pods the client pods that were found, by address
-   */
-  public List<String> lines(Map<String, ClientPod> pods, ColorMode colorMode) {
+  public List<String> lines(ColorMode colorMode) {
     var textPage = new TextPage(colorMode);
     var table = new Table("ADDRESS", "POD", "USERS", "SESSIONS", "MEMBERS");
-    var sessions = membersByAddress();
-    sessions.forEach((address, memberNames) ->
-        table.addRow(row(address, Optional.ofNullable(pods.get(address)), memberNames)));
-    textPage.lines(
-        sessions.isEmpty() ? List.of("No connected clients found.") : table.lines(colorMode));
-    members.forEach((pod, connections) -> {
-      if (connections instanceof Probed.Unknown<List<ClientConnection>>(String reason)) {
-        textPage.paragraph("", pod + ": cannot list clients: " + reason);
-      }
-    });
-    textPage.blankLine();
-    textPage.paragraph(
-        "", missingClientsMessage().orElse("The operator reports no missing clients."));
-    return textPage.toLines();
+    clients.forEach(client -> table.addRow(row(client)));
+    if (clients.isEmpty()) {
+      textPage.line(
+          unknown.isEmpty()
+              ? "No connected clients found."
+              : "The members that answered have no clients.");
+    } else {
+      textPage.lines(table.lines(colorMode));
+    }
+    unknown.forEach(message -> textPage.paragraph("", message));
+    unknownPods.forEach(message -> textPage.paragraph("", message));
+    return textPage.blankLine().paragraph("", missingClientsMessage()).toLines();
   }
 
-  private static List<Cell> row(String address, Optional<ClientPod> pod, List<String> members) {
+  private static List<Cell> row(Client client) {
     return Stream.of(
-            address,
-            pod.map(ClientPod::name).orElse("-"),
-            pod.map(ClientPod::users)
-                .filter(users -> !users.isEmpty())
-                .map(users -> String.join(",", users))
-                .orElse("-"),
-            Integer.toString(members.size()),
-            String.join(",", new TreeSet<>(members)))
+            client.address(),
+            Objects.toString(client.pod(), "-"),
+            client.users().isEmpty() ? "-" : String.join(",", client.users()),
+            Integer.toString(client.sessions()),
+            String.join(",", client.members()))
         .map(Cell::of)
         .toList();
   }
 
-  private Optional<String> missingClientsMessage() {
-    return Stream.ofNullable(status)
-        .flatMap(clusterStatus -> Stream.ofNullable(clusterStatus.problems()))
-        .flatMap(List::stream)
-        .filter(problem -> "ClientsMissing".equals(problem.rule()))
-        .findFirst()
-        .map(problem -> "Since %s: %s".formatted(problem.since(), problem.message()));
+  private String missingClientsMessage() {
+    if (missing != null) {
+      return "Since %s: %s".formatted(missing.since(), missing.message());
+    }
+    return missingUnknown == null
+        ? "The operator reports no missing clients."
+        : "Whether clients are missing is unknown: " + missingUnknown;
   }
 }

@@ -8,12 +8,13 @@ import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.OutputOption;
 import dev.quorate.cli.screen.BackupList;
 import dev.quorate.cli.screen.RestorableTimesList;
-import dev.quorate.cli.text.Lines;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -39,6 +40,7 @@ public final class BackupsCommand implements Callable<Integer> {
   @Parameters(arity = "0..1", paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
   private String name;
 
+  @Mixin private OutputOption output;
   @Mixin private ClusterOptions options;
 
   private final CommandContext context;
@@ -50,28 +52,29 @@ public final class BackupsCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try (var apiConnection = ApiConnection.open(options, context)) {
-      var list =
+      var all =
           new BackupList(
               listResources(apiConnection, ZookeeperBackup.class),
               listResources(apiConnection, ZookeeperBackupSchedule.class));
-      if (name != null) {
-        list = list.forCluster(name);
-      }
+      var list = name == null ? all : all.forCluster(name);
       if (name != null && list.isEmpty()) {
         new ClusterFinder(apiConnection).require(name); // Throws if no cluster has this name.
       }
-      Lines.print(
-          context.out(),
-          list.isEmpty()
-              ? List.of(
-                  "No backups found for %s in namespace %s. To schedule backups, see docs/how-to/backup.md."
-                      .formatted(name == null ? "any ensemble" : name, apiConnection.namespace()))
-              : list.lines(context.clock().instant(), options.colorMode(context)));
-      Lines.print(
-          context.out(),
-          new RestorableTimesList(list.schedules()).lines(options.colorMode(context)));
+      output.print(context, () -> lines(list, apiConnection.namespace()), list::document);
       return ExitCode.OK;
     }
+  }
+
+  private List<String> lines(BackupList list, String namespace) {
+    if (list.isEmpty()) {
+      return List.of(
+          "No backups found for %s in namespace %s. To schedule backups, see docs/how-to/backup.md."
+              .formatted(name == null ? "any ensemble" : name, namespace),
+          "Only ZookeeperBackup resources were searched, not the backup storage.");
+    }
+    var lines = new ArrayList<>(list.lines(context.clock().instant(), options.colorMode(context)));
+    lines.addAll(new RestorableTimesList(list.schedules()).lines(options.colorMode(context)));
+    return lines;
   }
 
   static <T extends HasMetadata> List<T> listResources(ApiConnection apiConnection, Class<T> type) {

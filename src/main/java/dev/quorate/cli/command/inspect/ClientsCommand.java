@@ -1,21 +1,17 @@
 package dev.quorate.cli.command.inspect;
 
 import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.cluster.ClientPods;
+import dev.quorate.cli.cluster.ClientSurvey;
 import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.LiveMemberReader;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.OutputOption;
 import dev.quorate.cli.screen.ClientsScreen;
-import dev.quorate.cli.text.Lines;
-import dev.quorate.ensemble.observe.ClientPodFinder;
-import dev.quorate.ensemble.state.ClientPod;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import dev.quorate.cli.text.CommandHints;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -35,12 +31,10 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExample:%n",
     footer = "  kubectl zk clients zk")
 public final class ClientsCommand implements Callable<Integer> {
-  /** Limits the pod lookups, because each one is a request to the API server. */
-  private static final int MAX_POD_LOOKUPS = 100;
-
   @Parameters(paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
   private String name;
 
+  @Mixin private OutputOption output;
   @Mixin private ClusterOptions options;
   private final CommandContext context;
 
@@ -56,28 +50,11 @@ public final class ClientsCommand implements Callable<Integer> {
       var members =
           new LiveMemberReader(context.routes(), apiConnection, apiConnection.namespace())
               .readClients(pods);
-      var screen = new ClientsScreen(members, facts.resource().getStatus());
-      Map<String, ClientPod> podsByAddress = new HashMap<>();
-      screen.addresses().stream()
-          .limit(MAX_POD_LOOKUPS)
-          .forEach(address ->
-              findPod(apiConnection, address).ifPresent(pod -> podsByAddress.put(address, pod)));
-      Lines.print(context.out(), screen.lines(podsByAddress, options.colorMode(context)));
-      return ExitCode.OK;
+      ClientSurvey.requireAnswer(members, new CommandHints(apiConnection.namespace(), name));
+      var screen =
+          ClientsScreen.of(ClientSurvey.of(pods, members), new ClientPods(apiConnection), facts);
+      output.print(context, () -> screen.lines(options.colorMode(context)), () -> screen);
+      return screen.unknown().isEmpty() ? ExitCode.OK : ExitCode.PROBLEMS;
     }
-  }
-
-  /**
-   * Finds the pod that has an IP address. Falls back to the ensemble's namespace if the user may
-   * not list pods in all namespaces.
-   */
-  private static Optional<ClientPod> findPod(ApiConnection apiConnection, String address) {
-    return Stream.of(Set.<String>of(), Set.of(apiConnection.namespace()))
-        .flatMap(namespaces ->
-            new ClientPodFinder(apiConnection.client(), namespaces)
-                .findByAddress(address).ifKnown().stream())
-        .findFirst()
-        .flatMap(pod -> pod)
-        .filter(pod -> !pod.hostNetwork());
   }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.cli.command.inspect;
 
 import dev.quorate.cli.cluster.ApiConnection;
+import dev.quorate.cli.cluster.ClientSurvey;
 import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
@@ -8,9 +9,11 @@ import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.LiveMemberReader;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.OutputOption;
 import dev.quorate.cli.screen.RequestRates;
+import dev.quorate.cli.screen.TopReport;
 import dev.quorate.cli.screen.TopScreen;
-import dev.quorate.cli.text.Lines;
+import dev.quorate.cli.text.CommandHints;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.Callable;
@@ -51,6 +54,7 @@ public final class TopCommand implements Callable<Integer> {
       description = "How long to count requests (default: ${DEFAULT-VALUE}).")
   private int interval;
 
+  @Mixin private OutputOption output;
   @Mixin private ClusterOptions options;
 
   private final CommandContext context;
@@ -67,10 +71,11 @@ public final class TopCommand implements Callable<Integer> {
     try (var apiConnection = ApiConnection.open(options, context)) {
       var pods = new ClusterReader(apiConnection, context).readWithoutMembers(name).requirePods();
       var requestRates = measureTraffic(apiConnection, pods);
-      Lines.print(
-          context.out(),
-          TopScreen.of(requestRates, Math.max(0, limit), options.colorMode(context)));
-      return ExitCode.OK;
+      ClientSurvey.requireAnswer(
+          requestRates.after(), new CommandHints(apiConnection.namespace(), name));
+      var report = TopReport.of(pods, requestRates, Math.max(0, limit));
+      output.print(context, () -> TopScreen.of(report, options.colorMode(context)), () -> report);
+      return report.unknown().isEmpty() ? ExitCode.OK : ExitCode.PROBLEMS;
     }
   }
 
