@@ -1,9 +1,18 @@
 package dev.quorate.zookeeper;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.zookeeper.AsyncCallback.Children2Callback;
+import org.apache.zookeeper.AsyncCallback.StatCallback;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.common.PathUtils;
 import org.apache.zookeeper.data.Stat;
 
@@ -37,24 +46,48 @@ public final class ZnodeBrowser implements AutoCloseable {
     return paths;
   }
 
-  /** Looks up one znode. The first call waits for the session to open. */
-  public ZnodeLookup lookUp(String path) {
-    try {
-      return connection.call(() -> readZnode(path));
-    } catch (RequestFailedException e) {
-      return new ZnodeLookup.Failed(e.getMessage());
-    }
+  /** A request for a znode's metadata, and optionally for the names of its children. */
+  public record Query(String path, boolean listsChildren) {}
+
+  /** Sends all queries at the same time. The first call waits for the session to open. */
+  public List<ZnodeLookup> lookUp(List<Query> queries) throws RequestFailedException {
+    return connection.call(client -> {
+      var lookups = new ArrayList<ZnodeLookup>();
+      long timeout = connection.requestTimeout().toMillis();
+      for (var response : queries.stream().map(query -> send(client, query)).toList()) {
+        try {
+          lookups.add(response.get(timeout, TimeUnit.MILLISECONDS).toLookup());
+        } catch (TimeoutException _) {
+          throw new RequestFailedException("no response within %d ms".formatted(timeout));
+        }
+      }
+      return lookups;
+    });
   }
 
-  private ZnodeLookup readZnode(String path) throws Exception {
-    var stat = new Stat();
-    try {
-      var children = connection.curator().getChildren().storingStatIn(stat).forPath(path);
-      return new ZnodeLookup.Found(ZnodeMetadata.of(stat), children.stream().sorted().toList());
-    } catch (KeeperException.NoNodeException _) {
-      return new ZnodeLookup.NotFound();
-    } catch (KeeperException.NoAuthException _) {
-      return new ZnodeLookup.Denied();
+  private static Future<Response> send(ZooKeeper client, Query query) {
+    var response = new CompletableFuture<Response>();
+    Children2Callback listed =
+        (code, path, _, names, stat) -> response.complete(new Response(code, path, stat, names));
+    StatCallback checked =
+        (code, path, _, stat) -> response.complete(new Response(code, path, stat, List.of()));
+    if (query.listsChildren()) {
+      client.getChildren(query.path(), false, listed, null);
+    } else {
+      client.exists(query.path(), false, checked, null);
+    }
+    return response;
+  }
+
+  private record Response(int code, String path, Stat stat, List<String> children) {
+    ZnodeLookup toLookup() throws KeeperException {
+      return switch (KeeperException.Code.get(code)) {
+        case OK ->
+            new ZnodeLookup.Found(ZnodeMetadata.of(stat), children.stream().sorted().toList());
+        case NONODE -> new ZnodeLookup.NotFound();
+        case NOAUTH -> new ZnodeLookup.Denied();
+        default -> throw KeeperException.create(KeeperException.Code.get(code), path);
+      };
     }
   }
 

@@ -8,7 +8,7 @@ public sealed interface ZnodeLookup {
   /**
    * The znode exists.
    *
-   * @param children the names of its children, sorted
+   * @param children the names of its children, sorted; empty if they were not listed
    */
   record Found(ZnodeMetadata metadata, List<String> children) implements ZnodeLookup {
     public Found {
@@ -21,7 +21,4 @@ public sealed interface ZnodeLookup {
 
   /** The znode does not exist. */
   record NotFound() implements ZnodeLookup {}
-
-  /** The request failed, so the znode's state is unknown. */
-  record Failed(String reason) implements ZnodeLookup {}
 }

@@ -10,10 +10,24 @@ import org.apache.zookeeper.data.Stat;
  * @param session the session that owns an ephemeral znode; 0 for other znodes
  * @param bytes the size of its data
  * @param children the number of direct children
+ * @param createdZxid the transaction that created it
  */
-public record ZnodeMetadata(long session, int bytes, int children) {
+public record ZnodeMetadata(long session, int bytes, int children, long createdZxid) {
+  /** ZooKeeper sends all names in one response, which can stall a member or exhaust its heap. */
+  private static final int MAX_LISTED_CHILDREN = 100_000;
+
   static ZnodeMetadata of(Stat stat) {
-    return new ZnodeMetadata(stat.getEphemeralOwner(), stat.getDataLength(), stat.getNumChildren());
+    return new ZnodeMetadata(
+        stat.getEphemeralOwner(), stat.getDataLength(), stat.getNumChildren(), stat.getCzxid());
+  }
+
+  public boolean isTooWideToList() {
+    return children > MAX_LISTED_CHILDREN;
+  }
+
+  /** Returns the session ID as ZooKeeper prints it. */
+  public String sessionText() {
+    return "0x" + Long.toHexString(session);
   }
 
   /** Returns whether the znode is deleted when its session ends. */

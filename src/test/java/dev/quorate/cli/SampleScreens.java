@@ -272,20 +272,20 @@ final class SampleScreens {
     var root =
         subtree(
             "/",
-            new ZnodeMetadata(0, 0, 4),
+            new ZnodeMetadata(0, 0, 4, 0),
             0,
             subtree(
                 "brokers",
-                new ZnodeMetadata(0, 0, 2),
+                new ZnodeMetadata(0, 0, 2, 0),
                 0,
-                subtree("ids", new ZnodeMetadata(0, 0, 3), 0),
-                subtree("topics", new ZnodeMetadata(0, 14, 1204), 0)),
-            subtree("controller", new ZnodeMetadata(0x1000a31c5d20003L, 54, 0), 0),
+                subtree("ids", new ZnodeMetadata(0, 0, 3, 0), 0),
+                subtree("topics", new ZnodeMetadata(0, 14, 1204, 0), 0)),
+            subtree("controller", new ZnodeMetadata(0x1000a31c5d20003L, 54, 0, 0), 0),
             subtree(
                 "locks",
-                new ZnodeMetadata(0, 0, 31),
+                new ZnodeMetadata(0, 0, 31, 0),
                 30,
-                subtree("lock-0000000001", new ZnodeMetadata(0x2000a31c6110000L, 0, 0), 0)),
+                subtree("lock-0000000001", new ZnodeMetadata(0x2000a31c6110000L, 0, 0, 0), 0)),
             new Subtree("secrets", new ZnodeLookup.Denied(), List.of(), 0));
     screens.put("tree", TreeScreen.of(root, ColorMode.PLAIN));
   }

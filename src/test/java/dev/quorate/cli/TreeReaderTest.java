@@ -19,7 +19,7 @@ class TreeReaderTest {
   private ZnodeLookup lookUp(String path) {
     requestedPaths.add(path);
     var names = IntStream.range(0, children).mapToObj(Integer::toString).toList();
-    return new ZnodeLookup.Found(new ZnodeMetadata(0, 0, children), names);
+    return new ZnodeLookup.Found(new ZnodeMetadata(0, 0, children, 0), names);
   }
 
   private Subtree read(String path, int width, int depth) {

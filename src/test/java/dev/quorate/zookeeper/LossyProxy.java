@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A TCP proxy that always forwards requests, and can drop the responses. */
-final class LossyProxy implements AutoCloseable {
+public final class LossyProxy implements AutoCloseable {
   private final ServerSocket listener;
   private final String host;
   private final int port;
@@ -24,14 +24,14 @@ final class LossyProxy implements AutoCloseable {
     this.port = port;
   }
 
-  static LossyProxy to(String host, int port) throws IOException {
+  public static LossyProxy to(String host, int port) throws IOException {
     var listener = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
     var proxy = new LossyProxy(listener, host, port);
     Thread.ofVirtual().start(proxy::accept);
     return proxy;
   }
 
-  String address() {
+  public String address() {
     return "127.0.0.1:" + listener.getLocalPort();
   }
 
@@ -41,7 +41,7 @@ final class LossyProxy implements AutoCloseable {
   }
 
   /** Closes every connection, and accepts no new ones. */
-  void disconnect() {
+  public void disconnect() {
     try {
       listener.close();
       for (var socket : sockets) {

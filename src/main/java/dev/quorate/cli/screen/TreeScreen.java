@@ -70,14 +70,13 @@ public final class TreeScreen {
       case ZnodeLookup.Found(ZnodeMetadata znode, List<String> _) -> Cell.of(describe(znode));
       case ZnodeLookup.Denied _ -> Cell.of(Tone.WARNING, "access denied by its ACL");
       case ZnodeLookup.NotFound _ -> Cell.of(Tone.WARNING, "does not exist");
-      case ZnodeLookup.Failed(String reason) -> Cell.of(Tone.WARNING, "unknown: " + reason);
     };
   }
 
   private static String describe(ZnodeMetadata znode) {
     List<String> parts = new ArrayList<>();
     if (znode.isEphemeral()) {
-      parts.add("ephemeral, session 0x%x".formatted(znode.session()));
+      parts.add("ephemeral, session " + znode.sessionText());
     }
     if (znode.children() > 0) {
       parts.add(znode.children() == 1 ? "1 child" : znode.children() + " children");

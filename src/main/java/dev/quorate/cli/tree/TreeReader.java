@@ -11,7 +11,7 @@ import java.util.function.Function;
  */
 public final class TreeReader {
   /**
-   * Applies whatever depth and width the user requests, because each znode costs one request to the
+   * Applies whatever depth and width the user requests, because each znode costs requests to the
    * member.
    */
   public static final int MAX_ZNODES = 2000;
@@ -42,7 +42,7 @@ public final class TreeReader {
   private Subtree read(String path, String name, int depth) {
     remaining--;
     var lookup = lookupFunction.apply(path);
-    if (depth == 0 || !(lookup instanceof ZnodeLookup.Found(var _, List<String> children))) {
+    if (depth == 0 || !(lookup instanceof ZnodeLookup.Found(var znode, List<String> children))) {
       return new Subtree(name, lookup, List.of(), 0);
     }
     var prefix = path.equals("/") ? "" : path;
@@ -53,6 +53,6 @@ public final class TreeReader {
       }
       subtrees.add(read(prefix + "/" + child, child, depth - 1));
     }
-    return new Subtree(name, lookup, subtrees, children.size() - subtrees.size());
+    return new Subtree(name, lookup, subtrees, znode.children() - subtrees.size());
   }
 }

@@ -1,5 +1,5 @@
 /**
  * Reads znode trees, without their data, for the {@code tree} command and the web console. Start
- * with {@link MemberTreeReader}.
+ * with {@link MemberTreeReader} for a few levels, and {@link PacedScan} for a whole subtree.
  */
 package dev.quorate.cli.tree;

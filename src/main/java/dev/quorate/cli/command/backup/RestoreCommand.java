@@ -363,8 +363,8 @@ public final class RestoreCommand implements Callable<Integer> {
       var root =
           new MemberTreeReader(context, apiConnection, access, 1)
               .read(name, facts.pod(member).stream().toList(), "/", 0);
-      if (root.lookup() instanceof ZnodeLookup.Found(_, var children)) {
-        return children.stream().anyMatch(child -> !child.equals("zookeeper"));
+      if (root.lookup() instanceof ZnodeLookup.Found(var znode, _)) {
+        return znode.children() > 1; // /zookeeper always exists.
       }
     } catch (CommandException | KubernetesClientException _) {
       // The member is not serving, or the user may not read the certificate that a session needs.

@@ -9,19 +9,26 @@ import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.cluster.SessionAccess;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.OutputOption;
 import dev.quorate.cli.screen.MemberResolver;
+import dev.quorate.cli.screen.ScanScreen;
+import dev.quorate.cli.screen.TreeReport;
 import dev.quorate.cli.screen.TreeScreen;
 import dev.quorate.cli.text.Lines;
+import dev.quorate.cli.tree.MemberSession;
 import dev.quorate.cli.tree.MemberTreeReader;
 import dev.quorate.zookeeper.ZnodeBrowser;
 import dev.quorate.zookeeper.ZnodeLookup;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /**
  * The {@code tree} command. Shows znodes with their sizes and numbers of children, without reading
@@ -31,11 +38,16 @@ import picocli.CommandLine.Parameters;
     name = "tree",
     mixinStandardHelpOptions = true,
     description = {
-      "Show znodes as a tree.",
+      "Show, search and measure znodes.",
       "Shows the size and the number of children of each znode, but not its data. Changes nothing."
     },
-    footerHeading = "%nExample:%n",
-    footer = "  kubectl zk tree zk /brokers --depth 3")
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  kubectl zk tree zk /brokers --depth 3",
+      "  kubectl zk tree zk --largest bytes",
+      "  kubectl zk tree zk --find 'orders-*'",
+      "  kubectl zk tree zk /locks/orders --owners"
+    })
 public final class TreeCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
   private String name;
@@ -51,9 +63,8 @@ public final class TreeCommand implements Callable<Integer> {
   @Option(
       names = "--depth",
       paramLabel = "COUNT",
-      defaultValue = "2",
-      description = "Number of levels to show below PATH (default: ${DEFAULT-VALUE}).")
-  private int depth;
+      description = "Number of levels to show below PATH (default: 2, or all in a scan).")
+  private Optional<Integer> depth = Optional.empty();
 
   @Option(
       names = "--children",
@@ -78,6 +89,9 @@ public final class TreeCommand implements Callable<Integer> {
               + " permission to read the Secret NAME-superuser.")
   private boolean superuser;
 
+  @Spec private CommandSpec spec;
+  @Mixin private ScanOptions scan;
+  @Mixin private OutputOption output;
   @Mixin private ClusterOptions options;
 
   private final CommandContext context;
@@ -87,7 +101,8 @@ public final class TreeCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
+    scan.validate(spec.commandLine().getParseResult());
     ZnodeBrowser.findPathError(path)
         .ifPresent(reason -> {
           throw new CommandException(
@@ -97,21 +112,55 @@ public final class TreeCommand implements Callable<Integer> {
       var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
       var clientAccess = SessionAccess.of(apiConnection, facts);
       var access = superuser ? clientAccess.asSuperuser(apiConnection, name) : clientAccess;
+      if (scan.isRequested()) {
+        return printScan(apiConnection, access);
+      }
       var tree =
           new MemberTreeReader(context, apiConnection, access, children)
-              .read(name, podsToQuery(facts), path, depth);
-      Lines.print(context.out(), TreeScreen.of(tree, options.colorMode(context)));
-      if (tree.hasDeniedZnode() && !superuser) {
-        Lines.print(context.err(), List.of("ACLs hide some znodes. To see them, add --superuser."));
-      }
-      return tree.lookup() instanceof ZnodeLookup.NotFound ? ExitCode.ERROR : ExitCode.OK;
+              .read(name, podsToQuery(facts), path, depth.orElse(2));
+      print(TreeReport.of(tree), TreeScreen.of(tree, options.colorMode(context)));
+      return tree.lookup() instanceof ZnodeLookup.Found ? ExitCode.OK : ExitCode.ERROR;
     }
   }
 
+  private int printScan(ApiConnection api, SessionAccess access) throws InterruptedException {
+    var reader = new ClusterReader(api, context);
+    try (var session =
+        new MemberSession(
+            context.routes(),
+            api,
+            access,
+            name,
+            () -> podsToQuery(reader.readWithoutMembers(name)))) {
+      int levels = Math.max(0, depth.orElse(Integer.MAX_VALUE));
+      var report = new ScanRun(context, api, name, scan).run(session, path, levels);
+      print(report, ScanScreen.of(report, scan.owners, options.colorMode(context)));
+      if (report.truncated()) {
+        context.err().println("There are more results. To see them, raise --limit.");
+      }
+      return report.unknown().isEmpty() ? ExitCode.OK : ExitCode.PROBLEMS;
+    }
+  }
+
+  /** The lines are printed as data, because a znode's name may look like a command. */
+  private void print(TreeReport report, List<String> lines) {
+    if (output.isMachineReadable()) {
+      output.print(context, () -> lines, () -> report);
+    } else {
+      Lines.print(context.data(), lines);
+    }
+    report.unknown().forEach(context.err()::println);
+  }
+
+  /** Prefers ready members, and for a scan spares the leader, on which all writes depend. */
   private List<PodSummary> podsToQuery(ClusterFacts facts) {
     var chosen = member.map(new MemberResolver(facts)::resolvePod);
+    var leader = facts.status().map(status -> status.quorum()).map(q -> q.leader()).orElse("");
     return facts.requirePods().stream()
         .filter(pod -> chosen.isEmpty() || chosen.get().equals(pod.name()))
+        .sorted(
+            Comparator.comparing((PodSummary pod) -> !pod.ready())
+                .thenComparing(pod -> scan.isRequested() && pod.name().equals(leader)))
         .toList();
   }
 }

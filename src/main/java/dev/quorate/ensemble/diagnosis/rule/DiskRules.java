@@ -115,7 +115,7 @@ public final class DiskRules {
                       + " must keep all data in its JVM heap",
                   "Find the application that writes large znodes, and store that data outside of"
                       + " ZooKeeper",
-                  SuggestedCommands.TREE)
+                  SuggestedCommands.MOST_BYTES)
               .firesWhen(
                   ConsecutiveSamples.of(4),
                   ThresholdMeasure.perMember(

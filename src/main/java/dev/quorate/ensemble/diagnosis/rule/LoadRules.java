@@ -100,7 +100,7 @@ public final class LoadRules {
                   "Each znode increases the heap usage, the snapshot size and the restart time",
                   "Find the subtree that grows, and delete unused znodes. For temporary data, use"
                       + " container or TTL znodes, which ZooKeeper deletes automatically",
-                  SuggestedCommands.TREE)
+                  SuggestedCommands.MOST_ZNODES)
               .firesWhen(
                   ConsecutiveSamples.of(4),
                   ThresholdMeasure.perMember(

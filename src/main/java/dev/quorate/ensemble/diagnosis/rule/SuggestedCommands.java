@@ -13,6 +13,8 @@ final class SuggestedCommands {
   static final String SIZING = "kubectl zk sizing {cluster} -n {namespace}";
   static final String CLIENTS = "kubectl zk clients {cluster} -n {namespace}";
   static final String TREE = "kubectl zk tree {cluster} -n {namespace}";
+  static final String MOST_ZNODES = "kubectl zk tree {cluster} -n {namespace} --largest znodes";
+  static final String MOST_BYTES = "kubectl zk tree {cluster} -n {namespace} --largest bytes";
   static final String QUOTAS =
       "kubectl zk tree {cluster} /zookeeper/quota -n {namespace} --depth 3";
   static final String VERSIONS =
