@@ -22,7 +22,7 @@ public record PacedScan(
     PacingClock clock,
     Consumer<String> progress) {
   /** Hides the round trip through the API server, but stays below globalOutstandingLimit. */
-  private static final int MAX_BATCH = 100;
+  private static final int MAX_BATCH = 250;
 
   private static final long PROGRESS_INTERVAL = TimeUnit.SECONDS.toNanos(5);
 
