@@ -9,6 +9,7 @@ import dev.quorate.local.LocalClusterOptions;
 import dev.quorate.local.api.ApiServer;
 import dev.quorate.model.Labels;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,10 @@ final class BenchCluster implements AutoCloseable {
 
   ApiServer api() {
     return local.api();
+  }
+
+  Path kubeconfig() {
+    return local.kubeconfig();
   }
 
   /** Returns the environment variables for an operator that uses this cluster. */

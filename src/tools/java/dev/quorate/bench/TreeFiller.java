@@ -53,9 +53,15 @@ final class TreeFiller {
   /** Creates the znodes with numbers in the range, whose ends must be multiples of 100. */
   static void fill(String address, int from, int to)
       throws IOException, InterruptedException, KeeperException {
+    fill(address, to - from, number -> path(from + number));
+  }
+
+  /** Creates znodes with the given paths. The count must be a multiple of 100. */
+  static void fill(String address, int count, IntFunction<String> path)
+      throws IOException, InterruptedException, KeeperException {
     var client = connect(address);
     try {
-      new TreeFiller(client).create(to - from, number -> path(from + number));
+      new TreeFiller(client).create(count, path);
     } finally {
       client.close();
     }
