@@ -81,8 +81,7 @@ final class TreeScanBench implements Benchmark {
     table.addNote("The CLI counted all %d znodes with %s.".formatted(ZNODES, JVM_OPTIONS));
   }
 
-  private static Process startScan(BenchCluster cluster, String member)
-      throws IOException {
+  private static Process startScan(BenchCluster cluster, String member) throws IOException {
     var command = new ArrayList<String>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(JVM_OPTIONS);

@@ -14,7 +14,6 @@ import dev.quorate.cli.screen.MemberResolver;
 import dev.quorate.cli.screen.ScanScreen;
 import dev.quorate.cli.screen.TreeReport;
 import dev.quorate.cli.screen.TreeScreen;
-import dev.quorate.cli.text.Lines;
 import dev.quorate.cli.tree.MemberSession;
 import dev.quorate.cli.tree.MemberTreeReader;
 import dev.quorate.zookeeper.ZnodeBrowser;
@@ -144,11 +143,7 @@ public final class TreeCommand implements Callable<Integer> {
 
   /** The lines are printed as data, because a znode's name may look like a command. */
   private void print(TreeReport report, List<String> lines) {
-    if (output.isMachineReadable()) {
-      output.print(context, () -> lines, () -> report);
-    } else {
-      Lines.print(context.data(), lines);
-    }
+    output.print(context.forData(), () -> lines, () -> report);
     report.unknown().forEach(context.err()::println);
   }
 
