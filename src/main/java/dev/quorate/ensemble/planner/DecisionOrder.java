@@ -154,12 +154,20 @@ final class DecisionOrder {
               SuperuserSecretRule::findDisruptionBlocker,
               CertificateRule::findDisruptionBlocker,
               TimeoutGate::findBlocker,
-              new ApprovalGate(PREVIEW)::findBlocker,
-              MaintenanceWindowGate::findBlocker,
+              exceptAfterRecovery(new ApprovalGate(PREVIEW)::findBlocker),
+              exceptAfterRecovery(MaintenanceWindowGate::findBlocker),
               PodAdmissionGate::findBlocker,
               ChangeSlotGate::findBlocker));
 
   private DecisionOrder() {}
+
+  /** The user has requested the recovery or restore, which must not end with a single voter. */
+  private static DisruptionPolicy.Gate exceptAfterRecovery(DisruptionPolicy.Gate gate) {
+    return (input, disruption) ->
+        RecoveryRule.addsSecondVoter(input, disruption.action())
+            ? Optional.empty()
+            : gate.findBlocker(input, disruption);
+  }
 
   /**
    * Returns the plan for the three cases in which no desired objects are rendered: the ensemble is

@@ -1,0 +1,45 @@
+package dev.quorate.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.cli.CliRunner;
+import dev.quorate.model.Labels;
+import dev.quorate.testing.Manifests;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A restore leaves one voter. The others must not wait for an approval or a maintenance window. */
+@Tag("storage")
+class RestoreOutsideWindowIT extends EnsembleTestBase {
+  @Test
+  void votersRejoinWithoutWaiting() throws Exception {
+    useCluster(RunningCluster.withoutOperator("restore-outside-window"));
+    cluster.startOperator(RunningCluster.FAST_DIAGNOSIS);
+    var cli = CliRunner.using(cluster.local().kubeconfig());
+    var rollout =
+        "rollout: {approval: Manual, windows: [{schedule: '0 0 1 %d *', duration: 1h}]}"
+            .formatted(LocalDate.now(ZoneOffset.UTC).plusMonths(6).getMonthValue());
+    applyAndAwaitReady(Manifests.ensemble(ZK, 3, rollout));
+    user.apply(Manifests.BACKUP_PVC);
+    user.apply(
+        """
+        apiVersion: zookeeper.quorate.dev/v1beta1
+        kind: ZookeeperBackup
+        metadata: {name: good, namespace: default}
+        spec: {clusterRef: {name: zk}, storage: {claimName: backups}}
+        """);
+    cluster.await(
+        () -> assertThat(cli.run("backups", ZK).out()).containsPattern("good .*Completed"));
+    applyAndAwaitReady(
+        Manifests.ensemble(ZK, 3, rollout + "\n  restoreFrom: {storage: {claimName: backups}}"));
+    var before = liveMembers.uids();
+
+    user.annotate(ZK, Labels.RESTORE, "good");
+
+    cluster.await(
+        () -> assertThat(liveMembers.uids()).hasSize(3).doesNotContainAnyElementsOf(before));
+    user.awaitReady(ZK);
+  }
+}
