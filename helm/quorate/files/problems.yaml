@@ -319,7 +319,7 @@
   annotations:
     runbook_url: ConnectionLimit.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member rejects client connections because a connection limit is reached"
-    description: "Some clients cannot connect to this member. Find the client that opens too many connections, or increase spec.config.maxClientCnxns. This limit applies per IP address, so clients behind NAT share it. For the evidence and the next command, run kubectl describe zkc."
+    description: "Some clients cannot connect to this member. Find the client that opens too many connections, or increase spec.config.maxClientCnxns. This limit applies per IP address, so clients behind NAT share it. If you have set maxCnxns, check that total too. For the evidence and the next command, run kubectl describe zkc."
 - alert: ZookeeperConnectionLimit
   expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule="ConnectionLimit"}[2m])) == 2
   labels:
@@ -327,7 +327,7 @@
   annotations:
     runbook_url: ConnectionLimit.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member rejects client connections because a connection limit is reached"
-    description: "Some clients cannot connect to this member. Find the client that opens too many connections, or increase spec.config.maxClientCnxns. This limit applies per IP address, so clients behind NAT share it. For the evidence and the next command, run kubectl describe zkc."
+    description: "Some clients cannot connect to this member. Find the client that opens too many connections, or increase spec.config.maxClientCnxns. This limit applies per IP address, so clients behind NAT share it. If you have set maxCnxns, check that total too. For the evidence and the next command, run kubectl describe zkc."
 - alert: ZookeeperConnectionImbalance
   expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule="ConnectionImbalance"}[2m])) > 0
   labels:

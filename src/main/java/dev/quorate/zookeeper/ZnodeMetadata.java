@@ -14,7 +14,7 @@ import org.apache.zookeeper.data.Stat;
  */
 public record ZnodeMetadata(long session, int bytes, int children, long createdZxid) {
   /** ZooKeeper sends all names in one response, which can stall a member or exhaust its heap. */
-  private static final int MAX_LISTED_CHILDREN = 100_000;
+  public static final int MAX_LISTED_CHILDREN = 100_000;
 
   static ZnodeMetadata of(Stat stat) {
     return new ZnodeMetadata(

@@ -168,16 +168,25 @@ class CliConventionsTest {
 
   @Test
   void shellNamesTheLimitThatAWriteExceeds() {
+    assertPipedCommandsFail(
+        "create /big " + "x".repeat(1_100_000), "jute.maxbuffer", "1048575 bytes");
+  }
+
+  @Test
+  void pipedDeleteallThatLeavesZnodesFails() {
+    assertPipedCommandsFail(
+        "create /a x world:anyone:cr\ncreate /a/b\ndeleteall /a\n\n", "Failed to delete");
+  }
+
+  private void assertPipedCommandsFail(String commands, String... messages) {
     var stdin = System.in;
     try (var zooKeeper = EmbeddedZooKeeper.start()) {
-      System.setIn(
-          new ByteArrayInputStream(
-              ("create /big " + "x".repeat(1_100_000)).getBytes(StandardCharsets.UTF_8)));
+      System.setIn(new ByteArrayInputStream(commands.getBytes(StandardCharsets.UTF_8)));
       var result =
           CliRunner.using(kubeconfig, Clock.systemUTC(), LocalRoute.to(zooKeeper))
               .run("shell", "zk");
-      assertThat(result.err()).contains("jute.maxbuffer", "1048575 bytes");
       assertThat(result.exitCode()).isEqualTo(ExitCode.PROBLEMS);
+      assertThat(result.err()).contains(messages);
     } finally {
       System.setIn(stdin);
     }

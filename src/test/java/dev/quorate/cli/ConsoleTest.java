@@ -24,7 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -165,7 +167,7 @@ class ConsoleTest {
   }
 
   @Test
-  void commandsAreQuotedAndRepeatTheContext(@TempDir Path folder) throws Exception {
+  void znodePagesQuoteCommandsAndDoNotListWideZnodes(@TempDir Path folder) throws Exception {
     var options = CommandLine.populateCommand(new ClusterOptions(), "--context=quorate-local");
     var environment = Map.of("KUBECONFIG", served.kubeconfig(folder).toString());
     var out = new PrintWriter(Writer.nullWriter());
@@ -174,6 +176,15 @@ class ConsoleTest {
       for (var path : List.of("/x'$(echo MARK)'y", "/bidi" + Character.toString(0x202e))) {
         client.create(path, new byte[1], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
       }
+      client.multi(
+          IntStream.rangeClosed(0, 5001)
+              .mapToObj(i ->
+                  Op.create(
+                      i == 0 ? "/wide" : "/wide/lock-" + i,
+                      null,
+                      ZooDefs.Ids.OPEN_ACL_UNSAFE,
+                      CreateMode.PERSISTENT))
+              .toList());
       client.close();
       var context =
           new CommandContext(
@@ -195,6 +206,9 @@ class ConsoleTest {
                 "kubectl zk --context quorate-local shell zk -n default get '/x'\\''$(echo MARK)'\\''y'<");
         assertThat(console.render("/zk/znodes", "/").html())
             .contains(">bidi\\u202e<", "path=%2Fbidi%E2%80%AE");
+        assertThat(console.render("/zk/znodes", "/wide").html())
+            .contains("and 5001 more")
+            .doesNotContain("lock-");
         assertThat(console.render("/zk", "").html())
             .contains("kubectl")
             .doesNotContainPattern("kubectl(?!( zk)? --context quorate-local )");

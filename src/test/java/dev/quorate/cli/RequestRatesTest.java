@@ -1,8 +1,10 @@
 package dev.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.quorate.cli.cluster.MemberLoad;
+import dev.quorate.cli.cluster.RequestCount;
 import dev.quorate.cli.screen.RequestRates;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.zookeeper.ClientConnection;
@@ -33,6 +35,7 @@ class RequestRatesTest {
                 none,
                 none,
                 clients,
+                new RequestCount(150.0 * seconds, 0, Duration.ofSeconds(seconds).toNanos()),
                 Duration.ofSeconds(seconds).toNanos())));
   }
 
@@ -50,8 +53,8 @@ class RequestRatesTest {
             Probed.known(List.of(longLived, client("10.1.4.18:52100", 40))));
     assertThat(requestRates.clientRate("zk-0", longLived)).hasValue(3);
     assertThat(requestRates.memberRate("zk-0"))
-        .as("with the client that has just connected")
-        .hasValue(23);
+        .as("with the clients that connected and left between the samples")
+        .hasValueCloseTo(150.0, within(0.001));
   }
 
   @Test
@@ -59,9 +62,6 @@ class RequestRatesTest {
     var now = client("10.1.4.17:41234", 6);
     var requestRates = ratesBetween(Probed.unknown("no answer"), Probed.known(List.of(now)));
     assertThat(requestRates.clientRate("zk-0", now)).isEqualTo(OptionalDouble.empty());
-    assertThat(requestRates.memberRate("zk-0")).isEqualTo(OptionalDouble.empty());
-    assertThat(
-            ratesBetween(Probed.known(List.of()), Probed.unknown("no answer")).memberRate("zk-0"))
-        .isEmpty();
+    assertThat(new RequestRates(Map.of(), requestRates.after()).memberRate("zk-0")).isEmpty();
   }
 }

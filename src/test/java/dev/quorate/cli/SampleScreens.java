@@ -7,6 +7,7 @@ import dev.quorate.cli.cluster.MemberLoad;
 import dev.quorate.cli.cluster.ObservedLease;
 import dev.quorate.cli.cluster.OperatorHealth;
 import dev.quorate.cli.cluster.PodSummary;
+import dev.quorate.cli.cluster.RequestCount;
 import dev.quorate.cli.screen.ClusterCheckup;
 import dev.quorate.cli.screen.ClusterList;
 import dev.quorate.cli.screen.ClusterScreen;
@@ -340,6 +341,12 @@ final class SampleScreens {
             OptionalLong.of(10_412),
             OptionalLong.of(0),
             clients,
+            new RequestCount(
+                clients.ifKnown().orElse(List.of()).stream()
+                    .mapToLong(ClientConnection::received)
+                    .sum(),
+                0,
+                Duration.ofSeconds(seconds).toNanos()),
             Duration.ofSeconds(seconds).toNanos()));
   }
 }

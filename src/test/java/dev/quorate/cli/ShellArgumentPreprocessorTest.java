@@ -45,6 +45,9 @@ class ShellArgumentPreprocessorTest {
             List.of("zk", "-n", "prod", "setquota", "-n", "5", "/cfg"),
             List.of("--namespace=prod", "zk", "setquota", "-n", "5", "/cfg")),
         Arguments.of(
+            List.of("zk", "delquota", "-n", "/cfg", "-n", "prod"),
+            List.of("--namespace=prod", "zk", "delquota", "-n", "/cfg")),
+        Arguments.of(
             List.of("zk", "ls", "-R", "/", "-n", "prod", "--superuser"),
             List.of("--namespace=prod", "--superuser=true", "zk", "ls", "-R", "/")),
         Arguments.of(

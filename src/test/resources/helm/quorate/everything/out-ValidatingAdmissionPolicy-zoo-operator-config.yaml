@@ -75,28 +75,28 @@ spec:
   - expression: "variables.fractions.size() == 0"
     messageExpression: "'The operator will reject this spec: spec.config.' + variables.fractions.join(',\
       \ spec.config.') + ': is not a number; use a decimal number such as 0.5'"
-  - expression: "variables.choice16.size() == 0"
-    messageExpression: "'The operator will reject this spec: spec.config.' + variables.choice16.join(',\
+  - expression: "variables.choice34.size() == 0"
+    messageExpression: "'The operator will reject this spec: spec.config.' + variables.choice34.join(',\
       \ spec.config.') + ': is not an allowed value; use 127.0.0.1 or 0.0.0.0'"
-  - expression: "variables.value17.size() == 0"
-    messageExpression: "'The operator will reject this spec: spec.config.' + variables.value17.join(',\
+  - expression: "variables.value35.size() == 0"
+    messageExpression: "'The operator will reject this spec: spec.config.' + variables.value35.join(',\
       \ spec.config.') + ': this value can lose acknowledged writes if a node crashes;\
       \ remove the key'"
-  - expression: "variables.value18.size() == 0"
-    messageExpression: "'The operator will reject this spec: spec.config.' + variables.value18.join(',\
+  - expression: "variables.value36.size() == 0"
+    messageExpression: "'The operator will reject this spec: spec.config.' + variables.value36.join(',\
       \ spec.config.') + ': this value is a port that ZooKeeper already uses; use\
       \ a different port, such as 2191'"
-  - expression: "variables.value19.size() == 0"
-    messageExpression: "'The operator will reject this spec: spec.config.' + variables.value19.join(',\
+  - expression: "variables.value37.size() == 0"
+    messageExpression: "'The operator will reject this spec: spec.config.' + variables.value37.join(',\
       \ spec.config.') + ': this value stops the leader from answering the operator\
       \ and the readiness probe; remove the key'"
-  - expression: "variables.value20.size() == 0"
-    messageExpression: "'The operator will reject this spec: spec.config.' + variables.value20.join(',\
+  - expression: "variables.value38.size() == 0"
+    messageExpression: "'The operator will reject this spec: spec.config.' + variables.value38.join(',\
       \ spec.config.') + ': this value leaves almost no connections for clients, because\
       \ the operator and the probes need some; remove the key and limit each client\
       \ with maxClientCnxns'"
-  - expression: "variables.value21.size() == 0"
-    messageExpression: "'The operator will reject this spec: spec.config.' + variables.value21.join(',\
+  - expression: "variables.value39.size() == 0"
+    messageExpression: "'The operator will reject this spec: spec.config.' + variables.value39.join(',\
       \ spec.config.') + ': this value crashes every member at its first write (division\
       \ by zero); use -1 for no limit'"
   - expression: "variables.unknown.size() == 0"
@@ -104,29 +104,34 @@ spec:
       \ variables.unknown.join(', ') + (variables.meant.size() == 0 ? '; check the\
       \ spelling' : '; did you mean ' + variables.meant.join(', ') + '?')"
   - expression: "!object.spec.?config.hasValue() || [object.spec.config].all(self,\
-      \ string(self[?'4lw.commands.whitelist'].orValue('conf')).matches('^(conf|cons|dirs|dump|envi|gtmk|hash|isro|mntr|ruok|srvr|stat|wchs)(\
+      \ '4lw.commands.whitelist' in variables.redundant || string(self[?'4lw.commands.whitelist'].orValue('conf')).matches('^(conf|cons|dirs|dump|envi|gtmk|hash|isro|mntr|ruok|srvr|stat|wchs)(\
       \ *, *(conf|cons|dirs|dump|envi|gtmk|hash|isro|mntr|ruok|srvr|stat|wchs))*$'))"
     message: "The operator will reject this spec: spec.config: 4lw.commands.whitelist\
       \ is not a list of the allowed four-letter-word commands: conf, cons, dirs,\
       \ dump, envi, gtmk, hash, isro, mntr, ruok, srvr, stat, wchs; use a comma-separated\
       \ list of these commands"
   - expression: "!object.spec.?config.hasValue() || [object.spec.config].all(self,\
-      \ int(self.?initLimit.orValue(1)) * int(self.?tickTime.orValue(2000)) <= 2147483647)"
+      \ ('initLimit' in variables.keys ? int(self.initLimit) : 1) * ('tickTime' in\
+      \ variables.keys ? int(self.tickTime) : 2000) <= 2147483647)"
     message: "The operator will reject this spec: spec.config: initLimit multiplied\
       \ by tickTime overflows ZooKeeper's 32-bit timeout; use a number of ticks, not\
       \ milliseconds"
   - expression: "!object.spec.?config.hasValue() || [object.spec.config].all(self,\
-      \ int(self.?syncLimit.orValue(1)) * int(self.?tickTime.orValue(2000)) <= 2147483647)"
+      \ ('syncLimit' in variables.keys ? int(self.syncLimit) : 1) * ('tickTime' in\
+      \ variables.keys ? int(self.tickTime) : 2000) <= 2147483647)"
     message: "The operator will reject this spec: spec.config: syncLimit multiplied\
       \ by tickTime overflows ZooKeeper's 32-bit timeout; use a number of ticks, not\
       \ milliseconds"
   - expression: "!object.spec.?config.hasValue() || [object.spec.config].all(self,\
-      \ int(self.?initLimit.orValue(10)) >= int(self.?syncLimit.orValue(5)))"
+      \ ('initLimit' in variables.keys ? int(self.initLimit) : 10) >= ('syncLimit'\
+      \ in variables.keys ? int(self.syncLimit) : 5))"
     message: "The operator will reject this spec: spec.config: initLimit is less than\
       \ syncLimit; raise initLimit or lower syncLimit (the defaults are 10 and 5)"
   - expression: "!object.spec.?config.hasValue() || [object.spec.config].all(self,\
-      \ int(self.?maxSessionTimeout.orValue(20 * int(self.?tickTime.orValue(2000))))\
-      \ >= int(self.?minSessionTimeout.orValue(2 * int(self.?tickTime.orValue(2000)))))"
+      \ ('maxSessionTimeout' in variables.keys ? int(self.maxSessionTimeout) : 20\
+      \ * ('tickTime' in variables.keys ? int(self.tickTime) : 2000)) >= ('minSessionTimeout'\
+      \ in variables.keys ? int(self.minSessionTimeout) : 2 * ('tickTime' in variables.keys\
+      \ ? int(self.tickTime) : 2000)))"
     message: "The operator will reject this spec: spec.config: maxSessionTimeout is\
       \ less than minSessionTimeout; raise maxSessionTimeout or lower minSessionTimeout\
       \ (the defaults are 20 and 2 times tickTime)"
@@ -311,6 +316,179 @@ spec:
   variables:
   - expression: "has(object.spec.config) ? object.spec.config.filter(k, object.spec.config[k]\
       \ != null) : []"
+    name: "given"
+  - expression: "{'4lw.commands.whitelist': ['conf,hash,isro,mntr,ruok,srvr', 'srvr'],\
+      \ 'admin.serverAddress': ['127.0.0.1', '0.0.0.0'], 'audit.enable': ['false'],\
+      \ 'audit.impl.class': ['org.apache.zookeeper.audit.Slf4jAuditLogger'], 'autopurge.purgeInterval':\
+      \ ['1', '0'], 'autopurge.snapRetainCount': ['3'], 'bitHashCacheSize': ['10'],\
+      \ 'clientPortListenBacklog': ['-1'], 'clientTcpKeepAlive': ['true', 'false'],\
+      \ 'closeSessionTxn.enabled': ['true'], 'cnxTimeout': ['5000'], 'commitLogCount':\
+      \ ['500'], 'commitProcessor.maxCommitBatchSize': ['1'], 'commitProcessor.maxReadBatchSize':\
+      \ ['-1'], 'commitProcessor.shutdownTimeout': ['5000'], 'connectToLearnerMasterLimit':\
+      \ ['5', '0'], 'connection_throttle_decrease_ratio': ['0'], 'connection_throttle_drop_decrease':\
+      \ ['0.002'], 'connection_throttle_drop_increase': ['0.02'], 'connection_throttle_fill_count':\
+      \ ['1'], 'connection_throttle_fill_time': ['1'], 'connection_throttle_freeze_time':\
+      \ ['-1'], 'connection_throttle_global_session_weight': ['3'], 'connection_throttle_local_session_weight':\
+      \ ['1'], 'connection_throttle_renew_session_weight': ['2'], 'connection_throttle_tokens':\
+      \ ['0'], 'connection_throttle_weight_enabled': ['false'], 'digest.enabled':\
+      \ ['true'], 'emulate353TTLNodes': ['false'], 'enableEagerACLCheck': ['false'],\
+      \ 'enforceQuota': ['false'], 'extendedTypesEnabled': ['false'], 'fastleader.maxNotificationInterval':\
+      \ ['60000'], 'fastleader.minNotificationInterval': ['50', '200'], 'fips-mode':\
+      \ ['true', 'false'], 'flushDelay': ['0'], 'follower.nodelay': ['true'], 'follower.skipLearnerRequestToNextProcessor':\
+      \ ['false'], 'forceSnapshotSync': ['false'], 'forceSync': ['yes', 'true'], 'forward_learner_requests_to_commit_processor_disabled':\
+      \ ['false'], 'fsync.warningthresholdms': ['1000'], 'globalOutstandingLimit':\
+      \ ['1000'], 'initLimit': ['10'], 'intBufferStartingSizeBytes': ['1024'], 'jute.maxbuffer':\
+      \ ['1048575'], 'jute.maxbuffer.extrasize': ['67108864', '1048575'], 'jvm.pause.info-threshold.ms':\
+      \ ['1000'], 'jvm.pause.monitor': ['true', 'false'], 'jvm.pause.sleep.time.ms':\
+      \ ['500'], 'jvm.pause.warn-threshold.ms': ['10000'], 'largeRequestMaxBytes':\
+      \ ['104857600'], 'largeRequestThreshold': ['-1'], 'leader.ackLoggingFrequency':\
+      \ ['1000'], 'leader.closeSocketAsync': ['false', 'true'], 'leader.maxConcurrentDiffSyncs':\
+      \ ['100'], 'leader.maxConcurrentSnapSyncs': ['10'], 'leader.maxTimeToWaitForEpoch':\
+      \ ['2000', '-1'], 'leader.nodelay': ['true'], 'leaderConnectDelayDuringRetryMs':\
+      \ ['100', '200'], 'leaderServes': ['yes', 'true'], 'learner.asyncSending': ['false'],\
+      \ 'learner.closeSocketAsync': ['false', 'true'], 'localSessionsEnabled': ['false'],\
+      \ 'localSessionsUpgradingEnabled': ['false'], 'maxBatchSize': ['1000'], 'maxClientCnxns':\
+      \ ['0', '60'], 'maxCnxns': ['0'], 'maxGetChildrenResponseCacheSize': ['400'],\
+      \ 'maxInProcessingDeadWatchers': ['-1'], 'maxResponseCacheSize': ['400'], 'maxSessionTimeout':\
+      \ ['40000'], 'maxWriteQueuePollTime': ['0'], 'messageTracker.BufferSize': ['10'],\
+      \ 'messageTracker.Enabled': ['false'], 'minSessionTimeout': ['4000'], 'netty.advancedFlowControl.enabled':\
+      \ ['false'], 'netty.server.earlyDropSecureConnectionHandshakes': ['false'],\
+      \ 'netty.server.outstandingHandshake.limit': ['-1'], 'nio.directBufferBytes':\
+      \ ['65536'], 'nio.sessionlessCnxnTimeout': ['10000'], 'nio.shutdownTimeout':\
+      \ ['5000'], 'observer.election.DelayMs': ['200'], 'observer.reconnectDelayMs':\
+      \ ['0'], 'observer.syncEnabled': ['true'], 'observerMaster.sizeLimit': ['33554432'],\
+      \ 'pathStats.delay': ['5'], 'pathStats.enabled': ['false'], 'pathStats.initialDelay':\
+      \ ['5'], 'pathStats.maxDepth': ['6'], 'pathStats.sampleRate': ['0.1'], 'pathStats.slotCapacity':\
+      \ ['60'], 'pathStats.slotDuration': ['15'], 'pathStats.topPathMax': ['20'],\
+      \ 'preAllocSize': ['65536', '16384'], 'quorum.cnxn.threads.size': ['20'], 'quorumCnxnTimeoutMs':\
+      \ ['-1'], 'quorumListenOnAllIPs': ['false'], 'readonlymode.enabled': ['false'],\
+      \ 'request_stale_connection_check': ['true'], 'request_stale_latency_check':\
+      \ ['false'], 'request_throttle_drop_stale': ['true'], 'request_throttle_max_requests':\
+      \ ['0'], 'request_throttle_stall_time': ['100'], 'request_throttler.shutdownTimeout':\
+      \ ['10000'], 'serializeLastProcessedZxid.enabled': ['true'], 'serverCnxnFactory':\
+      \ ['org.apache.zookeeper.server.NIOServerCnxnFactory', 'org.apache.zookeeper.server.NettyServerCnxnFactory'],\
+      \ 'snapCount': ['100000'], 'snapSizeLimitInKb': ['4194304', '102400'], 'snapshotSizeFactor':\
+      \ ['0.33'], 'syncEnabled': ['true'], 'syncLimit': ['5'], 'tcpKeepAlive': ['true',\
+      \ 'false'], 'throttled_op_wait_time': ['0'], 'tickTime': ['2000', '3000'], 'txnLogSizeLimitInKb':\
+      \ ['-1'], 'watchManagerName': ['org.apache.zookeeper.server.watch.WatchManager'],\
+      \ 'watcherCleanIntervalInSeconds': ['600'], 'watcherCleanThreadsNum': ['2'],\
+      \ 'watcherCleanThreshold': ['1000'], 'znode.container.checkIntervalMs': ['60000'],\
+      \ 'znode.container.maxNeverUsedIntervalMs': ['300000', '0'], 'znode.container.maxPerMinute':\
+      \ ['10000']}"
+    name: "defaults"
+  - expression: "{'DigestAuthenticationProvider.digestAlg': '(?i)^(SHA-?1)$', 'DigestAuthenticationProvider.enabled':\
+      \ '(?i)^(true)$', 'IPAuthenticationProvider.usexforwardedfor': '(?i)^(false)$',\
+      \ 'admin.commandURL': '(?i)^(/commands)$', 'admin.enableServer': '(?i)^(true)$',\
+      \ 'admin.forceHttps': '(?i)^(false)$', 'admin.httpVersion': '(?i)^(11)$', 'admin.idleTimeout':\
+      \ '(?i)^(30000)$', 'admin.needClientAuth': '(?i)^(false)$', 'admin.portUnification':\
+      \ '(?i)^(false)$', 'admin.rateLimiterIntervalInMS': '(?i)^(300000)$', 'admin.restore.enabled':\
+      \ '(?i)^(false)$', 'admin.serverPort': '(?i)^(8080)$', 'admin.snapshot.enabled':\
+      \ '(?i)^(false)$', 'allowSaslFailedClients': '(?i)^(false)$', 'clientPort':\
+      \ '(?i)^(2181)$', 'dataDir': '(?i)^(/data/?)$', 'datadir.autocreate': '(?i)^(true)$',\
+      \ 'db.autocreate': '(?i)^(false)$', 'electionAlg': '(?i)^(3)$', 'electionPortBindRetry':\
+      \ '(?i)^(0)$', 'kerberos.canonicalizeHostNames': '(?i)^(false)$', 'metricsProvider.className':\
+      \ '(?i)^(org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider)$',\
+      \ 'metricsProvider.exportJvmInfo': '(?i)^(true)$', 'metricsProvider.httpPort':\
+      \ '(?i)^(7000)$', 'multiAddress.enabled': '(?i)^(false)$', 'multiAddress.reachabilityCheckEnabled':\
+      \ '(?i)^(true)$', 'multiAddress.reachabilityCheckTimeoutMs': '(?i)^(1000)$',\
+      \ 'quorum.auth.kerberos.servicePrincipal': '(?i)^(zkquorum/localhost)$', 'quorum.auth.learner.saslLoginContext':\
+      \ '(?i)^(QuorumLearner)$', 'quorum.auth.server.saslLoginContext': '(?i)^(QuorumServer)$',\
+      \ 'reconfigEnabled': '(?i)^(true)$', 'requireKerberosConfig': '(?i)^(false)$',\
+      \ 'sasl.serverconfig': '(?i)^(Server)$', 'skipACL': '(?i)^(no|false)$', 'snapshot.trust.empty':\
+      \ '(?i)^(false)$', 'ssl.authProvider': '(?i)^(x509)$', 'ssl.crl': '(?i)^(false)$',\
+      \ 'ssl.handshakeDetectionTimeoutMillis': '(?i)^(5000)$', 'ssl.ocsp': '(?i)^(false)$',\
+      \ 'ssl.quorum.crl': '(?i)^(false)$', 'ssl.quorum.handshakeDetectionTimeoutMillis':\
+      \ '(?i)^(5000)$', 'ssl.quorum.ocsp': '(?i)^(false)$', 'standaloneEnabled': '(?i)^(false)$'}"
+    name: "equivalents2"
+  - expression: "{'authProvider.x509': '(?i)^(org.apache.zookeeper.server.auth.X509AuthenticationProvider)$',\
+      \ 'client.certReload': '(?i)^(true)$', 'client.portUnification': '(?i)^(true)$',\
+      \ 'secureClientPort': '(?i)^(2281)$', 'ssl.ciphersuites': '(?i)^(TLS_AES_256_GCM_SHA384,TLS_AES_128_GCM_SHA256,TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256)$',\
+      \ 'ssl.clientAuth': '(?i)^(want)$', 'ssl.enabledProtocols': '(?i)^(TLSv1.3,TLSv1.2|TLSv1.2,TLSv1.3)$',\
+      \ 'ssl.quorum.ciphersuites': '(?i)^(TLS_AES_256_GCM_SHA384,TLS_AES_128_GCM_SHA256,TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256)$',\
+      \ 'ssl.quorum.clientHostnameVerification': '(?i)^(false)$', 'ssl.quorum.enabledProtocols':\
+      \ '(?i)^(TLSv1.3,TLSv1.2|TLSv1.2,TLSv1.3)$', 'sslQuorum': '(?i)^(true)$', 'sslQuorumReloadCertFiles':\
+      \ '(?i)^(true)$'}"
+    name: "equivalents3"
+  - expression: "{'enforce.auth.enabled': '(?i)^(true)$', 'enforce.auth.schemes':\
+      \ '(?i)^(x509)$'}"
+    name: "equivalents4"
+  - expression: "{'metricsProvider.httpsPort': '(?i)^(7000)$', 'metricsProvider.ssl.enabledProtocols':\
+      \ '(?i)^(TLSv1.3,TLSv1.2|TLSv1.2,TLSv1.3)$', 'metricsProvider.ssl.need.client.auth':\
+      \ '(?i)^(false)$', 'metricsProvider.ssl.want.client.auth': '(?i)^(false)$'}"
+    name: "equivalents5"
+  - expression: "{'metricsProvider.httpPort': '(?i)^(-1)$'}"
+    name: "equivalents6"
+  - expression: "{'authProvider.1': '(?i)^(org.apache.zookeeper.server.auth.SASLAuthenticationProvider)$',\
+      \ 'authProvider.digest': '(?i)^(dev.quorate.member.OperatorAdmission)$', 'authProvider.sasl':\
+      \ '(?i)^(dev.quorate.member.SaslProvider|org.apache.zookeeper.server.auth.SASLAuthenticationProvider)$'}"
+    name: "equivalents7"
+  - expression: "{'enforce.auth.enabled': '(?i)^(true)$', 'enforce.auth.schemes':\
+      \ '(?i)^(sasl(,x509)?)$'}"
+    name: "equivalents8"
+  - expression: "{'kerberos.removeHostFromPrincipal': '(?i)^(true)$', 'kerberos.removeRealmFromPrincipal':\
+      \ '(?i)^(true)$'}"
+    name: "equivalents9"
+  - expression: "{'admin.enableServer': '(?i)^(false)$', 'admin.restore.enabled':\
+      \ '(?i)^(true)$', 'admin.snapshot.enabled': '(?i)^(true)$', 'client.certReload':\
+      \ '(?i)^(false)$', 'client.portUnification': '(?i)^(false)$', 'clientPortAddress':\
+      \ '(?i)^(0.0.0.0)$', 'dataLogDir': '(?i)^(/data(log)?/?)$', 'db.autocreate':\
+      \ '(?i)^(true)$', 'electionPortBindRetry': '(?i)^(3)$', 'enforce.auth.enabled':\
+      \ '(?i)^(false)$', 'kerberos.removeHostFromPrincipal': '(?i)^(false)$', 'kerberos.removeRealmFromPrincipal':\
+      \ '(?i)^(false)$', 'metricsProvider.className': '(?i)^(org.apache.zookeeper.metrics.impl.DefaultMetricsProvider)$',\
+      \ 'metricsProvider.httpHost': '(?i)^(0.0.0.0)$', 'peerType': '(?i)^(participant)$',\
+      \ 'portUnification': '(?i)^(false)$', 'quorum.auth.enableSasl': '(?i)^(false)$',\
+      \ 'quorum.auth.learnerRequireSasl': '(?i)^(false)$', 'quorum.auth.serverRequireSasl':\
+      \ '(?i)^(false)$', 'reconfigEnabled': '(?i)^(false)$', 'secureClientPortAddress':\
+      \ '(?i)^(0.0.0.0)$', 'security.auth_to_local': '(?i)^(DEFAULT)$', 'sessionRequireClientSASLAuth':\
+      \ '(?i)^(false)$', 'ssl.hostnameVerification': '(?i)^(true)$', 'ssl.protocol':\
+      \ '(?i)^(TLSv1.[23])$', 'ssl.quorum.hostnameVerification': '(?i)^(true|false)$',\
+      \ 'ssl.quorum.protocol': '(?i)^(TLSv1.[23])$', 'sslQuorum': '(?i)^(false)$',\
+      \ 'sslQuorumReloadCertFiles': '(?i)^(false)$', 'standaloneEnabled': '(?i)^(true)$'}"
+    name: "equivalents10"
+  - expression: "{'ssl.clientAuth': '(?i)^(need)$', 'ssl.quorum.clientAuth': '(?i)^(need)$'}"
+    name: "equivalents11"
+  - expression: "{'maxSessionTimeout': '(?i)^(-1)$', 'minSessionTimeout': '(?i)^(-1)$',\
+      \ 'observerMasterPort': '(?i)^(0)$', 'snapshot.compression.method': '(?i)^()$'}"
+    name: "equivalents12"
+  - expression: "{'largeRequestMaxBytes': '(?i)^(0|-[1-9][0-9]*)$'}"
+    name: "equivalents13"
+  - expression: "{'autopurge.snapRetainCount': '(?i)^([012]|-[0-9]+)$'}"
+    name: "equivalents14"
+  - expression: "{'autopurge.purgeInterval': '(?i)^(-[1-9][0-9]*)$', 'connectToLearnerMasterLimit':\
+      \ '(?i)^(-[1-9][0-9]*)$', 'maxClientCnxns': '(?i)^(-[1-9][0-9]*)$', 'maxCnxns':\
+      \ '(?i)^(-[1-9][0-9]*)$'}"
+    name: "equivalents15"
+  - expression: "{'4lw.commands.whitelist': '(?i)^((.*, *)?[*]( *,.*)?)$'}"
+    name: "equivalents16"
+  - expression: "variables.given.filter(k, type(object.spec.config[k]) != list &&\
+      \ type(object.spec.config[k]) != map && [k.startsWith('zookeeper.') ? k.replace('zookeeper.',\
+      \ '', 1) : k].exists(n, n != k && n in variables.defaults && string(object.spec.config[k])\
+      \ in variables.defaults[n] || n != k && n in variables.given && object.spec.config[n]\
+      \ == object.spec.config[k] || n in variables.equivalents2 && string(object.spec.config[k]).matches(variables.equivalents2[n])\
+      \ || n in variables.equivalents3 && string(object.spec.config[k]).matches(variables.equivalents3[n])\
+      \ && string(object.spec.?tls.?clients.orValue('')).matches('^(.+)$') || n in\
+      \ variables.equivalents4 && string(object.spec.config[k]).matches(variables.equivalents4[n])\
+      \ && string(object.spec.?tls.?clients.orValue('')).matches('^(Required)$') ||\
+      \ n in variables.equivalents5 && string(object.spec.config[k]).matches(variables.equivalents5[n])\
+      \ && string(object.spec.?tls.?metrics.orValue('')).matches('^(Accepted|Required)$')\
+      \ || n in variables.equivalents6 && string(object.spec.config[k]).matches(variables.equivalents6[n])\
+      \ && string(object.spec.?tls.?metrics.orValue('')).matches('^(Required)$') ||\
+      \ n in variables.equivalents7 && string(object.spec.config[k]).matches(variables.equivalents7[n])\
+      \ && string(object.spec.?sasl.?clients.orValue('')).matches('^(.+)$') || n in\
+      \ variables.equivalents8 && string(object.spec.config[k]).matches(variables.equivalents8[n])\
+      \ && string(object.spec.?sasl.?clients.orValue('')).matches('^(Required)$')\
+      \ || n in variables.equivalents9 && string(object.spec.config[k]).matches(variables.equivalents9[n])\
+      \ && string(object.spec.?sasl.?kerberos.?principal.orValue('')).matches('^(.+)$')\
+      \ || n in variables.equivalents10 && string(object.spec.config[k]).matches(variables.equivalents10[n])\
+      \ || n in variables.equivalents11 && string(object.spec.config[k]).matches(variables.equivalents11[n])\
+      \ || n in variables.equivalents12 && string(object.spec.config[k]).matches(variables.equivalents12[n])\
+      \ || n in variables.equivalents13 && string(object.spec.config[k]).matches(variables.equivalents13[n])\
+      \ && string(object.spec.?config.?largeRequestThreshold.orValue('')).matches('^([1-9].*)$')\
+      \ || n in variables.equivalents14 && string(object.spec.config[k]).matches(variables.equivalents14[n])\
+      \ || k in variables.equivalents15 && string(object.spec.config[k]).matches(variables.equivalents15[k])\
+      \ || k in variables.equivalents16 && string(object.spec.config[k]).matches(variables.equivalents16[k])))"
+    name: "redundant"
+  - expression: "variables.given.filter(k, !(k in variables.redundant))"
     name: "keys"
   - expression: "variables.keys.filter(k, type(object.spec.config[k]) != list && type(object.spec.config[k])\
       \ != map)"
@@ -410,7 +588,7 @@ spec:
       \ 'messageTracker.Enabled', 'netty.advancedFlowControl.enabled', 'netty.server.earlyDropSecureConnectionHandshakes',\
       \ 'observer.syncEnabled', 'pathStats.enabled', 'quorumListenOnAllIPs', 'readonlymode.enabled',\
       \ 'request_stale_connection_check', 'request_stale_latency_check', 'request_throttle_drop_stale',\
-      \ 'serializeLastProcessedZxid.enabled', 'syncEnabled', 'tcpKeepAlive'] && !(string(object.spec.config[k])\
+      \ 'serializeLastProcessedZxid.enabled', 'syncEnabled', 'tcpKeepAlive'] && !(string(object.spec.config[k]).lowerAscii()\
       \ in ['true', 'false']))"
     name: "booleans"
   - expression: "variables.scalars.filter(k, k in ['connection_throttle_decrease_ratio',\
@@ -420,22 +598,22 @@ spec:
     name: "fractions"
   - expression: "variables.scalars.filter(k, k in ['admin.serverAddress'] && !(string(object.spec.config[k])\
       \ in ['127.0.0.1', '0.0.0.0']))"
-    name: "choice16"
+    name: "choice34"
   - expression: "variables.scalars.filter(k, k in ['forceSync'] && string(object.spec.config[k])\
       \ in ['no', 'false'])"
-    name: "value17"
+    name: "value35"
   - expression: "variables.scalars.filter(k, k in ['observerMasterPort'] && string(object.spec.config[k])\
       \ in ['2181', '2888', '3888', '7000', '8080'])"
-    name: "value18"
+    name: "value36"
   - expression: "variables.scalars.filter(k, k in ['leaderServes'] && string(object.spec.config[k])\
       \ in ['no', 'false'])"
-    name: "value19"
+    name: "value37"
   - expression: "variables.scalars.filter(k, k in ['maxCnxns'] && string(object.spec.config[k])\
       \ in ['1', '2', '3', '4', '5', '6', '7', '8', '9'])"
-    name: "value20"
+    name: "value38"
   - expression: "variables.scalars.filter(k, k in ['snapSizeLimitInKb'] && string(object.spec.config[k])\
       \ in ['0'])"
-    name: "value21"
+    name: "value39"
   - expression: "['4lw.commands.whitelist', 'admin.serverAddress', 'audit.enable',\
       \ 'audit.impl.class', 'autopurge.purgeInterval', 'autopurge.snapRetainCount',\
       \ 'bitHashCacheSize', 'clientPortListenBacklog', 'clientTcpKeepAlive', 'closeSessionTxn.enabled',\

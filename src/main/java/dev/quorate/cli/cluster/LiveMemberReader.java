@@ -121,6 +121,7 @@ public final class LiveMemberReader {
   }
 
   private MemberLoad readLoad(MntrReport mntr, PodSummary pod) {
+    var requests = RequestCount.of(mntr);
     return new MemberLoad(
         excludeOwnConnection(mntr.count(MntrGauge.NUM_ALIVE_CONNECTIONS)),
         mntr.count(MntrGauge.GLOBAL_SESSIONS),
@@ -129,6 +130,7 @@ public final class LiveMemberReader {
         mntr.count(MntrGauge.ZNODE_COUNT),
         mntr.count(MntrGauge.OUTSTANDING_REQUESTS),
         readClientsOf(pod),
+        requests,
         System.nanoTime());
   }
 

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
  * @param connections the client connections, excluding the one of this query
  * @param sessions the sessions of the ensemble that this member knows of
  * @param clients unknown if the member's AdminServer cannot be queried
+ * @param requests includes the requests of clients that have disconnected
  * @param nanos when the values were read, by {@link System#nanoTime}
  */
 public record MemberLoad(
@@ -21,4 +22,5 @@ public record MemberLoad(
     OptionalLong znodes,
     OptionalLong outstanding,
     Probed<List<ClientConnection>> clients,
+    RequestCount requests,
     long nanos) {}

@@ -152,7 +152,9 @@ public final class ConsolePages implements ConsoleServer.Pages, AutoCloseable {
     var facts = reader.readWithoutMembers(name);
     try {
       var access = SessionAccess.of(apiConnection, facts);
-      var tree = new MemberTreeReader(context, apiConnection, access, ZnodePage.MAX_CHILDREN);
+      var tree =
+          new MemberTreeReader(
+              context, apiConnection, access, ZnodePage.MAX_CHILDREN, ZnodePage.MAX_WIDTH);
       var page =
           new ZnodePage(
               new CommandHints(apiConnection.namespace(), name),

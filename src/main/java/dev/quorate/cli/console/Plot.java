@@ -89,6 +89,9 @@ record Plot(String title, String unit, String absentText, Function<Point, Option
   }
 
   private String formatLatest(List<Point> points) {
+    if (points.getLast().perSecond().isEmpty()) {
+      return "unknown";
+    }
     var latest = value.apply(points.getLast());
     return latest.isPresent() ? HumanFormat.number(latest.getAsDouble()) + unit : absentText;
   }

@@ -48,6 +48,11 @@ final class RequestHistory {
                     time, current.get().perSecond(earlier), current.get().averageLatency(earlier)));
       }
     });
+    points.forEach((pod, memberPoints) -> {
+      if (!lastCounts.containsKey(pod) && memberPoints.getLast().perSecond().isPresent()) {
+        memberPoints.add(new Point(time, OptionalDouble.empty(), OptionalDouble.empty()));
+      }
+    });
     points
         .values()
         .forEach(

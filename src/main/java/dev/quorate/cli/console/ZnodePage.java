@@ -33,6 +33,9 @@ record ZnodePage(CommandHints commandHints, ClusterOptions options, String path,
   /** The maximum number of children that are listed. */
   static final int MAX_CHILDREN = 500;
 
+  /** The page reloads itself, and a longer list of children could fire the OversizeData alert. */
+  static final int MAX_WIDTH = 5_000;
+
   String html(Map<String, String> breadcrumbs) {
     var ancestors = new LinkedHashMap<>(breadcrumbs);
     var table = new Table("ZNODE", "DETAILS");

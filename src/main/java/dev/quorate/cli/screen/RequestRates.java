@@ -20,14 +20,11 @@ public record RequestRates(
     Map<String, Probed<MemberLoad>> before, Map<String, Probed<MemberLoad>> after) {
   private static final double NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
 
-  /** Returns the requests per second to a member; empty if its clients are unknown. */
+  /** Returns the requests per second to a member; empty if one of its samples is missing. */
   public OptionalDouble memberRate(String pod) {
-    return loadOf(after, pod)
-        .flatMap(load -> load.clients().ifKnown())
-        .map(clients -> clients.stream().map(c -> clientRate(pod, c)).toList())
-        .filter(rates -> rates.stream().allMatch(OptionalDouble::isPresent))
-        .map(rates ->
-            OptionalDouble.of(rates.stream().mapToDouble(OptionalDouble::orElseThrow).sum()))
+    return loadOf(before, pod)
+        .flatMap(earlier ->
+            loadOf(after, pod).map(load -> load.requests().perSecond(earlier.requests())))
         .orElse(OptionalDouble.empty());
   }
 

@@ -7,6 +7,7 @@ import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.cluster.SessionAccess;
 import dev.quorate.zookeeper.ZnodeBrowser;
 import dev.quorate.zookeeper.ZnodeLookup;
+import dev.quorate.zookeeper.ZnodeMetadata;
 import java.util.Collection;
 import java.util.List;
 
@@ -14,9 +15,20 @@ import java.util.List;
  * Reads a znode tree through the first member that answers.
  *
  * @param maxChildren the maximum number of children to read for each znode
+ * @param maxWidth the children of a znode that has more are only counted
  */
 public record MemberTreeReader(
-    CommandContext context, ApiConnection apiConnection, SessionAccess access, int maxChildren) {
+    CommandContext context,
+    ApiConnection apiConnection,
+    SessionAccess access,
+    int maxChildren,
+    int maxWidth) {
+
+  /** Creates a reader that lists every znode that cannot stall the member. */
+  public MemberTreeReader(
+      CommandContext context, ApiConnection apiConnection, SessionAccess access, int maxChildren) {
+    this(context, apiConnection, access, maxChildren, ZnodeMetadata.MAX_LISTED_CHILDREN);
+  }
 
   /**
    * Reads the tree below a path.
@@ -33,11 +45,11 @@ public record MemberTreeReader(
     }
   }
 
-  private static ZnodeLookup lookUp(MemberSession session, String path) {
+  private ZnodeLookup lookUp(MemberSession session, String path) {
     var lookup = session.lookUp(List.of(new ZnodeBrowser.Query(path, false))).getFirst();
     return lookup instanceof ZnodeLookup.Found(var znode, _)
             && znode.children() > 0
-            && !znode.isTooWideToList()
+            && znode.children() <= maxWidth
         ? session.lookUp(List.of(new ZnodeBrowser.Query(path, true))).getFirst()
         : lookup;
   }

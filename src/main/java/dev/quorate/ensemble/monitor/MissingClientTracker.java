@@ -104,7 +104,7 @@ final class MissingClientTracker {
         : Optional.of(
             new ClientTracker.SessionSample(
                 sample.at(),
-                mergeSessions(sessionsPerMember),
+                mergeSessions(sessionsPerMember, memberIps(sample)),
                 sessions.getAsLong(),
                 connections >= sessions.getAsLong(),
                 Duration.ofMillis((long) maxSessionTimeout)));
@@ -114,15 +114,24 @@ final class MissingClientTracker {
     return member.serving().flatMap(serving -> serving.load().ifKnown());
   }
 
-  /** Ignores loopback addresses, which are people who connect through a port-forward. */
+  /** Ignores loopback addresses and those of members: people who use a port-forward or the CLI. */
   private static Map<String, Integer> mergeSessions(
-      List<Optional<Map<String, Integer>>> sessionsPerMember) {
+      List<Optional<Map<String, Integer>>> sessionsPerMember, List<InetAddress> memberIps) {
     return sessionsPerMember.stream()
         .flatMap(list -> list.orElseThrow().entrySet().stream())
         .filter(entry ->
             HostName.isIpAddress(entry.getKey())
                 && !InetAddress.ofLiteral(entry.getKey()).isLoopbackAddress())
+        .filter(entry -> !memberIps.contains(InetAddress.ofLiteral(entry.getKey())))
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Integer::sum));
+  }
+
+  private static List<InetAddress> memberIps(EnsembleSample sample) {
+    return sample.members().values().stream()
+        .flatMap(member -> member.observed().pod().flatMap(PodFacts::ip).stream())
+        .filter(HostName::isIpAddress)
+        .map(InetAddress::ofLiteral)
+        .toList();
   }
 
   private Optional<Map<String, Integer>> sessionsByAddress(
@@ -198,9 +207,8 @@ final class MissingClientTracker {
     int prefix = bytes.length == Integer.BYTES ? 2 : 6;
     boolean belongsToNode = Byte.toUnsignedInt(bytes[bytes.length - 1]) <= 1;
     return !belongsToNode
-        && sample.members().values().stream()
-            .flatMap(member -> member.observed().pod().flatMap(PodFacts::ip).stream())
-            .map(ip -> InetAddress.ofLiteral(ip).getAddress())
+        && memberIps(sample).stream()
+            .map(InetAddress::getAddress)
             .anyMatch(other ->
                 other.length == bytes.length && Arrays.equals(bytes, 0, prefix, other, 0, prefix));
   }

@@ -85,6 +85,14 @@ class MissingClientTrackerTest {
   }
 
   @Test
+  void sessionThatTheCliTunnelsThroughAMemberIsNotMissed() {
+    address = "10.0.1.5";
+    givenPodAtTheAddress(-60, false);
+
+    assertThat(missingAfterElection()).isEmpty();
+  }
+
+  @Test
   void clientWhosePodStillRunsIsMissing() {
     givenPodAtTheAddress(-60, false);
 

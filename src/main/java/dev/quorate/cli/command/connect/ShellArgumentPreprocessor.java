@@ -35,7 +35,9 @@ final class ShellArgumentPreprocessor implements IParameterPreprocessor {
         if (positionals.size() > 1) {
           positionals.add(arg);
         }
-      } else if (positionals.size() < 2 || isShellOption(arg, positionals.get(1), shell)) {
+      } else if (positionals.size() < 2
+          || isShellOption(arg, positionals.get(1), shell)
+          || isNamespaceOption(arg, args)) {
         shellOptions.add(arg);
         if (needsValue(arg, shell)) {
           shellOptions.addAll(popNext(args));
@@ -48,6 +50,13 @@ final class ShellArgumentPreprocessor implements IParameterPreprocessor {
     shellOptions.addAll(positionals);
     shellOptions.reversed().forEach(args::push);
     return false;
+  }
+
+  /** The quota commands also have {@code -n}, but a number or a path follows theirs. */
+  private static boolean isNamespaceOption(String arg, Stack<String> remaining) {
+    return arg.equals("-n")
+        && !remaining.isEmpty()
+        && remaining.peek().matches("(?![0-9]+$)[a-z0-9][-a-z0-9]*");
   }
 
   private static boolean isOption(String arg) {

@@ -141,6 +141,11 @@ public final class ShellCommand implements Callable<Integer> {
     if (words.isEmpty()) {
       throw new CommandException("The ZooKeeper command is empty. Example: ls /");
     }
+    return run(shell, words);
+  }
+
+  private boolean run(ZooKeeperShell shell, List<String> words)
+      throws IOException, InterruptedException {
     var result = shell.run(words);
     context.err().print(result.stderr());
     if (result.stderr().contains("Insufficient permission") && !superuser) {
@@ -189,7 +194,10 @@ public final class ShellCommand implements Callable<Integer> {
     var piped = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
     boolean hasSucceeded = true;
     for (var line = piped.readLine(); line != null; line = piped.readLine()) {
-      hasSucceeded = execute(shell, line.strip());
+      var words = ZooKeeperShell.splitArguments(line);
+      if (!words.isEmpty()) {
+        hasSucceeded = run(shell, words);
+      }
     }
     return hasSucceeded;
   }

@@ -95,7 +95,7 @@ public final class SessionRules {
                   "Some clients cannot connect to this member",
                   "Find the client that opens too many connections, or increase"
                       + " spec.config.maxClientCnxns. This limit applies per IP address, so clients"
-                      + " behind NAT share it",
+                      + " behind NAT share it. If you have set maxCnxns, check that total too",
                   SuggestedCommands.LOG)
               .firesWhen(
                   ConsecutiveSamples.FIRST_SAMPLE.criticalAfter(20),
