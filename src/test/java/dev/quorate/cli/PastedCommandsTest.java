@@ -73,7 +73,8 @@ class PastedCommandsTest {
   void arbitraryNamesSurviveARealShell(String shell, boolean withInvisible, @TempDir Path folder)
       throws Exception {
     var random = new Random(1);
-    var script = new StringBuilder("kubectl() { printf '%s\\000' \"$@\"; }\n");
+    var script = new StringBuilder();
+    script.append("kubectl() { printf '%s\\000' \"$@\"; }\n");
     List<String> expected = new ArrayList<>();
     for (int i = 0; i < 1000; i++) {
       var context = "c" + randomName(random, withInvisible);
