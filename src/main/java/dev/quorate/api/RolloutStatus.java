@@ -18,4 +18,16 @@ public record RolloutStatus(
     @JsonPropertyDescription("Total number of members.") Integer total,
     @JsonPropertyDescription("Pod name of the member that is being updated.") String member,
     @JsonPropertyDescription("Why the members are being updated.") String reason,
-    @JsonPropertyDescription("Start of the rollout (RFC 3339).") String startedAt) {}
+    @JsonPropertyDescription("Start of the rollout (RFC 3339).") String startedAt) {
+
+  /** Creates the status of an ensemble without observers. */
+  public RolloutStatus(
+      String revision,
+      Integer updated,
+      Integer total,
+      String member,
+      String reason,
+      String startedAt) {
+    this(revision, null, updated, total, member, reason, startedAt);
+  }
+}

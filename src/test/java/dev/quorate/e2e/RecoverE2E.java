@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
 import dev.quorate.model.Labels;
+import dev.quorate.scenario.load.ClientLoad;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,6 +110,28 @@ class RecoverE2E {
         recover(cli, zk, "zk-1/" + directory);
         assertThat(client.checkExists().forPath("/kept")).isNotNull();
       }
+    }
+  }
+
+  /** A recovery from zk-0 leaves the other voters without pods, so they must be added again. */
+  @Test
+  void votersRejoinWithoutAnApproval() throws Exception {
+    try (var env = TestEnvironment.inNamespace(NAMESPACE)) {
+      var zk = env.zk();
+      zk.apply(TestEnvironment.threeMemberManifest());
+      zk.patchSpec("{\"rollout\":{\"approval\":\"Manual\"}}");
+      zk.awaitReady();
+      try (var _ = ClientLoad.start(zk::addresses);
+          var _ = new SlowlyTerminatingPod(env.cluster(), NAMESPACE, "zk-0")) {
+        loseVolume(env.cluster(), 1);
+        loseVolume(env.cluster(), 2);
+        zk.awaitMessage("QuorumAvailable", "2 of 3 voters have lost their data");
+        recover(CliRunner.using(env.cluster().kubeconfig()), zk, "zk-0");
+      }
+      assertThat(zk.followers()).hasSize(2);
+
+      zk.patchSpec("{\"replicas\":5}");
+      zk.awaitCondition("Reconciling", "True WaitingForApproval");
     }
   }
 

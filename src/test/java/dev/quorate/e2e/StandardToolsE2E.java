@@ -3,6 +3,7 @@ package dev.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.CliRunner;
+import dev.quorate.testing.CodeBlock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,9 +131,7 @@ class StandardToolsE2E extends NodeTestBase {
   @Test
   @Order(5)
   void fixedNodePortsReachAMember() throws IOException {
-    var page = Files.readString(Path.of("docs/how-to/connect-clients.md"));
-    int service = page.indexOf("apiVersion: v1\nkind: Service");
-    zk.apply(page.substring(service, page.indexOf("```", service)));
+    zk.apply(CodeBlock.containing(Path.of("docs/how-to/connect-clients.md"), "name: zk-public"));
     zk.patchSpec("{\"clientService\":{\"type\":\"NodePort\"}}");
     await(() ->
         kubectl(

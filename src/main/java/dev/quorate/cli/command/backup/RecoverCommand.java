@@ -280,13 +280,13 @@ public final class RecoverCommand implements Callable<Integer> {
     }
     if (!survey.unknown().isEmpty()) {
       return ("The volumes of these members could not be inspected, and may have intact data: %s. If you know"
-              + " which member has the newest data, name it with --from. If none has usable data, restore a backup. See docs/how-to/disaster-recovery.md.")
+              + " which member has the newest data, name it with --from. Restore a backup if none has usable data; see docs/how-to/disaster-recovery.md.")
           .formatted(survey.describeUnknown());
     }
     var onObservers = VolumeSurvey.findObserverData(apiConnection, facts);
     if (!onObservers.isEmpty()) {
-      return ("No voter has data, but an observer may have the last copy: %s. Download it before you delete any"
-              + " pod or restore a backup, and then see docs/how-to/disaster-recovery.md: %s")
+      return ("No voter has data, but an observer may have the last copy: %s. Until you have it, delete no"
+              + " pod. Restore a backup only if it is newer (docs/how-to/disaster-recovery.md). To download the data: %s")
           .formatted(
               join(onObservers),
               new CommandHints(facts.namespace(), name)
