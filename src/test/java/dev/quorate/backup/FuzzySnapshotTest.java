@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.BinaryOutputArchive;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.FilePadding;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
@@ -92,7 +94,29 @@ class FuzzySnapshotTest {
       }
     }
     assertThat(failures).as("%d failures with seed %d", failures.size(), SEED).isEmpty();
-    assertThat(exactTrees).as("backups from the observer's memory").isBetween(1, SNAPSHOTS - 1);
+    assertThat(exactTrees).as("backups from the observer's memory").isPositive();
+  }
+
+  /** With all its transactions, a tree is inexact only after rare races between the clients. */
+  @Test
+  void snapshotWithoutTheTransactionsThatItOverlapsIsNotExact() throws Exception {
+    var tree = new DataTree();
+    tree.createNode("/later", new byte[0], Ids.OPEN_ACL_UNSAFE, 0, -1, 5, 0);
+    tree.lastProcessedZxid = 4;
+    var files = new FileTxnSnapLog(dataDir.toFile(), dataDir.toFile());
+    files.save(tree, new ConcurrentHashMap<>(), false);
+    files.close();
+    var observed = newObservedDatabase();
+    observed.loadDataBase();
+    observed.close();
+
+    assertThat(observed.isExact()).isFalse();
+  }
+
+  private ObservedDatabase newObservedDatabase() throws IOException {
+    return new ObservedDatabase(
+        new FileTxnSnapLog(dataDir.toFile(), dataDir.toFile()),
+        new EpochChangeCheck(InstantSource.system()));
   }
 
   /** Does what {@code adopt import} does. */
@@ -111,10 +135,7 @@ class FuzzySnapshotTest {
 
   /** Does what a backup pod does with the tree that ZooKeeper's own replay has built. */
   private OfflineDatabase backUpFromMemory() throws IOException {
-    var observed =
-        new ObservedDatabase(
-            new FileTxnSnapLog(dataDir.toFile(), dataDir.toFile()),
-            new EpochChangeCheck(InstantSource.system()));
+    var observed = newObservedDatabase();
     try {
       observed.loadDataBase();
     } catch (RuntimeException e) {
