@@ -130,7 +130,14 @@ class DocumentationExamplesTest {
     if (patch.contains("migrateFrom")) {
       merge(cluster, YAML.readTree(MIGRATION_IN_PROGRESS));
     }
-    validateMerged(cluster, patch);
+    // Runbooks leave a value open if a fixed one could be lower than the reader's current value.
+    validateMerged(
+        cluster,
+        patch
+            .replace("<memory>", "4Gi")
+            .replace("<bytes>", "83886080")
+            .replace("<ticks>", "30")
+            .replace("<limit>", "500"));
   }
 
   @ParameterizedTest

@@ -577,8 +577,9 @@ spec:
       annotations:
         description: "Some clients cannot connect to this member. Find the client\
           \ that opens too many connections, or increase spec.config.maxClientCnxns.\
-          \ This limit applies per IP address, so clients behind NAT share it. For\
-          \ the evidence and the next command, run kubectl describe zkc."
+          \ This limit applies per IP address, so clients behind NAT share it. If\
+          \ you have set maxCnxns, check that total too. For the evidence and the\
+          \ next command, run kubectl describe zkc."
         runbook_url: "https://git.example.com/quorate/docs/runbooks/ConnectionLimit.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member rejects\
           \ client connections because a connection limit is reached"
@@ -590,8 +591,9 @@ spec:
       annotations:
         description: "Some clients cannot connect to this member. Find the client\
           \ that opens too many connections, or increase spec.config.maxClientCnxns.\
-          \ This limit applies per IP address, so clients behind NAT share it. For\
-          \ the evidence and the next command, run kubectl describe zkc."
+          \ This limit applies per IP address, so clients behind NAT share it. If\
+          \ you have set maxCnxns, check that total too. For the evidence and the\
+          \ next command, run kubectl describe zkc."
         runbook_url: "https://git.example.com/quorate/docs/runbooks/ConnectionLimit.md"
         summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member rejects\
           \ client connections because a connection limit is reached"
