@@ -8,6 +8,7 @@ import dev.quorate.application.sasl.SaslLogins;
 import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.model.Labels;
+import dev.quorate.model.MergePatch;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.runtime.write.ObjectWriter;
@@ -171,6 +172,6 @@ record CredentialRevoker(
         new HashMap<>(LoginHistory.annotationsAfterRevocation(revocation.subjectSuffix()));
     annotations.putAll(new Progress(request(user), "").toAnnotations());
     new ObjectWriter(client)
-        .mergePatch(secret, Map.of("metadata", Map.of("annotations", annotations), "data", data));
+        .mergePatch(secret, MergePatch.of("metadata.annotations", annotations).with("data", data));
   }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.pravega;
 
 import dev.quorate.model.Labels;
+import dev.quorate.model.MergePatch;
 import dev.quorate.model.PravegaOperator;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -9,7 +10,6 @@ import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -63,17 +63,9 @@ record PravegaObjects(KubernetesClient client, PravegaCluster resource) {
         .filter(resource::isControllerOf)
         .forEach(object -> {
           object.getOwnerReferenceFor(resource).orElseThrow().setController(false);
-          var metadata = object.getMetadata();
-          new ObjectWriter(client)
-              .mergePatch(
-                  object,
-                  Map.of(
-                      "metadata",
-                      Map.of(
-                          "resourceVersion",
-                          metadata.getResourceVersion(),
-                          "ownerReferences",
-                          metadata.getOwnerReferences())));
+          var owners = object.getMetadata().getOwnerReferences();
+          var patch = MergePatch.ifUnchanged(object).with("metadata.ownerReferences", owners);
+          new ObjectWriter(client).mergePatch(object, patch);
         });
   }
 

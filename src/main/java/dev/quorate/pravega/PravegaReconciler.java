@@ -12,6 +12,7 @@ import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
+import dev.quorate.model.MergePatch;
 import dev.quorate.model.PravegaOperator;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
@@ -255,8 +256,8 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
   private void forwardRestartRequest(PravegaCluster resource, ZookeeperCluster owned) {
     var request = Map.of(Labels.RESTART_AT, "generation-" + resource.getMetadata().getGeneration());
     var writer = new ObjectWriter(client);
-    writer.mergePatch(owned, Map.of("metadata", Map.of("annotations", request)));
-    writer.mergePatch(resource, Map.of("spec", Map.of("triggerRollingRestart", false)));
+    writer.mergePatch(owned, MergePatch.of("metadata.annotations", request));
+    writer.mergePatch(resource, MergePatch.of("spec.triggerRollingRestart", false));
   }
 
   /** An existing cluster keeps the decisions that were made when it was created. */

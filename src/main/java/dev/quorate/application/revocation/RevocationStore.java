@@ -3,6 +3,7 @@ package dev.quorate.application.revocation;
 import dev.quorate.application.tree.OperatorZnodes;
 import dev.quorate.ensemble.desired.AuthSecrets;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.MergePatch;
 import dev.quorate.model.SecretData;
 import dev.quorate.runtime.write.ObjectWriter;
 import dev.quorate.zookeeper.RequestFailedException;
@@ -55,9 +56,8 @@ public record RevocationStore(KubernetesClient client, Ensemble ensemble) {
       next = change.apply(parse(secret));
     }
     try {
-      var version = Map.of("resourceVersion", secret.getMetadata().getResourceVersion());
       writer.mergePatch(
-          secret, Map.of("metadata", version, "data", SecretData.encode(next.texts())));
+          secret, MergePatch.ifUnchanged(secret).with("data", SecretData.encode(next.texts())));
       return next;
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {

@@ -4,6 +4,7 @@ import dev.quorate.ensemble.desired.AuthSecrets;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Labels;
+import dev.quorate.model.MergePatch;
 import dev.quorate.model.Reason;
 import dev.quorate.model.SaslLogin;
 import dev.quorate.model.SecretData;
@@ -126,13 +127,7 @@ record SaslUsersSecret(KubernetesClient client, CachedEnsemble ensemble, Secret 
   private void write(Map<String, String> changes, long revision) {
     changes.putAll(SecretData.encode(Map.of(SaslLogin.REVISION_KEY, Long.toString(revision))));
     new ObjectWriter(client)
-        .mergePatch(
-            secret,
-            Map.of(
-                "metadata",
-                Map.of("resourceVersion", secret.getMetadata().getResourceVersion()),
-                "data",
-                changes));
+        .mergePatch(secret, MergePatch.ifUnchanged(secret).with("data", changes));
   }
 
   private void promptKubelets(long revision) {
@@ -152,12 +147,8 @@ record SaslUsersSecret(KubernetesClient client, CachedEnsemble ensemble, Secret 
             .endMetadata()
             .build();
     try {
-      new ObjectWriter(client)
-          .mergePatch(
-              target,
-              Map.of(
-                  "metadata",
-                  Map.of("annotations", Map.of(Labels.SASL_REVISION, Long.toString(revision)))));
+      var patch = MergePatch.EMPTY.withAnnotation(Labels.SASL_REVISION, Long.toString(revision));
+      new ObjectWriter(client).mergePatch(target, patch);
     } catch (KubernetesClientException _) {
       // The pod was deleted, or it gets the Secret later.
     }

@@ -5,6 +5,7 @@ import dev.quorate.api.RestoreMode;
 import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.ensemble.desired.object.Fingerprint;
 import dev.quorate.model.Labels;
+import dev.quorate.model.MergePatch;
 import dev.quorate.model.job.SubtreeResult;
 import dev.quorate.model.job.TaskJson;
 import dev.quorate.runtime.write.ObjectWriter;
@@ -106,7 +107,7 @@ record RestoreRuns(ObjectWriter writer) {
         .skip(MAX_RUNS - 1)
         .forEach(oldest -> data.put(oldest.getKey(), null));
     data.put(key(restore), TaskJson.write(run));
-    writer.mergePatch(emptyConfigMap(restore), Map.of("data", data));
+    writer.mergePatch(emptyConfigMap(restore), MergePatch.of("data", data));
   }
 
   private Map<String, String> read(ZookeeperRestore restore) {

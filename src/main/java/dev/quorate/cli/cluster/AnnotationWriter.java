@@ -1,7 +1,8 @@
 package dev.quorate.cli.cluster;
 
-import com.fasterxml.jackson.databind.node.TextNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.model.MergePatch;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
@@ -37,7 +38,7 @@ public final class AnnotationWriter {
   }
 
   public void annotateCluster(String name, String key, String value) {
-    write(clusterResource(name), name, "\"%s\":\"%s\"".formatted(key, value));
+    write(clusterResource(name), name, MergePatch.EMPTY.withAnnotation(key, value));
   }
 
   /**
@@ -50,18 +51,17 @@ public final class AnnotationWriter {
     write(
         clusterResource(name),
         name,
-        "\"%s\":\"%s\",\"%s\":null".formatted(key, value, keyToRemove));
+        MergePatch.EMPTY.withAnnotation(key, value).withAnnotation(keyToRemove, null));
   }
 
   /** Removes an annotation of a cluster, unless it has been given a different value. */
   public void removeFromCluster(String name, String key, String value) {
     var path = "/metadata/annotations/" + key.replace("/", "~1");
+    var patch = JsonNodeFactory.instance.arrayNode();
+    patch.addObject().put("op", "test").put("path", path).put("value", value);
+    patch.addObject().put("op", "remove").put("path", path);
     try {
-      clusterResource(name)
-          .patch(
-              PatchContext.of(PatchType.JSON),
-              "[{\"op\":\"test\",\"path\":\"%s\",\"value\":%s},{\"op\":\"remove\",\"path\":\"%1$s\"}]"
-                  .formatted(path, TextNode.valueOf(value)));
+      clusterResource(name).patch(PatchContext.of(PatchType.JSON), patch.toString());
     } catch (KubernetesClientException e) {
       if (e.getCode() != HTTP_UNPROCESSABLE || hasAnnotation(name, key, value)) {
         throw e;
@@ -81,14 +81,12 @@ public final class AnnotationWriter {
     write(
         client.pods().inNamespace(namespace).withName(name),
         name,
-        "\"%s\":\"%s\"".formatted(key, value));
+        MergePatch.EMPTY.withAnnotation(key, value));
   }
 
-  private static void write(Resource<?> resource, String name, String annotations) {
+  private static void write(Resource<?> resource, String name, MergePatch patch) {
     try {
-      resource.patch(
-          PatchContext.of(PatchType.JSON_MERGE),
-          "{\"metadata\":{\"annotations\":{%s}}}".formatted(annotations));
+      resource.patch(PatchContext.of(PatchType.JSON_MERGE), patch.toJson());
     } catch (KubernetesClientException e) {
       throw e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
           ? new CommandException("%s no longer exists. Nothing was changed.".formatted(name))

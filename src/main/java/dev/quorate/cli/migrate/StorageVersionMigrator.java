@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.model.Labels;
+import dev.quorate.model.MergePatch;
 import io.fabric8.kubernetes.api.model.APIResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -188,8 +189,9 @@ public final class StorageVersionMigrator {
             .subresource("status")
             .patch(
                 MERGE,
-                "{\"metadata\":{\"resourceVersion\":\"%s\"},\"status\":{\"storedVersions\":[\"%s\"]}}"
-                    .formatted(current.getMetadata().getResourceVersion(), kind.storageVersion())));
+                MergePatch.ifUnchanged(current)
+                    .with("status.storedVersions", List.of(kind.storageVersion()))
+                    .toJson()));
     return unchanged.isPresent();
   }
 }

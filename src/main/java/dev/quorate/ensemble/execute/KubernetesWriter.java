@@ -11,6 +11,7 @@ import dev.quorate.ensemble.plan.WriteResult;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
+import dev.quorate.model.MergePatch;
 import dev.quorate.model.Reason;
 import dev.quorate.runtime.write.ApiRejection;
 import dev.quorate.runtime.write.ObjectWriter;
@@ -26,8 +27,6 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.utils.ApiVersionUtil;
 import java.net.HttpURLConnection;
@@ -552,11 +551,7 @@ final class KubernetesWriter implements ClusterWriter {
             .withName(pod)
             .endMetadata()
             .build();
-    client
-        .resource(target)
-        .patch(
-            PatchContext.of(PatchType.JSON_MERGE),
-            "{\"metadata\":{\"uid\":\"%s\",\"annotations\":{\"%s\":\"%s\"}}}"
-                .formatted(uid, key, value));
+    var patch = MergePatch.of("metadata.uid", uid).withAnnotation(key, value);
+    new ObjectWriter(client).mergePatch(target, patch);
   }
 }

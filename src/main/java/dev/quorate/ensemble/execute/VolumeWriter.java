@@ -4,6 +4,7 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.AdmissionRemedies;
 import dev.quorate.ensemble.plan.WriteResult;
 import dev.quorate.model.Labels;
+import dev.quorate.model.MergePatch;
 import dev.quorate.model.Reason;
 import dev.quorate.runtime.write.ApiRejection;
 import dev.quorate.runtime.write.ObjectWriter;
@@ -12,15 +13,12 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Writes the metadata and the size of the members' PVCs. It also deletes a StatefulSet without its
@@ -75,14 +73,11 @@ record VolumeWriter(KubernetesClient client, String namespace) {
    * tool owns everything that it has restored.
    */
   private void removeAnnotations(Set<String> annotations, PersistentVolumeClaim pvc) {
-    String nullEntries =
-        annotations.stream().map("\"%s\":null"::formatted).collect(Collectors.joining(","));
-    client
-        .resource(pvc)
-        .patch(
-            PatchContext.of(PatchType.JSON_MERGE),
-            "{\"metadata\":{\"resourceVersion\":\"%s\",\"annotations\":{%s}}}"
-                .formatted(pvc.getMetadata().getResourceVersion(), nullEntries));
+    var patch = MergePatch.ifUnchanged(pvc);
+    for (String key : annotations) {
+      patch = patch.withAnnotation(key, null);
+    }
+    new ObjectWriter(client).mergePatch(pvc, patch);
   }
 
   /**
@@ -106,7 +101,7 @@ record VolumeWriter(KubernetesClient client, String namespace) {
                 .withName(action.pvc())
                 .endMetadata()
                 .build(),
-            Map.of("metadata", metadata, "spec", spec.orElse(Map.of())));
+            MergePatch.of("metadata", metadata).with("spec", spec.orElse(Map.of())));
     return WriteResult.changed();
   }
 

@@ -6,6 +6,7 @@ import dev.quorate.ensemble.request.Request;
 import dev.quorate.ensemble.request.RequestHistory;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
+import dev.quorate.model.MergePatch;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.job.TaskJson;
@@ -17,7 +18,6 @@ import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
@@ -151,8 +151,7 @@ record RequestStore(
   }
 
   private void annotateReplace(HasMetadata object, String value) {
-    var annotations = Collections.singletonMap(Labels.REPLACE, value);
     new ObjectWriter(client)
-        .mergePatch(object, Map.of("metadata", Map.of("annotations", annotations)));
+        .mergePatch(object, MergePatch.EMPTY.withAnnotation(Labels.REPLACE, value));
   }
 }

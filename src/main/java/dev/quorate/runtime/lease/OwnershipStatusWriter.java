@@ -1,5 +1,6 @@
 package dev.quorate.runtime.lease;
 
+import dev.quorate.model.MergePatch;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -19,8 +20,7 @@ public final class OwnershipStatusWriter {
 
   /** Writes only the name of the owner. */
   public <R extends HasMetadata> R writeOwner(R resource, String name) {
-    return patch(
-        resource, "{\"status\":{\"operator\":{\"name\":%s}}}".formatted(toJsonString(name)));
+    return patch(resource, MergePatch.of("status.operator.name", name));
   }
 
   /**
@@ -32,26 +32,16 @@ public final class OwnershipStatusWriter {
   public <R extends HasMetadata> R write(R resource, String name, String askedBy, String other) {
     return patch(
         resource,
-        """
-        {"metadata": {"resourceVersion": "%s"},
-         "status": {"operator": {"name": %s, "askedBy": %s, "other": %s}}}
-        """
-            .formatted(
-                resource.getMetadata().getResourceVersion(),
-                toJsonString(name),
-                toJsonString(askedBy),
-                toJsonString(other)));
+        MergePatch.ifUnchanged(resource)
+            .with("status.operator.name", name)
+            .with("status.operator.askedBy", askedBy)
+            .with("status.operator.other", other));
   }
 
-  /** Names of Leases, pods and hosts contain no characters that need JSON escaping. */
-  private static String toJsonString(String name) {
-    return name == null ? "null" : "\"" + name + "\"";
-  }
-
-  private <R extends HasMetadata> R patch(R resource, String patch) {
+  private <R extends HasMetadata> R patch(R resource, MergePatch patch) {
     return client
         .resource(resource)
         .subresource("status")
-        .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+        .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toJson());
   }
 }

@@ -4,6 +4,7 @@ import dev.quorate.model.ApiVersions;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.EventOccurrence;
 import dev.quorate.model.Labels;
+import dev.quorate.model.MergePatch;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -123,7 +124,9 @@ public final class EventPublisher {
 
   private static String countIncrementPatch(Event event, Event existing) {
     int count = existing.getCount() == null ? 1 : existing.getCount();
-    return "{\"count\":%d,\"lastTimestamp\":\"%s\"}".formatted(count + 1, event.getLastTimestamp());
+    return MergePatch.of("count", count + 1)
+        .with("lastTimestamp", event.getLastTimestamp())
+        .toJson();
   }
 
   private static Event event(HasMetadata resource, EventOccurrence eventOccurrence) {

@@ -1,8 +1,8 @@
 package dev.quorate.runtime.write;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.model.Labels;
+import dev.quorate.model.MergePatch;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
@@ -15,7 +15,6 @@ import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Applies, creates, patches or deletes single Kubernetes objects, such as the Secret of a {@code
@@ -41,18 +40,11 @@ public record ObjectWriter(KubernetesClient client) {
 
   /** Sends a JSON merge patch for the status. Fails if the object has changed since it was read. */
   public void mergeStatus(HasMetadata object, JsonNode status) {
-    var patch =
-        Map.of(
-            "metadata",
-            Map.of("resourceVersion", object.getMetadata().getResourceVersion()),
-            "status",
-            status);
+    var patch = MergePatch.ifUnchanged(object).with("status", status);
     client
         .resource(object)
         .subresource("status")
-        .patch(
-            PatchContext.of(PatchType.JSON_MERGE),
-            client.getKubernetesSerialization().asJson(patch));
+        .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toJson());
   }
 
   /** Creates an object that is never updated. An existing object stays unchanged. */
@@ -73,41 +65,24 @@ public record ObjectWriter(KubernetesClient client) {
 
   /** Removes the owner references of an object whose owners have been deleted. */
   public void removeOwnerReferences(HasMetadata object) {
-    client
-        .resource(object)
-        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"ownerReferences\":null}}");
+    mergePatch(object, MergePatch.of("metadata.ownerReferences", null));
   }
 
   /** Removes a finalizer. Fails if the object has changed since it was read. */
   public void removeFinalizer(HasMetadata object, String finalizer) {
     var remaining =
         object.getFinalizers().stream().filter(name -> !name.equals(finalizer)).toList();
-    var metadata =
-        Map.of(
-            "resourceVersion", object.getMetadata().getResourceVersion(), "finalizers", remaining);
-    client
-        .resource(object)
-        .patch(
-            PatchContext.of(PatchType.JSON_MERGE),
-            client.getKubernetesSerialization().asJson(Map.of("metadata", metadata)));
+    mergePatch(object, MergePatch.ifUnchanged(object).with("metadata.finalizers", remaining));
   }
 
-  /** Sends a JSON merge patch, in which null removes a key. */
-  public void mergePatch(HasMetadata object, Map<String, Object> patch) {
-    client
-        .resource(object)
-        .patch(
-            PatchContext.of(PatchType.JSON_MERGE),
-            new ObjectMapper().valueToTree(patch).toString());
+  /** Patches the object without reading it first, which the operator may not be permitted to do. */
+  public void mergePatch(HasMetadata object, MergePatch patch) {
+    client.resource(object).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toJson());
   }
 
   /** Makes the kubelet terminate the pod when it has run longer than the deadline. */
   public void setActiveDeadline(Pod pod, Duration deadline) {
-    client
-        .resource(pod)
-        .patch(
-            PatchContext.of(PatchType.JSON_MERGE),
-            "{\"spec\":{\"activeDeadlineSeconds\":%d}}".formatted(deadline.toSeconds()));
+    mergePatch(pod, MergePatch.of("spec.activeDeadlineSeconds", deadline.toSeconds()));
   }
 
   /** A dry run; throws what the API server would answer if the PVC requested this size. */
@@ -125,7 +100,7 @@ public record ObjectWriter(KubernetesClient client) {
                 .withPatchType(PatchType.JSON_MERGE)
                 .withDryRun(List.of("All"))
                 .build(),
-            "{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"%d\"}}}}".formatted(bytes));
+            MergePatch.of("spec.resources.requests.storage", Long.toString(bytes)).toJson());
   }
 
   public void delete(HasMetadata object) {
