@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -37,13 +38,16 @@ public final class Poller {
    * @param pending returns what the command waits for; empty once it can continue
    */
   public boolean awaitNone(Supplier<Optional<String>> pending) throws InterruptedException {
-    return await(
-            () -> {
-              var reason = pending.get();
-              reason.ifPresent(text -> printer.print("Waiting: " + text));
-              return Optional.of(true).filter(_ -> reason.isEmpty());
-            })
-        .isPresent();
+    return awaitTrue(() -> {
+      var reason = pending.get();
+      reason.ifPresent(text -> printer.print("Waiting: " + text));
+      return reason.isEmpty();
+    });
+  }
+
+  /** Waits until the condition holds. Returns false after the timeout. */
+  public boolean awaitTrue(BooleanSupplier condition) throws InterruptedException {
+    return await(() -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty()).isPresent();
   }
 
   /** Like {@link #await}, and also checks as soon as the ZookeeperCluster or its pods change. */

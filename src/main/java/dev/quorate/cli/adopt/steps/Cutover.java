@@ -1,5 +1,7 @@
 package dev.quorate.cli.adopt.steps;
 
+import static dev.quorate.cli.adopt.steps.Progress.DONE;
+import static dev.quorate.cli.adopt.steps.Progress.waiting;
 import static dev.quorate.cli.adopt.steps.SourceServers.podName;
 import static dev.quorate.cli.adopt.steps.SourceServers.replicas;
 
@@ -8,7 +10,6 @@ import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.adopt.source.StatefulSetSettings;
 import dev.quorate.cli.cluster.ApiConnection;
-import dev.quorate.cli.cluster.ChangeProgress;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Conditions;
@@ -22,8 +23,6 @@ import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Stops the servers of a source when the operator asks for it in the status. For a source outside
@@ -56,34 +55,35 @@ public final class Cutover {
   /** Moves the votes to the new members. */
   public void run(boolean keepLast) {
     takeover.reportUnreadableSource();
-    takeover
-        .sourceStatefulSet()
-        .filter(_ -> Conditions.isTrue(takeover.readyEvenIfStalled()))
-        .flatMap(this::findUnconfirmedServer)
-        .ifPresent(steps::say);
+    takeover.sourceStatefulSet().ifPresent(this::reportSeparateEnsemble);
     redirectClients();
-    steps.change(
-        "Set spec.migrateFrom.until to Moved",
-        () -> takeover.patch("{\"spec\":{\"migrateFrom\":{\"until\":\"Moved\"}}}"));
+    takeover.setGoal("Moved");
     if (steps.isDryRun()) {
-      takeover
-          .sourceStatefulSet()
-          .ifPresent(source ->
-              IntStream.range(keepLast ? 1 : 0, replicas(source))
-                  .boxed()
-                  .toList()
-                  .reversed()
-                  .forEach(ordinal -> servers.scale(source, "Stop", ordinal, ordinal)));
+      takeover.sourceStatefulSet().ifPresent(source -> printStops(source, keepLast));
+    } else {
+      steps.runUntilDone(() -> decide(keepLast));
+      // The redirect after a stop may have failed.
+      takeover.sourceStatefulSet().ifPresent(this::redirect);
     }
-    steps.await(() -> nextForwardStep(keepLast));
-    // The redirect after a stop may have failed.
-    takeover.sourceStatefulSet().filter(_ -> !steps.isDryRun()).ifPresent(this::redirect);
     steps.conclude(
         keepLast && hasServerLeft()
             ? "One source server is left. Run one of:\n  %s\n  %s"
                 .formatted(takeover.command("cutover"), takeover.command("rollback"))
             : "The new members have replaced the source. Check your applications, and then run: "
                 + takeover.command("finish"));
+  }
+
+  private void reportSeparateEnsemble(StatefulSet source) {
+    if (Conditions.isTrue(takeover.readyEvenIfStalled())
+        && checkNoServerLeads(source) instanceof Progress.Waiting(String reason)) {
+      steps.say(reason);
+    }
+  }
+
+  private void printStops(StatefulSet source, boolean keepLast) {
+    for (int ordinal = replicas(source) - 1; ordinal >= (keepLast ? 1 : 0); ordinal--) {
+      servers.stop(source, ordinal);
+    }
   }
 
   private boolean hasServerLeft() {
@@ -95,22 +95,20 @@ public final class Cutover {
 
   /** Routes the source's Services, and the names of its stopped pods, to the new members. */
   void redirectClients() {
-    takeover
-        .sourceStatefulSet()
-        .ifPresentOrElse(
-            source -> {
-              new PravegaOwnership(steps, source).release();
-              steps.await(() ->
-                  Optional.of("no new member is ready")
-                      .filter(
-                          _ -> takeover.memberPods().stream().noneMatch(Readiness::isPodReady)));
-              steps.change(
-                  "Route the source's Services to the new members",
-                  () -> redirect(source).forEach(steps::say));
-            },
-            () ->
-                steps.say(
-                    "Add the address of the new members to your clients' connection strings before you stop a source server."));
+    var source = takeover.sourceStatefulSet();
+    if (source.isEmpty()) {
+      steps.say(
+          "Add the address of the new members to your clients' connection strings before you stop a source server.");
+      return;
+    }
+    new PravegaOwnership(steps, source.get()).release();
+    steps.await(() ->
+        takeover.memberPods().stream().anyMatch(Readiness::isPodReady)
+            ? DONE
+            : waiting("no new member is ready"));
+    steps.change(
+        "Route the source's Services to the new members",
+        () -> redirect(source.get()).forEach(steps::say));
   }
 
   private List<String> redirect(StatefulSet source) {
@@ -131,70 +129,73 @@ public final class Cutover {
     }
   }
 
-  private Optional<String> nextForwardStep(boolean keepLast) {
+  /** Decides whether the source server with the highest ordinal stops now. */
+  private NextStep decide(boolean keepLast) {
     takeover.requireGoal(MigrationGoal.MOVED);
     var ready = takeover.ready();
     var request = takeover.findSourceRequest();
     if (keepLast && request.filter(SourceRequest::isLast).isPresent() && hasServerLeft()) {
-      return Optional.empty();
+      return DONE;
     }
-    var source = takeover.sourceStatefulSet().filter(statefulSet -> replicas(statefulSet) > 0);
-    if (source.isEmpty()) {
-      return Optional.of(ChangeProgress.describe(ready)).filter(_ -> !Conditions.isTrue(ready));
+    // The ensemble is Ready only when all source servers have left it.
+    boolean hasLeft = Conditions.isTrue(ready);
+    var source = takeover.sourceStatefulSet().orElse(null);
+    if (source == null || replicas(source) == 0) {
+      return hasLeft ? DONE : Takeover.waitingFor(ready);
     }
     // A server that restarts at the wrong moment is removed without a request to stop it.
-    int last = replicas(source.get()) - 1;
-    String pod = podName(source.get(), last);
-    if (!Conditions.isTrue(ready)
-        && request.filter(wanted -> wanted.is(Action.STOP, pod)).isEmpty()) {
-      return Optional.of(ChangeProgress.describe(ready));
+    int last = replicas(source) - 1;
+    String pod = podName(source, last);
+    if (!hasLeft && request.filter(wanted -> wanted.is(Action.STOP, pod)).isEmpty()) {
+      return Takeover.waitingFor(ready);
     }
-    return keepLast && last == 0
-        ? Optional.empty()
-        : Optional.of(stop(source.get(), last, Conditions.isTrue(ready)));
+    if (keepLast && last == 0) {
+      return DONE;
+    }
+    if (checkSafeToStop(source, last, hasLeft) instanceof Progress.Waiting unsafe) {
+      return unsafe;
+    }
+    return new NextStep.Change(() -> stop(source, last), waiting(pod + " is stopping"));
   }
 
-  /** Returns what the command waits for next. */
-  private String stop(StatefulSet source, int ordinal, boolean hasLeft) {
+  private Progress checkSafeToStop(StatefulSet source, int ordinal, boolean hasLeft) {
     if (ordinal == 0
         && Duration.ofNanos(System.nanoTime() - lastRedirect).compareTo(Steps.DNS_CACHE_TIME) < 0) {
-      return "the last server stops after %d s, when clients no longer cache the old pod addresses"
-          .formatted(Steps.DNS_CACHE_TIME.toSeconds());
+      return waiting(
+          "the last server stops after %d s, when clients no longer cache the old pod addresses"
+              .formatted(Steps.DNS_CACHE_TIME.toSeconds()));
     }
-    SourceObjects.findScaleDownProblem(source)
-        .ifPresent(problem -> {
-          throw new Steps.Stopped(problem + " Then run the same command again.");
-        });
+    var problem = SourceObjects.findScaleDownProblem(source);
+    if (problem.isPresent()) {
+      throw new Steps.Stopped(problem.get() + " Then run the same command again.");
+    }
     // The status may be old, so the servers that must keep the quorum are asked again.
-    var problem =
+    var metadata = source.getMetadata();
+    var sourceServers =
         hasLeft
-            ? findUnconfirmedServer(source)
-            : takeover.findServerThatIsDown(
-                source.getMetadata().getNamespace(),
-                source.getMetadata().getName(),
-                ordinal,
-                clientPort(source));
-    return problem
-        .or(takeover::findVoterThatIsDown)
-        .orElseGet(() -> {
-          servers.scale(source, "Stop", ordinal, ordinal);
-          redirect(source);
-          return podName(source, ordinal) + " is stopping";
-        });
+            ? checkNoServerLeads(source)
+            : takeover.checkServing(
+                metadata.getNamespace(), metadata.getName(), ordinal, clientPort(source));
+    return sourceServers.and(takeover::checkVotersServe);
+  }
+
+  private void stop(StatefulSet source, int ordinal) {
+    servers.stop(source, ordinal);
+    redirect(source);
   }
 
   /**
-   * Describes a source server that has not confirmed that it leads no ensemble, and stops the
-   * command if one does. Ready shows only that the members have their own quorum, which they can
-   * also form on the PVCs of an earlier ensemble.
+   * Checks that each source server confirms that it leads no ensemble, and stops the command if one
+   * does. Ready shows only that the members have their own quorum, which they can also form on the
+   * PVCs of an earlier ensemble.
    */
-  private Optional<String> findUnconfirmedServer(StatefulSet source) {
+  private Progress checkNoServerLeads(StatefulSet source) {
     String namespace = source.getMetadata().getNamespace();
     String scale =
         ShellLine.format(
             "kubectl -n %s scale statefulset %s --replicas=0",
             namespace, source.getMetadata().getName());
-    Optional<String> unconfirmed = Optional.empty();
+    var progress = DONE;
     for (int n = 0; n < replicas(source); n++) {
       String pod = podName(source, n);
       var leads =
@@ -208,13 +209,13 @@ public final class Cutover {
                 .formatted(pod, scale));
       }
       if (leads instanceof Probed.Unknown<?>(String reason)) {
-        unconfirmed =
-            Optional.of(
+        progress =
+            waiting(
                 "%s does not respond (%s); if the members have the current data, you can stop the source yourself: %s"
                     .formatted(pod, reason, scale));
       }
     }
-    return unconfirmed;
+    return progress;
   }
 
   private int clientPort(StatefulSet source) {

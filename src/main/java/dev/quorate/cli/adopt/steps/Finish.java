@@ -1,9 +1,12 @@
 package dev.quorate.cli.adopt.steps;
 
+import static dev.quorate.cli.adopt.steps.Progress.DONE;
+
 import dev.quorate.cli.adopt.SourceNameRedirector;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.validation.context.LabelSelectors;
+import dev.quorate.model.MergePatch;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -27,7 +30,7 @@ import java.util.stream.Stream;
  * they can neither delete nor revert it.
  */
 public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
-  private static final String REMOVE_MIGRATION = "{\"spec\":{\"migrateFrom\":null}}";
+  private static final MergePatch REMOVE_MIGRATION = MergePatch.of("spec.migrateFrom", null);
 
   /**
    * What the user has confirmed, because the command cannot find it out.
@@ -149,7 +152,7 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
     }
     steps.change(
         "Remove spec.adopt.members; the operator now restarts the members up to five times, until they use only its certificates",
-        () -> takeover.patch("{\"spec\":{\"adopt\":{\"members\":null}}}"));
+        () -> takeover.patch(MergePatch.of("spec.adopt.members", null)));
     steps.say(
         "If the ZookeeperCluster is in Git, remove spec.adopt.members there now. Otherwise the next sync restores it, and the members"
             + " return to the previous credentials.");
@@ -184,7 +187,7 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
                           reason,
                           ShellLine.format(
                               "kubectl -n %s patch zkc %s --type=merge -p %s",
-                              names().namespace(), names().cluster(), REMOVE_MIGRATION)));
+                              names().namespace(), names().cluster(), REMOVE_MIGRATION.toJson())));
         };
     source
         .filter(statefulSet -> !isPlaceholder(statefulSet))
@@ -251,28 +254,27 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
     steps.change(
         "Delete the source's StatefulSet",
         () -> resource.withPropagationPolicy(DeletionPropagation.ORPHAN).delete());
-    steps.await(
-        () -> Optional.ofNullable(resource.get()).map(_ -> "the StatefulSet is being deleted"));
+    steps.awaitDeletion(resource, "the StatefulSet");
   }
 
   private void deletePvcs(List<PersistentVolumeClaim> pvcs, String namespace) {
-    steps.await(() -> takeover.findVoterThatIsDown().or(() -> findUserOf(pvcs, namespace)));
+    steps.await(() -> takeover.checkVotersServe().and(() -> checkUnused(pvcs, namespace)));
     pvcs.forEach(this::delete);
-    steps.await(() ->
-        pvcs.stream()
-            .filter(pvc -> steps.client().resource(pvc).get() != null)
-            .findFirst()
-            .map(pvc -> "PVC %s is being deleted".formatted(pvc.getMetadata().getName())));
+    for (var pvc : pvcs) {
+      steps.awaitDeletion(steps.client().resource(pvc), "PVC " + pvc.getMetadata().getName());
+    }
   }
 
-  private Optional<String> findUserOf(List<PersistentVolumeClaim> pvcs, String namespace) {
+  private Progress checkUnused(List<PersistentVolumeClaim> pvcs, String namespace) {
     var pvcNames = pvcs.stream().map(pvc -> pvc.getMetadata().getName()).toList();
     return steps.client().pods().inNamespace(namespace).list().getItems().stream()
         .flatMap(pod ->
             SourceObjects.pvcNames(pod)
                 .filter(pvcNames::contains)
                 .map(pvc -> "pod %s still uses PVC %s".formatted(pod.getMetadata().getName(), pvc)))
-        .findFirst();
+        .findFirst()
+        .map(Progress::waiting)
+        .orElse(DONE);
   }
 
   private static boolean isPlaceholder(StatefulSet statefulSet) {

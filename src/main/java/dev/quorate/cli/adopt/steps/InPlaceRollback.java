@@ -1,5 +1,8 @@
 package dev.quorate.cli.adopt.steps;
 
+import static dev.quorate.cli.adopt.steps.Progress.DONE;
+import static dev.quorate.cli.adopt.steps.Progress.waiting;
+
 import dev.quorate.api.AdoptedMembersSpec;
 import dev.quorate.api.AdoptionSource;
 import dev.quorate.api.ZookeeperClusterSpec;
@@ -13,6 +16,7 @@ import dev.quorate.model.AuthStage;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
+import dev.quorate.model.MergePatch;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.TlsStage;
@@ -233,31 +237,22 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
   private void deleteCluster() {
     var cluster = takeover().resource().require();
     if (cluster.getSpec().adopt().from() == AdoptionSource.PRAVEGA_RESOURCE) {
+      var ignore = MergePatch.EMPTY.withAnnotation(Labels.IGNORE, "true");
       steps.change(
           "Set %s=true on the Pravega resource, so that the operator does not take it over again"
               .formatted(Labels.IGNORE),
           () ->
               PravegaResource.of(steps.client(), cluster)
-                  .patch(
-                      PatchContext.of(PatchType.JSON_MERGE),
-                      "{\"metadata\":{\"annotations\":{\"%s\":\"true\"}}}"
-                          .formatted(Labels.IGNORE)));
+                  .patch(PatchContext.of(PatchType.JSON_MERGE), ignore.toJson()));
     }
-    steps.change(
-        "Pause the operator for this ensemble",
-        () ->
-            takeover()
-                .patch(
-                    "{\"metadata\":{\"annotations\":{\"%s/allow-deletion\":\"true\"}},\"spec\":{\"paused\":true}}"
-                        .formatted(Labels.GROUP)));
-    steps.await(
-        () -> Optional.of("the operator has not confirmed the pause").filter(_ -> !hasStopped()));
+    var pause =
+        MergePatch.of("spec.paused", true).withAnnotation(Labels.GROUP + "/allow-deletion", "true");
+    steps.change("Pause the operator for this ensemble", () -> takeover().patch(pause));
+    steps.await(() -> hasStopped() ? DONE : waiting("the operator has not confirmed the pause"));
     steps.change(
         "Delete the ZookeeperCluster, and keep its pods, Services and volumes",
         () -> takeover().resource().withPropagationPolicy(DeletionPropagation.ORPHAN).delete());
-    steps.await(() ->
-        Optional.ofNullable(takeover().resource().get())
-            .map(_ -> "the ZookeeperCluster is being deleted"));
+    steps.awaitDeletion(takeover().resource(), "the ZookeeperCluster");
   }
 
   /** The operator reports no pause for a spec that is invalid, or that it has never seen. */
@@ -277,8 +272,7 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
       steps.change(
           "Delete the operator's StatefulSet, and keep its pods",
           () -> statefulSet().withPropagationPolicy(DeletionPropagation.ORPHAN).delete());
-      steps.await(() ->
-          Optional.ofNullable(statefulSet().get()).map(_ -> "the StatefulSet is being deleted"));
+      steps.awaitDeletion(statefulSet(), "the StatefulSet");
     }
     steps.change(
         "Give the pods their previous labels, and select them by those",

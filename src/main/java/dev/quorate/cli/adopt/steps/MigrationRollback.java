@@ -4,13 +4,10 @@ import static dev.quorate.cli.adopt.steps.SourceServers.podName;
 import static dev.quorate.cli.adopt.steps.SourceServers.replicas;
 
 import dev.quorate.api.MigrationGoal;
-import dev.quorate.cli.cluster.ChangeProgress;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.model.Conditions;
-import dev.quorate.model.Reason;
 import dev.quorate.model.SourceRequest.Action;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -38,22 +35,19 @@ public final class MigrationRollback {
           "The migration cannot be rolled back, because the last source server has stopped. Next: "
               + takeover.command("finish"));
     }
-    steps.change(
-        "Set spec.migrateFrom.until to Following",
-        () -> takeover.patch("{\"spec\":{\"migrateFrom\":{\"until\":\"Following\"}}}"));
+    takeover.setGoal("Following");
     source.ifPresent(statefulSet ->
         steps.change(
             "Route the source's Services to its own pods",
             () -> servers.redirector(statefulSet).undoRedirect().forEach(steps::say)));
-    source
-        .filter(_ -> steps.isDryRun())
-        .ifPresent(statefulSet ->
-            IntStream.range(replicas(statefulSet), takeover.sourceServers().size())
-                .forEach(ordinal -> servers.scale(statefulSet, "Start", ordinal, ordinal + 1)));
+    if (steps.isDryRun() && source.isPresent()) {
+      IntStream.range(replicas(source.get()), takeover.sourceServers().size())
+          .forEach(ordinal -> servers.start(source.get(), ordinal));
+    }
     steps.say(
         "The rollback discards no data. If this command ends early, the rollback stays requested, but no further source server starts. To cancel it: "
             + takeover.command("cutover"));
-    steps.await(this::nextRollbackStep);
+    steps.runUntilDone(this::decide);
     takeover
         .sourceStatefulSet()
         .ifPresent(statefulSet -> new PravegaOwnership(steps, statefulSet).restore());
@@ -63,16 +57,14 @@ public final class MigrationRollback {
             .formatted(takeover.command("cutover"), takeover.names().cluster()));
   }
 
-  private Optional<String> nextRollbackStep() {
+  private NextStep decide() {
     takeover.requireGoal(MigrationGoal.FOLLOWING);
-    var ready = takeover.readyEvenIfStalled();
-    takeover
-        .sourceStatefulSet()
-        .filter(this::needsNextServer)
-        .ifPresent(
-            source -> servers.scale(source, "Start", replicas(source), replicas(source) + 1));
-    return Optional.of(ChangeProgress.describe(ready))
-        .filter(_ -> !Takeover.is(ready, Reason.FOLLOWING_SOURCE));
+    var progress = Takeover.checkFollowing(takeover.readyEvenIfStalled());
+    var source = takeover.sourceStatefulSet().orElse(null);
+    if (source != null && needsNextServer(source)) {
+      return new NextStep.Change(() -> servers.start(source, replicas(source)), progress);
+    }
+    return progress;
   }
 
   /**

@@ -76,13 +76,12 @@ record OldRelease(
   /** Detaches the objects for an ensemble, and prints what the user must do with the release. */
   void detach(List<HasMetadata> kept, String ensemble, Service clientService) {
     var newest = revisions.reversed().stream().findFirst();
-    newest
-        .filter(_ -> owner.parentChart().isEmpty())
-        .map(revision -> revision.deletedByUninstall(kept))
-        .ifPresent(objects ->
-            steps.say(
-                "After this command, an uninstall of the old release deletes: "
-                    + (objects.isEmpty() ? "nothing" : String.join(", ", objects))));
+    if (newest.isPresent() && owner.parentChart().isEmpty()) {
+      var objects = newest.get().deletedByUninstall(kept);
+      steps.say(
+          "After this command, an uninstall of the old release deletes: "
+              + (objects.isEmpty() ? "nothing" : String.join(", ", objects)));
+    }
     for (var revision : revisions) {
       revision
           .without(kept)

@@ -1,10 +1,13 @@
 package dev.quorate.cli.adopt.steps;
 
+import static dev.quorate.cli.adopt.steps.Progress.DONE;
+
 import dev.quorate.cli.adopt.source.PravegaResource;
 import dev.quorate.cli.adopt.source.SourceInstaller;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.adopt.source.SourcePreparation;
 import dev.quorate.model.Labels;
+import dev.quorate.model.MergePatch;
 import dev.quorate.model.PravegaOperator;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -54,7 +57,7 @@ record PravegaOwnership(Steps steps, StatefulSet statefulSet) {
           if (owner.get("spec", "persistence") != null) {
             resource.patch(
                 PatchContext.of(PatchType.JSON_MERGE),
-                "{\"spec\":{\"persistence\":{\"reclaimPolicy\":\"Retain\"}}}");
+                MergePatch.of("spec.persistence.reclaimPolicy", "Retain").toJson());
           }
           steps
               .client()
@@ -69,22 +72,19 @@ record PravegaOwnership(Steps steps, StatefulSet statefulSet) {
                   pvc -> steps.edit(pvc, live -> live.getMetadata().getLabels().remove("uid")));
           resource.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
         });
-    steps.await(() -> {
-      // That operator may be gone. Kubernetes' own finalizer must stay, because it keeps the pods.
-      Optional.ofNullable(resource.get())
-          .filter(live -> live.getFinalizers().contains(PravegaOperator.FINALIZER))
-          .ifPresent(live -> {
-            live.getMetadata().getFinalizers().remove(PravegaOperator.FINALIZER);
-            steps
-                .client()
-                .genericKubernetesResources(PravegaResource.KIND)
-                .inNamespace(namespace())
-                .resource(live)
-                .lockResourceVersion()
-                .update();
-          });
-      return Optional.ofNullable(resource.get()).map(_ -> "the Pravega resource is being deleted");
+    steps.runUntilDone(() -> {
+      var live = resource.get();
+      boolean isHeld = live != null && live.getFinalizers().contains(PravegaOperator.FINALIZER);
+      return isHeld ? new NextStep.Change(() -> removeFinalizer(live), DONE) : DONE;
     });
+    steps.awaitDeletion(resource, "the Pravega resource");
+  }
+
+  /** That operator may be gone. Kubernetes' own finalizer must stay, because it keeps the pods. */
+  private void removeFinalizer(GenericKubernetesResource live) {
+    live.getMetadata().getFinalizers().remove(PravegaOperator.FINALIZER);
+    var resources = steps.client().genericKubernetesResources(PravegaResource.KIND);
+    resources.inNamespace(namespace()).resource(live).lockResourceVersion().update();
   }
 
   private String toJson(GenericKubernetesResource owner) {

@@ -33,20 +33,20 @@ public record Preparation(Steps steps, Optional<String> image) {
     var current = statefulSet.getSpec().getTemplate();
     boolean isResumed = SourcePreparation.isInProgress(statefulSet);
     boolean needsNoTemplate = image.isEmpty() && (isResumed || !source.needsPreparation());
-    var template =
-        preparedTemplate(steps, statefulSet, image)
-            .or(() -> Optional.of(current).filter(_ -> needsNoTemplate))
-            .orElseThrow(() ->
-                new Steps.Stopped(
-                    "Nothing was changed, because this command cannot configure the image or the start script of %s. Instead, %s."
-                        .formatted(name, SourcePreparation.MANUAL_STEPS)));
+    var prepared = preparedTemplate(steps, statefulSet, image);
+    if (prepared.isEmpty() && !needsNoTemplate) {
+      throw new Steps.Stopped(
+          "Nothing was changed, because this command cannot configure the image or the start script of %s. Instead, %s."
+              .formatted(name, SourcePreparation.MANUAL_STEPS));
+    }
+    var template = prepared.orElse(current);
     boolean changesTemplate = !template.equals(current);
     if (!changesTemplate && !isResumed) {
       reportResult(source);
       return;
     }
     if (!isResumed) {
-      requireSafeToRestart(source, statefulSet, image);
+      requireSafeToRestart(source, statefulSet);
     }
     var dominant =
         source
@@ -147,39 +147,33 @@ public record Preparation(Steps steps, Optional<String> image) {
     return copy;
   }
 
-  private static void requireSafeToRestart(
-      SourceEnsemble source, StatefulSet statefulSet, Optional<String> image) {
-    findProblem(source, statefulSet)
-        .or(() ->
-            AdoptionCheck.findBlockedRelease(
-                    source.versions(), ValidationTables.fromClasspath().versions())
-                .filter(_ -> image.isEmpty())
-                .map(bug ->
-                    bug
-                        + " A rolling restart can trigger that bug. Name a newer image with --image, or the current one to accept the risk"))
-        .ifPresent(problem -> {
-          throw new Steps.Stopped("Nothing was changed. " + problem + ".");
-        });
-  }
-
-  private static Optional<String> findProblem(SourceEnsemble source, StatefulSet statefulSet) {
+  private void requireSafeToRestart(SourceEnsemble source, StatefulSet statefulSet) {
     if (statefulSet.getSpec().getReplicas() < 3) {
-      return Optional.of(
+      throw refusal(
           "A source with fewer than 3 servers cannot be migrated to new members; kubectl zk adopt check shows the alternatives");
     }
     if (!statefulSet.getMetadata().getOwnerReferences().isEmpty()) {
-      return Optional.of(
+      throw refusal(
           "A controller owns the StatefulSet, and would revert the change. Change the owner's resource instead");
     }
-    return switch (source.membership()) {
-      case Probed.Unknown<SourceMembership>(String reason) ->
-          Optional.of("The source's server list is unknown: " + reason);
-      case Probed.Known<SourceMembership>(var membership) ->
-          Optional.of(
-                  "A rolling restart cannot safely replace this hierarchical quorum. "
-                      + REMOVE_HIERARCHY)
-              .filter(_ -> !membership.canChangeToMajority());
-    };
+    if (source.membership() instanceof Probed.Unknown<?>(String reason)) {
+      throw refusal("The source's server list is unknown: " + reason);
+    }
+    if (!source.membership().ifKnown().orElseThrow().canChangeToMajority()) {
+      throw refusal(
+          "A rolling restart cannot safely replace this hierarchical quorum. " + REMOVE_HIERARCHY);
+    }
+    var releases = ValidationTables.fromClasspath().versions();
+    var bug = AdoptionCheck.findBlockedRelease(source.versions(), releases);
+    if (bug.isPresent() && image.isEmpty()) {
+      throw refusal(
+          bug.get()
+              + " A rolling restart can trigger that bug. Name a newer image with --image, or the current one to accept the risk");
+    }
+  }
+
+  private static Steps.Stopped refusal(String problem) {
+    return new Steps.Stopped("Nothing was changed. " + problem + ".");
   }
 
   /** A restarted server joins a majority only after the others can resolve its name. */

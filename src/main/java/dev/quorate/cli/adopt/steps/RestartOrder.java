@@ -1,5 +1,8 @@
 package dev.quorate.cli.adopt.steps;
 
+import static dev.quorate.cli.adopt.steps.Progress.DONE;
+import static dev.quorate.cli.adopt.steps.Progress.waiting;
+
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.ServerMode;
 import java.util.Comparator;
@@ -38,19 +41,18 @@ record RestartOrder(List<Server> servers) {
         .toList();
   }
 
-  /**
-   * Returns why the next server may not restart or, if there is none, why the restart is not over.
-   */
-  Optional<String> findBlocker() {
+  /** Checks that all servers serve under one leader, except for the one that restarts next. */
+  Progress checkHealth() {
     var next = remaining().stream().findFirst();
     for (var server : servers) {
       if (!next.equals(Optional.of(server))
           && server.mode() instanceof Probed.Unknown<ServerMode>(String reason)) {
-        return Optional.of("%s is not serving: %s".formatted(server.pod(), reason));
+        return waiting("%s is not serving: %s".formatted(server.pod(), reason));
       }
     }
     long leaders = servers.stream().filter(Server::leads).count();
-    return Optional.of("%d servers report that they are the leader".formatted(leaders))
-        .filter(_ -> leaders != 1 && servers.size() > 1);
+    return leaders != 1 && servers.size() > 1
+        ? waiting("%d servers report that they are the leader".formatted(leaders))
+        : DONE;
   }
 }

@@ -1,5 +1,8 @@
 package dev.quorate.cli.adopt.steps;
 
+import static dev.quorate.cli.adopt.steps.Progress.DONE;
+import static dev.quorate.cli.adopt.steps.Progress.waiting;
+
 import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.adopt.source.SourcePreparation;
@@ -18,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -27,6 +31,11 @@ import java.util.stream.Stream;
  * restarts nothing itself.
  */
 final class SourceRestart {
+  private static final Progress WAITING_FOR_DNS =
+      waiting(
+          "the leader restarts after %d s, when servers and clients no longer cache the old pod addresses"
+              .formatted(Steps.DNS_CACHE_TIME.toSeconds()));
+
   private final Steps steps;
   private final StatefulSet statefulSet;
   private final Optional<String> dominantPod;
@@ -77,98 +86,88 @@ final class SourceRestart {
    */
   void run(Consumer<Pod> beforeRestart) {
     if (steps.isDryRun()) {
-      observe(Optional.empty())
+      observe(SourceRestart::exists)
           .remaining()
           .forEach(server -> steps.change(describe(server), () -> {}));
       return;
     }
-    steps.await(() -> restartNext(beforeRestart));
+    steps.runUntilDone(() -> decide(beforeRestart));
     steps.change(
         "Restore the update strategy of the StatefulSet",
-        () ->
-            steps.edit(
-                statefulSet,
-                live ->
-                    Optional.ofNullable(
-                            live.getMetadata()
-                                .getAnnotations()
-                                .remove(SourcePreparation.SAVED_STRATEGY))
-                        .ifPresent(saved ->
-                            live.getSpec()
-                                .setUpdateStrategy(
-                                    steps
-                                        .client()
-                                        .getKubernetesSerialization()
-                                        .unmarshal(saved, StatefulSetUpdateStrategy.class)))));
+        () -> steps.edit(statefulSet, this::restoreStrategy));
   }
 
-  private Optional<String> restartNext(Consumer<Pod> beforeRestart) {
+  private void restoreStrategy(StatefulSet live) {
+    String saved = live.getMetadata().getAnnotations().remove(SourcePreparation.SAVED_STRATEGY);
+    if (saved != null) {
+      var json = steps.client().getKubernetesSerialization();
+      live.getSpec().setUpdateStrategy(json.unmarshal(saved, StatefulSetUpdateStrategy.class));
+    }
+  }
+
+  private NextStep decide(Consumer<Pod> beforeRestart) {
     var live = steps.client().resource(statefulSet).require();
     if (live.getStatus() == null
         || !live.getMetadata().getGeneration().equals(live.getStatus().getObservedGeneration())) {
-      return Optional.of("Kubernetes has not seen the new pod template yet");
+      return waiting("Kubernetes has not seen the new pod template yet");
     }
-    var revision = Optional.of(live.getStatus().getUpdateRevision());
+    String revision = live.getStatus().getUpdateRevision();
     // Querying a server starts a process in its container, so the cheap checks come first.
-    return findStartingPod(revision)
-        .or(this::findDnsWait)
-        .or(() -> restartNext(revision, beforeRestart));
-  }
-
-  private Optional<String> findStartingPod(Optional<String> revision) {
-    return podNames()
-        .filter(name -> {
-          var pod = pod(name);
-          return !isOutdated(pod, revision)
-              && (pod == null || pod.isMarkedForDeletion() || !Readiness.isPodReady(pod));
-        })
-        .findFirst()
-        .map(name ->
-            name
-                + " is not ready yet"
-                + Optional.ofNullable(pod(name))
-                    .map(pod -> ": its pod is " + PodSummaries.of(pod).describe())
-                    .orElse(""));
-  }
-
-  private Optional<String> findDnsWait() {
-    return Optional.of(
-            "the leader restarts after %d s, when servers and clients no longer cache the old pod addresses"
-                .formatted(Steps.DNS_CACHE_TIME.toSeconds()))
-        .filter(_ -> leaderDue.isPresent() && leaderDue.getAsLong() - System.nanoTime() > 0);
-  }
-
-  private Optional<String> restartNext(Optional<String> revision, Consumer<Pod> beforeRestart) {
-    var order = observe(revision);
-    var blocker = order.findBlocker();
-    if (blocker.isPresent() || order.remaining().isEmpty()) {
-      return blocker;
+    if (checkRestartedPods(revision).and(this::checkDnsCaches) instanceof Progress.Waiting wait) {
+      return wait;
     }
-    if (leaderDue.isEmpty()) {
-      order.servers().stream()
-          .filter(server -> !server.outdated())
-          .flatMap(server -> Stream.ofNullable(pod(server.pod())))
-          .forEach(restartedPodCheck);
+    var order = observe(pod -> isOutdated(pod, revision));
+    if (order.checkHealth() instanceof Progress.Waiting unhealthy) {
+      return unhealthy;
+    }
+    if (order.remaining().isEmpty()) {
+      return DONE;
     }
     var next = order.remaining().getFirst();
-    if (next.leads()
-        && leaderDue.isEmpty()
-        && order.servers().stream().anyMatch(server -> !server.outdated())) {
-      leaderDue = OptionalLong.of(System.nanoTime() + Steps.DNS_CACHE_TIME.toNanos());
-      return findDnsWait();
+    if (leaderDue.isEmpty()) {
+      var restarted = order.servers().stream().filter(server -> !server.outdated()).toList();
+      restarted.stream()
+          .flatMap(server -> Stream.ofNullable(pod(server.pod())))
+          .forEach(restartedPodCheck);
+      if (next.leads() && !restarted.isEmpty()) {
+        leaderDue = OptionalLong.of(System.nanoTime() + Steps.DNS_CACHE_TIME.toNanos());
+        return WAITING_FOR_DNS;
+      }
     }
-    var pod = pod(next.pod());
+    return new NextStep.Change(
+        () -> restart(next, revision, beforeRestart), waiting(next.pod() + " is restarting"));
+  }
+
+  private Progress checkRestartedPods(String revision) {
+    for (String name : podNames().toList()) {
+      var pod = pod(name);
+      if (pod == null) {
+        return waiting(name + " is not ready yet");
+      }
+      if (!isOutdated(pod, revision) && (pod.isMarkedForDeletion() || !Readiness.isPodReady(pod))) {
+        return waiting(name + " is not ready yet: its pod is " + PodSummaries.of(pod).describe());
+      }
+    }
+    return DONE;
+  }
+
+  private Progress checkDnsCaches() {
+    boolean mayBeStale = leaderDue.isPresent() && leaderDue.getAsLong() - System.nanoTime() > 0;
+    return mayBeStale ? WAITING_FOR_DNS : DONE;
+  }
+
+  private void restart(RestartOrder.Server server, String revision, Consumer<Pod> beforeRestart) {
+    var pod = pod(server.pod());
     if (isOutdated(pod, revision)) {
-      SourceObjects.pvcNames(pod).forEach(pvc -> requirePvcOutlivesPod(pvc, next.pod()));
+      SourceObjects.pvcNames(pod).forEach(pvc -> requirePvcOutlivesPod(pvc, server.pod()));
       steps.change(
-          describe(next),
+          describe(server),
           () -> {
             beforeRestart.accept(pod);
             steps.client().resource(pod).delete();
           });
     }
     leaderDue = OptionalLong.empty();
-    return Optional.of(next.pod() + " is restarting");
   }
 
   private void requirePvcOutlivesPod(String name, String pod) {
@@ -193,27 +192,24 @@ final class SourceRestart {
     return "Restart " + server.pod() + (server.leads() ? ", the leader" : "");
   }
 
-  private RestartOrder observe(Optional<String> desiredRevision) {
+  private RestartOrder observe(Predicate<Pod> isOutdated) {
     return new RestartOrder(
         podNames()
             .map(name -> {
               var pod = pod(name);
               return new RestartOrder.Server(
-                  name,
-                  isOutdated(pod, desiredRevision),
-                  mode(pod),
-                  dominantPod.equals(Optional.of(name)));
+                  name, isOutdated.test(pod), mode(pod), dominantPod.equals(Optional.of(name)));
             })
             .toList());
   }
 
-  private static boolean isOutdated(Pod pod, Optional<String> desiredRevision) {
-    return pod != null
-        && !pod.isMarkedForDeletion()
-        && desiredRevision
-            .filter(revision ->
-                revision.equals(pod.getMetadata().getLabels().get("controller-revision-hash")))
-            .isEmpty();
+  private static boolean exists(Pod pod) {
+    return pod != null && !pod.isMarkedForDeletion();
+  }
+
+  private static boolean isOutdated(Pod pod, String revision) {
+    return exists(pod)
+        && !revision.equals(pod.getMetadata().getLabels().get("controller-revision-hash"));
   }
 
   /**

@@ -9,7 +9,16 @@ record SourceServers(Steps steps) {
     return new SourceNameRedirector(steps.client(), steps.client().resource(source).require());
   }
 
-  void scale(StatefulSet source, String verb, int ordinal, int replicas) {
+  /** Stops the server with this ordinal, which must be the highest. */
+  void stop(StatefulSet source, int ordinal) {
+    scale(source, "Stop", ordinal, ordinal);
+  }
+
+  void start(StatefulSet source, int ordinal) {
+    scale(source, "Start", ordinal, ordinal + 1);
+  }
+
+  private void scale(StatefulSet source, String verb, int ordinal, int replicas) {
     steps.change(
         "%s %s by scaling the source to %d".formatted(verb, podName(source, ordinal), replicas),
         () -> steps.edit(source, live -> live.getSpec().setReplicas(replicas)));

@@ -1,7 +1,8 @@
 package dev.quorate.cli.adopt.steps;
 
+import static dev.quorate.cli.adopt.steps.Progress.DONE;
+
 import dev.quorate.cli.adopt.AdoptionCheck;
-import dev.quorate.cli.cluster.ChangeProgress;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
@@ -52,10 +53,10 @@ public record Start(Steps steps) {
       requireNoBlockers(result);
       copies.createSecrets(result.manifest().credentials());
       copies.createUsers(result.manifest().credentials());
-      steps.await(() ->
-          Optional.of(takeover.readyEvenIfStalled())
-              .filter(ready -> Takeover.is(ready, Reason.CREDENTIALS_INVALID))
-              .map(ChangeProgress::describe));
+      steps.await(() -> {
+        var ready = takeover.readyEvenIfStalled();
+        return Takeover.is(ready, Reason.CREDENTIALS_INVALID) ? Takeover.waitingFor(ready) : DONE;
+      });
     }
   }
 
@@ -92,8 +93,8 @@ public record Start(Steps steps) {
     steps.await(() -> {
       var ready = takeover.ready();
       return Conditions.isTrue(ready)
-          ? takeover.progress().findRemainingWork()
-          : Optional.of(ChangeProgress.describe(ready));
+          ? takeover.progress().findRemainingWork().map(Progress::waiting).orElse(DONE)
+          : Takeover.waitingFor(ready);
     });
     steps.conclude(
         "%s is adopted. Check your applications, and then run one of:\n  %s\n  %s"
@@ -108,10 +109,7 @@ public record Start(Steps steps) {
       return;
     }
     steps.change("Let the new members copy the data", () -> {});
-    steps.await(() ->
-        Optional.of(takeover.ready())
-            .filter(ready -> !Takeover.is(ready, Reason.FOLLOWING_SOURCE))
-            .map(ChangeProgress::describe));
+    steps.await(() -> Takeover.checkFollowing(takeover.ready()));
     new Cutover(steps, takeover).withoutPodNames().redirectClients();
     steps.conclude(
         "The members of %s follow the source and serve clients. Next: %s"

@@ -1,5 +1,8 @@
 package dev.quorate.cli.adopt.steps;
 
+import static dev.quorate.cli.adopt.steps.Progress.DONE;
+import static dev.quorate.cli.adopt.steps.Progress.waiting;
+
 import dev.quorate.cli.adopt.source.SourcePods;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.CommandContext;
@@ -11,7 +14,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.net.HttpURLConnection;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -99,19 +101,42 @@ public final class Steps {
     }
   }
 
+  /** Waits until a condition holds. A dry run does not wait. */
+  void await(Supplier<Progress> condition) {
+    runUntilDone(condition::get);
+  }
+
+  void awaitDeletion(Resource<?> resource, String subject) {
+    await(() -> resource.get() == null ? DONE : waiting(subject + " is being deleted"));
+  }
+
   /**
-   * Waits until a condition holds. A dry run does not wait.
-   *
-   * @param pending returns what the command is waiting for; empty once the condition holds
+   * Repeats a decision, and makes each change that it asks for. After a failed request, the
+   * decision is made again from the live state. A dry run does nothing.
    */
-  void await(Supplier<Optional<String>> pending) {
+  void runUntilDone(Supplier<NextStep> decision) {
     try {
-      if (!dryRun && !poller.awaitNone(pending)) {
+      if (!dryRun && !poller.awaitTrue(() -> take(decision.get()))) {
         throw new Stopped("The timeout has expired. To continue, run the same command again.");
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Stopped("Interrupted. To continue, run the same command again.");
     }
+  }
+
+  /** Returns whether the command is done after the step. */
+  private boolean take(NextStep step) {
+    return switch (step) {
+      case Progress.Done _ -> true;
+      case Progress.Waiting(String reason) -> {
+        say("Waiting: " + reason);
+        yield false;
+      }
+      case NextStep.Change(var action, var afterwards) -> {
+        action.run();
+        yield take(afterwards);
+      }
+    };
   }
 }

@@ -1,5 +1,8 @@
 package dev.quorate.cli.adopt.steps;
 
+import static dev.quorate.cli.adopt.steps.Progress.DONE;
+import static dev.quorate.cli.adopt.steps.Progress.waiting;
+
 import dev.quorate.api.Condition;
 import dev.quorate.api.MigrationGoal;
 import dev.quorate.api.ZookeeperCluster;
@@ -11,6 +14,7 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.validation.OriginMapper;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Labels;
+import dev.quorate.model.MergePatch;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ServerLine;
@@ -26,7 +30,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -147,24 +150,23 @@ public record Takeover(Steps steps, ResourceNames names) {
   }
 
   /** Queries each voter that the spec asks for, because the status may be old. */
-  Optional<String> findVoterThatIsDown() {
-    return findServerThatIsDown(
+  Progress checkVotersServe() {
+    return checkServing(
         names.namespace(),
         names.votersStatefulSet(),
         Objects.requireNonNullElse(resource().require().getSpec().replicas(), 3),
         ServerLine.CLIENT_PORT);
   }
 
-  /** Describes the first of a StatefulSet's pods that does not serve. */
-  Optional<String> findServerThatIsDown(String namespace, String set, int count, int port) {
-    return IntStream.range(0, count)
-        .mapToObj(n -> set + "-" + n)
-        .flatMap(name ->
-            steps.servers().mode(steps.resource(Pod.class, namespace, name).get(), port)
-                    instanceof Probed.Unknown<?>(String reason)
-                ? Stream.of("%s is not serving: %s".formatted(name, reason))
-                : Stream.empty())
-        .findFirst();
+  /** Checks that the first {@code count} pods of a StatefulSet serve. */
+  Progress checkServing(String namespace, String set, int count, int port) {
+    for (int n = 0; n < count; n++) {
+      var pod = steps.resource(Pod.class, namespace, set + "-" + n).get();
+      if (steps.servers().mode(pod, port) instanceof Probed.Unknown<?>(String reason)) {
+        return waiting("%s-%d is not serving: %s".formatted(set, n, reason));
+      }
+    }
+    return DONE;
   }
 
   static boolean isManaged(StatefulSet statefulSet) {
@@ -175,8 +177,14 @@ public record Takeover(Steps steps, ResourceNames names) {
     return steps.resource(ZookeeperCluster.class, names.namespace(), names.cluster());
   }
 
-  void patch(String json) {
-    resource().patch(PatchContext.of(PatchType.JSON_MERGE), json);
+  void setGoal(String goal) {
+    steps.change(
+        "Set spec.migrateFrom.until to " + goal,
+        () -> patch(MergePatch.of("spec.migrateFrom.until", goal)));
+  }
+
+  void patch(MergePatch patch) {
+    resource().patch(PatchContext.of(PatchType.JSON_MERGE), patch.toJson());
   }
 
   List<Pod> memberPods() {
@@ -259,6 +267,14 @@ public record Takeover(Steps steps, ResourceNames names) {
           "Something else has changed spec.migrateFrom.until, so the command ends without stopping or starting another server. If a GitOps tool"
               + " applies the ZookeeperCluster, remove that field from its manifest. Then run the same command again.");
     }
+  }
+
+  static Progress waitingFor(Condition condition) {
+    return waiting(ChangeProgress.describe(condition));
+  }
+
+  static Progress checkFollowing(Condition ready) {
+    return is(ready, Reason.FOLLOWING_SOURCE) ? DONE : waitingFor(ready);
   }
 
   static boolean is(Condition condition, Reason reason) {

@@ -45,10 +45,9 @@ class RestartOrderTest {
                 .toList());
 
     String decision =
-        order
-            .findBlocker()
-            .or(() -> order.remaining().stream().map(RestartOrder.Server::pod).findFirst())
-            .orElse("done");
+        order.checkHealth() instanceof Progress.Waiting(String reason)
+            ? reason
+            : order.remaining().stream().map(RestartOrder.Server::pod).findFirst().orElse("done");
 
     assertThat(decision.replace(": syncing", "")).isEqualTo(expected);
   }
