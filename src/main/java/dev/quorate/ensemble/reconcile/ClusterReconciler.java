@@ -5,7 +5,6 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.monitor.RequeueDelay;
 import dev.quorate.ensemble.observe.Observation;
-import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.ExecutionResult;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.RecentObservations;
@@ -18,9 +17,7 @@ import dev.quorate.ensemble.status.StatusMetrics;
 import dev.quorate.ensemble.validation.OriginMapper;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
-import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
-import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Sleeper;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -36,8 +33,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reconciles a {@code ZookeeperCluster} in five steps: observe, validate, plan, execute and update
@@ -50,15 +45,12 @@ import org.slf4j.LoggerFactory;
  */
 @ControllerConfiguration(name = "zookeepercluster", fieldManager = Labels.MANAGER)
 public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterReconciler.class);
-
   private final ReconcilerComponents components;
   private final Settings settings;
   private final Sleeper sleeper;
   private final PerClusterState memory = new PerClusterState();
   private final SteadyStateCache idleClusters = new SteadyStateCache(memory);
   private final VolumeExpansionCheck expansionCheck = new VolumeExpansionCheck(memory);
-  private final PodAdmissionCheck admissionCheck = new PodAdmissionCheck(memory, System::nanoTime);
   private final FirstReadyTimes firstReadyTimes = new FirstReadyTimes(memory);
   private final RequeueDelay requeueDelay;
   private final ChangeSlots slots;
@@ -66,6 +58,7 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
   private final ClusterOwnershipTracker ownership;
   private final ReconcileGuard guard;
   private final ValidationStep validationStep;
+  private final PlanStep planStep;
   private final StatusStep statusStep;
 
   /**
@@ -113,6 +106,8 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
               process.onOwnedElsewhere().accept(id.getNamespace().orElse(null), id.getName());
             });
     this.validationStep = new ValidationStep(components.validator(), settings.defaults());
+    this.planStep =
+        new PlanStep(components.planner(), slots, new PodAdmissionCheck(memory, System::nanoTime));
     this.statusStep = new StatusStep(components, ownership, memory);
   }
 
@@ -168,23 +163,14 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
           }
           case ValidationResult.Valid valid -> {
             // 3. Plan the next actions.
-            var plan = planWithAdmission(cluster, valid.ensemble(), observation, recent, context);
-            var allowed =
-                requests
-                    .recordPlan(plan)
-                    .or(() ->
-                        AffectedUserFinder.of(context)
-                            .findMissingLogins(cluster, valid.ensemble(), observation.state()))
-                    .map(blocker ->
-                        components
-                            .planner()
-                            .planNothing(valid.ensemble(), observation.state(), blocker))
-                    .orElse(plan);
+            var plan =
+                planStep.plan(cluster, valid.ensemble(), observation, recent, requests, context);
+
             // 4. Execute the plan.
-            var kept = upkeep.forBlockedPlan(valid.ensemble(), allowed);
+            var kept = upkeep.forBlockedPlan(valid.ensemble(), plan);
             yield kept.isPresent()
                 ? kept.get()
-                : execute(cluster, valid, observation, allowed, context);
+                : execute(cluster, valid, observation, plan, context);
           }
         };
     if (ReconcileGuard.wasDeleted(cluster, context)) {
@@ -229,48 +215,6 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
         LeaderHistory.lastUnplannedElection(previousStatus),
         components.sampler().comparisonResult(id),
         firstReadyTimes.update(id, state));
-  }
-
-  /** Plans again if the plan replaces a working pod with one that the API server would reject. */
-  private Plan planWithAdmission(
-      ZookeeperCluster cluster,
-      Ensemble ensemble,
-      Observation observation,
-      RecentObservations recent,
-      Context<ZookeeperCluster> context) {
-    var state = observation.state();
-    var plan = plan(cluster, ensemble, state, recent);
-    return admissionCheck
-        .findBlocker(
-            cluster, ensemble.names(), plan, state, observation.objects()::get, context.getClient())
-        .map(rejection -> plan(cluster, ensemble, state, recent.withPodRejection(rejection)))
-        .orElse(plan);
-  }
-
-  /**
-   * An ensemble requests a slot only if it could use it immediately, and then plans again with it.
-   */
-  private Plan plan(
-      ZookeeperCluster cluster,
-      Ensemble ensemble,
-      ObservedState state,
-      RecentObservations recentObservations) {
-    var id = ResourceID.fromResource(cluster);
-    try {
-      var plan = components.planner().plan(ensemble, state, slots.current(id), recentObservations);
-      return plan.waitsForChangeSlot()
-          ? components.planner().plan(ensemble, state, slots.tryAcquire(id), recentObservations)
-          : plan;
-    } catch (RuntimeException e) {
-      LOG.atError().setCause(e).log("planning failed with an unexpected error");
-      return components
-          .planner()
-          .planNothing(
-              ensemble,
-              state,
-              Blocker.of(
-                  Reason.UNEXPECTED_ERROR, "the operator failed to plan the next step: " + e));
-    }
   }
 
   private ReconcileSummary.Planned execute(

@@ -1,0 +1,78 @@
+package dev.quorate.ensemble.reconcile;
+
+import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.ensemble.observe.Observation;
+import dev.quorate.ensemble.plan.Blocker;
+import dev.quorate.ensemble.plan.Plan;
+import dev.quorate.ensemble.plan.RecentObservations;
+import dev.quorate.ensemble.planner.Planner;
+import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.model.Ensemble;
+import dev.quorate.model.Reason;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Step 3 of a reconciliation. The planner is a pure function of the observed state. A check that
+ * needs its own API requests belongs here.
+ */
+record PlanStep(Planner planner, ChangeSlots slots, PodAdmissionCheck admissionCheck) {
+  private static final Logger LOG = LoggerFactory.getLogger(PlanStep.class);
+
+  /** Returns a plan that has passed every check, or one without actions that names the blocker. */
+  Plan plan(
+      ZookeeperCluster cluster,
+      Ensemble ensemble,
+      Observation observation,
+      RecentObservations recent,
+      RequestStep requests,
+      Context<ZookeeperCluster> context) {
+    var id = ResourceID.fromResource(cluster);
+    var state = observation.state();
+    var plan = runPlanner(id, ensemble, state, recent);
+
+    // A working pod must not be replaced with one that the API server would reject.
+    var rejection =
+        admissionCheck.findBlocker(
+            cluster,
+            ensemble.names(),
+            plan,
+            state,
+            observation.objects()::get,
+            context.getClient());
+    if (rejection.isPresent()) {
+      plan = runPlanner(id, ensemble, state, recent.withPodRejection(rejection.get()));
+    }
+
+    // A request that discards data must be on record before the plan acts on it (I14).
+    var unrecorded = requests.recordPlan(plan);
+    if (unrecorded.isPresent()) {
+      return planner.planNothing(ensemble, state, unrecorded.get());
+    }
+
+    var missingLogins = AffectedUserFinder.of(context).findMissingLogins(cluster, ensemble, state);
+    if (missingLogins.isPresent()) {
+      return planner.planNothing(ensemble, state, missingLogins.get());
+    }
+    return plan;
+  }
+
+  /**
+   * An ensemble requests a slot only if it could use it immediately, and then plans again with it.
+   */
+  private Plan runPlanner(
+      ResourceID id, Ensemble ensemble, ObservedState state, RecentObservations recent) {
+    try {
+      var plan = planner.plan(ensemble, state, slots.current(id), recent);
+      return plan.waitsForChangeSlot()
+          ? planner.plan(ensemble, state, slots.tryAcquire(id), recent)
+          : plan;
+    } catch (RuntimeException e) {
+      LOG.atError().setCause(e).log("planning failed with an unexpected error");
+      String message = "the operator failed to plan the next step: " + e;
+      return planner.planNothing(ensemble, state, Blocker.of(Reason.UNEXPECTED_ERROR, message));
+    }
+  }
+}
