@@ -39,7 +39,6 @@ import dev.quorate.model.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -108,11 +107,10 @@ final class EnsembleMapper {
       ValidationInput input, ResourceNames resourceNames) {
     var restore = annotation(input, Labels.RESTORE);
     if (restore.isPresent()) {
+      var from = input.spec().restoreFrom();
       var spec =
           new RestoreSpec(
-              RecoveryRules.parseBackupName(restore.get()),
-              input.spec().restoreFrom().until(),
-              input.spec().restoreFrom().storage());
+              RecoveryRules.parseBackupName(restore.get()), from.until(), from.storage());
       return Optional.of(
           new NewHistoryRequest(
               resourceNames.serverIdMapping().idOf(Role.VOTER, 0),
@@ -136,13 +134,11 @@ final class EnsembleMapper {
 
   private static Optional<NetworkAccess> networkAccess(
       NetworkPolicySpec spec, OperatorDefaults defaults) {
+    if (spec.clients().isEmpty() && spec.monitoring().isEmpty() && spec.members().isEmpty()) {
+      return Optional.empty();
+    }
     return Optional.of(
-            new NetworkAccess(
-                spec.clients(), spec.monitoring(), spec.members(), defaults.namespace()))
-        .filter(access ->
-            !access.clients().isEmpty()
-                || !access.monitoring().isEmpty()
-                || !access.members().isEmpty());
+        new NetworkAccess(spec.clients(), spec.monitoring(), spec.members(), defaults.namespace()));
   }
 
   private static Optional<Duration> probeInterval(PerformanceProbeSpec spec) {
@@ -152,8 +148,7 @@ final class EnsembleMapper {
   }
 
   private static Optional<String> annotation(ValidationInput input, String key) {
-    return Optional.ofNullable(
-        SpecValues.sortedMapOrEmpty(input.metadata().getAnnotations()).get(key));
+    return Optional.ofNullable(input.annotation(key));
   }
 
   private static Ensemble.Owner owner(ObjectMeta metadata) {
@@ -175,7 +170,7 @@ final class EnsembleMapper {
 
   private static SortedMap<String, String> config(ValidationInput input) {
     var config = new TreeMap<>(input.spec().config());
-    var keys = input.validationTables().configKeys();
+    var keys = input.configKeys();
     config.keySet().removeIf(key -> ConfigKeyRules.isUnknown(key, keys));
     config.replaceAll(
         (key, value) -> keys.integers().containsKey(key) ? ConfigIntegers.toDecimal(value) : value);
@@ -217,22 +212,14 @@ final class EnsembleMapper {
    */
   private static PodSettings podSettings(
       PodSettingsSpec spec, MemorySizing memory, boolean userAssigned) {
-    boolean usesAssignedUser = userAssigned && spec.securityContext() == null;
+    var securityContext = spec.securityContext();
+    var annotations = SpecValues.sortedMapOrEmpty(spec.annotations());
+    if (userAssigned && securityContext == null) {
+      securityContext = PodSecurityDefaults.restrictedContext(true);
+      annotations.putIfAbsent(
+          PodSecurityDefaults.REQUIRED_SCC_ANNOTATION, PodSecurityDefaults.RESTRICTED_SCC);
+    }
     return new PodSettings(
-        spec,
-        memory.resources(spec),
-        usesAssignedUser
-            ? Optional.of(PodSecurityDefaults.restrictedContext(true))
-            : Optional.ofNullable(spec.securityContext()),
-        usesAssignedUser
-            ? withRequiredScc(spec.annotations())
-            : SpecValues.sortedMapOrEmpty(spec.annotations()));
-  }
-
-  private static SortedMap<String, String> withRequiredScc(Map<String, String> annotations) {
-    var all = new TreeMap<>(SpecValues.sortedMapOrEmpty(annotations));
-    all.putIfAbsent(
-        PodSecurityDefaults.REQUIRED_SCC_ANNOTATION, PodSecurityDefaults.RESTRICTED_SCC);
-    return all;
+        spec, memory.resources(spec), Optional.ofNullable(securityContext), annotations);
   }
 }

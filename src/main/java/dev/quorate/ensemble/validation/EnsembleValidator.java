@@ -49,19 +49,10 @@ public final class EnsembleValidator {
       List.of(
           FieldTypeRule::check,
           ExposureRules::check,
-          NameRules::checkLength,
-          NameRules::checkDnsLabel,
+          NameRules::checkName,
           NameRules::checkAdmittedNamespaces,
-          VersionRules::checkSyntax,
-          VersionRules::checkNotBlocked,
-          VersionRules::checkKnownSeries,
-          VersionRules::checkMinimumVersion,
-          VersionRules::checkUpgradePath,
-          VersionRules::checkTestedAndAdvisories,
-          ImageRules::checkCharacters,
-          ImageRules::checkSyntax,
-          ImageRules::checkPinned,
-          ImageRules::checkTagMatchesVersion,
+          VersionRules::check,
+          ImageRules::check,
           NumberRangeRule::check,
           ReplicaRules::checkVoterCount,
           OriginRules::checkAdoption,
@@ -100,12 +91,7 @@ public final class EnsembleValidator {
           ConfigEffectRules::checkPrerequisites,
           ConfigEffectRules::checkSupportedByVersion,
           ConfigEffectRules::checkRecordLimitIsNumeric,
-          JvmOptionRules::checkCountAndLength,
-          JvmOptionRules::checkSyntax,
-          JvmOptionRules::checkNoHeapOptions,
-          JvmOptionRules::checkNoZooKeeperProperties,
-          JvmOptionRules::checkNoReservedOptions,
-          JvmOptionRules::checkPropertiesHaveEffect,
+          JvmOptionRules::check,
           MemoryRules::checkHeapSize,
           MemoryRules::checkResourceQuantities,
           MemoryRules::checkMinimumLimits,
@@ -151,8 +137,7 @@ public final class EnsembleValidator {
           RecoveryRules::checkRecoverFromAnnotation,
           RecoveryRules::checkRestoreAnnotation,
           UnusedFieldRules::check,
-          MaintenanceWindowRules::checkCount,
-          MaintenanceWindowRules::checkWindows);
+          MaintenanceWindowRules::check);
 
   private final ValidationTables validationTables;
 

@@ -56,7 +56,8 @@ record RedundantSettings(ValidationInput input, ValidationReport report) {
     }
     var group = findEquivalents(key, value);
     if (group.isEmpty()) {
-      boolean isBoolean = keys().booleans().contains(key) && value.matches("(?i)true|false");
+      boolean isBoolean =
+          input.configKeys().booleans().contains(key) && value.matches("(?i)true|false");
       config.put(key, isBoolean ? value.toLowerCase(Locale.ROOT) : value);
       return;
     }
@@ -91,7 +92,7 @@ record RedundantSettings(ValidationInput input, ValidationReport report) {
   /** Returns whether a system property repeats {@code spec.config} or a default. */
   private boolean isRedundantProperty(String property, String value) {
     String key = property.startsWith(PREFIX) ? property.substring(PREFIX.length()) : property;
-    var known = new ArrayList<>(keys().defaultsOf(key));
+    var known = new ArrayList<>(input.configKeys().defaultsOf(key));
     Optional.ofNullable(input.spec().config().get(key)).ifPresent(known::add);
     return known.stream()
             .map(ConfigIntegers::toDecimal)
@@ -110,7 +111,7 @@ record RedundantSettings(ValidationInput input, ValidationReport report) {
   }
 
   private Optional<Equivalents> findEquivalents(String key, String value) {
-    return keys().equivalents().stream()
+    return input.configKeys().equivalents().stream()
         .filter(group -> group.matches(key, value) && (group.when() == null || isMet(group.when())))
         .findFirst();
   }
@@ -118,9 +119,5 @@ record RedundantSettings(ValidationInput input, ValidationReport report) {
   private boolean isMet(ConfigKeys.FieldCondition condition) {
     JsonNode spec = JSON.valueToTree(input.spec());
     return spec.at("/" + condition.field().replace('.', '/')).asText().matches(condition.matches());
-  }
-
-  private ConfigKeys keys() {
-    return input.validationTables().configKeys();
   }
 }

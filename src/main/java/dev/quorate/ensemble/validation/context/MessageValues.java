@@ -10,15 +10,15 @@ public final class MessageValues {
   private MessageValues() {}
 
   public static String quote(Object value) {
-    String text = String.valueOf(value).replaceAll("[^ -~]", "?");
-    return "\""
-        + (text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH - 1) + "…")
-        + "\"";
+    return "\"" + truncate(String.valueOf(value).replaceAll("[^ -~]", "?")) + "\"";
   }
 
   /** Formats a map key as the last segment of a field path. */
   public static String pathSegment(String key) {
-    String text = key.replaceAll("[^!-~]", "?");
+    return truncate(key.replaceAll("[^!-~]", "?"));
+  }
+
+  private static String truncate(String text) {
     return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH - 1) + "…";
   }
 }

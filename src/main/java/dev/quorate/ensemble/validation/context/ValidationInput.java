@@ -1,6 +1,8 @@
 package dev.quorate.ensemble.validation.context;
 
 import dev.quorate.api.PodSettingsSpec;
+import dev.quorate.api.StorageSpec;
+import dev.quorate.api.VolumeSpec;
 import dev.quorate.api.ZookeeperClusterSpec;
 import dev.quorate.model.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -31,6 +33,20 @@ public record ValidationInput(
     UsersByAuthMethod users,
     AppliedConfig appliedConfig) {
 
+  /** Returns the name of the resource, or an empty string if it has none. */
+  public String name() {
+    return SpecValues.orDefault(metadata.getName(), "");
+  }
+
+  /** Returns the value of one of the resource's annotations, or null if it is not set. */
+  public String annotation(String key) {
+    return SpecValues.sortedMapOrEmpty(metadata.getAnnotations()).get(key);
+  }
+
+  public ConfigKeys configKeys() {
+    return validationTables.configKeys();
+  }
+
   public ValidationInput withSpec(ZookeeperClusterSpec other) {
     return new ValidationInput(
         metadata,
@@ -50,8 +66,26 @@ public record ValidationInput(
    */
   public void forEachPod(BiConsumer<String, PodSettingsSpec> check) {
     check.accept("spec.pod", spec.pod());
-    if (spec.observers().pod() != null) {
-      check.accept("spec.observers.pod", spec.observers().pod());
+    checkIfSet("spec.observers.pod", spec.observers().pod(), check);
+  }
+
+  /** Like {@link #forEachPod}, for the storage sections that are set. */
+  public void forEachStorage(BiConsumer<String, StorageSpec> check) {
+    checkIfSet("spec.storage", spec.storage(), check);
+    checkIfSet("spec.observers.storage", spec.observers().storage(), check);
+  }
+
+  /** Like {@link #forEachPod}, for the data and log volumes that are set. */
+  public void forEachVolume(BiConsumer<String, VolumeSpec> check) {
+    forEachStorage((field, storage) -> {
+      checkIfSet(field + ".data", storage.data(), check);
+      checkIfSet(field + ".log", storage.log(), check);
+    });
+  }
+
+  private static <T> void checkIfSet(String field, T value, BiConsumer<String, T> check) {
+    if (value != null) {
+      check.accept(field, value);
     }
   }
 }

@@ -1,12 +1,11 @@
 package dev.quorate.ensemble.validation.context;
 
-import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.quorate.model.ZooKeeperVersion;
@@ -65,11 +64,7 @@ public record ValidationTables(VersionTable versions, ConfigKeys configKeys) {
         .orElseThrow(() -> new IllegalArgumentException("not a version: " + text));
   }
 
-  private static final class VersionDeserializer extends StdDeserializer<ZooKeeperVersion> {
-    VersionDeserializer() {
-      super(ZooKeeperVersion.class);
-    }
-
+  private static final class VersionDeserializer extends JsonDeserializer<ZooKeeperVersion> {
     @Override
     public ZooKeeperVersion deserialize(JsonParser parser, DeserializationContext context)
         throws IOException {
@@ -79,8 +74,7 @@ public record ValidationTables(VersionTable versions, ConfigKeys configKeys) {
 
   private static final class VersionKeyDeserializer extends KeyDeserializer {
     @Override
-    public ZooKeeperVersion deserializeKey(String key, DeserializationContext context)
-        throws JacksonException {
+    public ZooKeeperVersion deserializeKey(String key, DeserializationContext context) {
       return parseVersion(key);
     }
   }

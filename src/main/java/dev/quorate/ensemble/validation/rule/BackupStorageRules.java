@@ -42,9 +42,7 @@ public final class BackupStorageRules {
     }
     checkRestoreStorage(restore.storage(), report);
     checkTargetTime(restore.until(), report);
-    if (restore.backup() != null) {
-      checkObjectName("spec.restoreFrom.backup", restore.backup(), report);
-    }
+    checkObjectName("spec.restoreFrom.backup", restore.backup(), report);
     if (!input.defaults().backupImage().isKnown()) {
       report.reject(
           "spec.restoreFrom",
@@ -102,12 +100,8 @@ public final class BackupStorageRules {
           "set either s3 (a bucket) or claimName (a PVC)");
       return;
     }
-    if (spec.claimName() != null) {
-      checkObjectName(field + ".claimName", spec.claimName(), report);
-    }
-    if (spec.keySecretName() != null) {
-      checkObjectName(field + ".keySecretName", spec.keySecretName(), report);
-    }
+    checkObjectName(field + ".claimName", spec.claimName(), report);
+    checkObjectName(field + ".keySecretName", spec.keySecretName(), report);
     if (spec.path() != null && !isValidPath(trimSlashes(spec.path()))) {
       report.reject(
           field + ".path",
@@ -117,16 +111,11 @@ public final class BackupStorageRules {
     if (spec.s3() != null) {
       check(field + ".s3", spec.s3(), report);
     }
-    check(field + ".pod", toIdentity(spec.pod()), report);
-  }
-
-  private static void check(
-      String field, BackupStorage.PodIdentity identity, ValidationReport report) {
-    identity
-        .serviceAccount()
-        .ifPresent(name -> checkObjectName(field + ".serviceAccountName", name, report));
-    MetadataRules.checkLabels(field + ".labels", identity.labels(), report);
-    MetadataRules.checkAnnotations(field + ".annotations", identity.annotations(), report);
+    if (spec.pod() != null) {
+      stripped(spec.pod().serviceAccountName())
+          .ifPresent(name -> checkObjectName(field + ".pod.serviceAccountName", name, report));
+      MetadataRules.check(field + ".pod", spec.pod().labels(), spec.pod().annotations(), report);
+    }
   }
 
   private static void check(String field, S3Spec spec, ValidationReport report) {
@@ -164,7 +153,7 @@ public final class BackupStorageRules {
   }
 
   private static void checkObjectName(String field, String name, ValidationReport report) {
-    if (!OBJECT_NAME.matcher(name.strip()).matches()) {
+    if (name != null && !OBJECT_NAME.matcher(name.strip()).matches()) {
       report.reject(
           field,
           MessageValues.quote(name) + " is not a valid object name",

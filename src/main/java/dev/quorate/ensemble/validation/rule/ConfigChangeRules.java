@@ -176,12 +176,8 @@ public final class ConfigChangeRules {
    */
   private static <T> List<T> replacedValues(ValidationInput input, Function<Settings, T> property) {
     List<T> values = appliedSettings(input).map(property).toList();
-    return desiredSettings(input)
-            .map(property)
-            .filter(desired -> !values.contains(desired))
-            .isPresent()
-        ? values
-        : List.of();
+    var desired = desiredSettings(input).map(property);
+    return desired.isEmpty() || values.contains(desired.get()) ? List.of() : values;
   }
 
   private static Stream<Settings> appliedSettings(ValidationInput input) {

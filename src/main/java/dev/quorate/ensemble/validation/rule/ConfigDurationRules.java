@@ -23,26 +23,23 @@ public final class ConfigDurationRules {
   /** Returns whether the key supports a unit and its value has one. */
   static boolean hasUnit(ValidationInput input, String key) {
     String value = input.spec().config().get(key);
-    return input.validationTables().configKeys().withUnit().containsKey(key)
+    return input.configKeys().withUnit().containsKey(key)
         && value != null
         && DURATION.matcher(value).matches();
   }
 
   /** An older server does not start if the value has a unit. */
   public static void checkUnitSupported(ValidationInput input, ValidationReport report) {
-    input
-        .validationTables()
-        .configKeys()
-        .withUnit()
-        .forEach((key, since) -> {
-          if (hasUnit(input, key) && !isVersionAtLeast(input, since)) {
-            report.reject(
-                ConfigKeyRules.fieldPath(key),
-                "%s has a unit, which requires ZooKeeper %s or later"
-                    .formatted(MessageValues.quote(input.spec().config().get(key)), since),
-                "use a number of hours without a unit, such as 1");
-          }
-        });
+    var firstVersions = input.configKeys().withUnit();
+    firstVersions.forEach((key, since) -> {
+      if (hasUnit(input, key) && !isVersionAtLeast(input, since)) {
+        report.reject(
+            ConfigKeyRules.fieldPath(key),
+            "%s has a unit, which requires ZooKeeper %s or later"
+                .formatted(MessageValues.quote(input.spec().config().get(key)), since),
+            "use a number of hours without a unit, such as 1");
+      }
+    });
   }
 
   /**
@@ -50,22 +47,19 @@ public final class ConfigDurationRules {
    * overflows means "never".
    */
   public static void checkNoOverflow(ValidationInput input, ValidationReport report) {
-    input
-        .validationTables()
-        .configKeys()
-        .withUnit()
-        .forEach((key, since) -> {
-          String value = input.spec().config().get(key);
-          if (value != null
-              && isVersionAtLeast(input, since)
-              && toMillis(value).filter(millis -> millis > Integer.MAX_VALUE).isPresent()) {
-            report.reject(
-                ConfigKeyRules.fieldPath(key),
-                MessageValues.quote(value)
-                    + " overflows ZooKeeper's 32-bit timer, which would disable the task",
-                "use at most %d hours".formatted(Integer.MAX_VALUE / MILLIS_PER_UNIT.get("h")));
-          }
-        });
+    var firstVersions = input.configKeys().withUnit();
+    firstVersions.forEach((key, since) -> {
+      String value = input.spec().config().get(key);
+      if (value != null
+          && isVersionAtLeast(input, since)
+          && toMillis(value).filter(millis -> millis > Integer.MAX_VALUE).isPresent()) {
+        report.reject(
+            ConfigKeyRules.fieldPath(key),
+            MessageValues.quote(value)
+                + " overflows ZooKeeper's 32-bit timer, which would disable the task",
+            "use at most %d hours".formatted(Integer.MAX_VALUE / MILLIS_PER_UNIT.get("h")));
+      }
+    });
   }
 
   private static Optional<Long> toMillis(String value) {

@@ -57,7 +57,6 @@ public final class ConfigKeyRules {
   public static void checkForbiddenKeys(ValidationInput input, ValidationReport report) {
     for (String key : input.spec().config().keySet()) {
       input
-          .validationTables()
           .configKeys()
           .findForbidden(key)
           .ifPresent(
@@ -68,12 +67,12 @@ public final class ConfigKeyRules {
   /** An unknown key is usually a typo. It causes a warning and is not written to zoo.cfg. */
   public static void checkUnknownKeys(ValidationInput input, ValidationReport report) {
     for (String key : input.spec().config().keySet()) {
-      if (isUnknown(key, input.validationTables().configKeys())) {
+      if (isUnknown(key, input.configKeys())) {
         report.warn(
             Reason.UNKNOWN_CONFIG,
             fieldPath(key),
             "is not a known ZooKeeper setting, so it is not written to zoo.cfg"
-                + suggestion(key, input.validationTables().configKeys())
+                + suggestion(key, input.configKeys())
                     .map(known -> "; did you mean " + known + "?")
                     .orElse("; check the spelling, or remove the key"));
       }

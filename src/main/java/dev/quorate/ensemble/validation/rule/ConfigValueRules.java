@@ -7,9 +7,9 @@ import dev.quorate.ensemble.validation.context.ConfigKeys.ForbiddenValue;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
+import dev.quorate.ensemble.validation.context.Violation;
 import dev.quorate.model.RecordLimit;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -42,63 +42,44 @@ public final class ConfigValueRules {
   private ConfigValueRules() {}
 
   public static void checkTypes(ValidationInput input, ValidationReport report) {
-    var keys = input.validationTables().configKeys();
-    for (Map.Entry<String, String> entry : input.spec().config().entrySet()) {
-      String value = entry.getValue();
-      var bounds = keys.integers().get(entry.getKey());
+    var keys = input.configKeys();
+    var config = input.spec().config();
+    config.forEach((key, value) -> {
+      var bounds = keys.integers().get(key);
       if (bounds != null
-          && !ConfigDurationRules.hasUnit(input, entry.getKey())
+          && !ConfigDurationRules.hasUnit(input, key)
           && ConfigIntegers.parse(value).filter(bounds::contains).isEmpty()) {
-        report.reject(
-            ConfigKeyRules.fieldPath(entry.getKey()),
-            MessageValues.quote(value) + " " + INVALID_INTEGER,
-            INTEGER_REMEDY.formatted(bounds.min(), bounds.max()));
+        String remedy = INTEGER_REMEDY.formatted(bounds.min(), bounds.max());
+        report.reject(invalidValue(key, value, INVALID_INTEGER, remedy));
       }
-      if (keys.booleans().contains(entry.getKey()) && !BOOLEAN.matcher(value).matches()) {
-        report.reject(
-            ConfigKeyRules.fieldPath(entry.getKey()),
-            MessageValues.quote(value) + " " + INVALID_BOOLEAN,
-            BOOLEAN_REMEDY);
+      if (keys.booleans().contains(key) && !BOOLEAN.matcher(value).matches()) {
+        report.reject(invalidValue(key, value, INVALID_BOOLEAN, BOOLEAN_REMEDY));
       }
-      if (keys.fractions().contains(entry.getKey()) && !DECIMAL.matcher(value).matches()) {
-        report.reject(
-            ConfigKeyRules.fieldPath(entry.getKey()),
-            MessageValues.quote(value) + " " + INVALID_DECIMAL,
-            DECIMAL_REMEDY);
+      if (keys.fractions().contains(key) && !DECIMAL.matcher(value).matches()) {
+        report.reject(invalidValue(key, value, INVALID_DECIMAL, DECIMAL_REMEDY));
       }
-    }
+    });
   }
 
   public static void checkWordLists(ValidationInput input, ValidationReport report) {
-    input
-        .validationTables()
-        .configKeys()
-        .wordLists()
-        .forEach((key, words) -> {
-          String value = input.spec().config().get(key);
-          if (value != null && !value.matches(ConfigKeys.wordListPattern(words))) {
-            report.reject(
-                ConfigKeyRules.fieldPath(key),
-                MessageValues.quote(value) + " " + ConfigKeys.wordListViolation(words),
-                "use a comma-separated list of these commands");
-          }
-        });
+    var wordsByKey = input.configKeys().wordLists();
+    wordsByKey.forEach((key, words) -> {
+      String value = input.spec().config().get(key);
+      if (value != null && !value.matches(ConfigKeys.wordListPattern(words))) {
+        String remedy = "use a comma-separated list of these commands";
+        report.reject(invalidValue(key, value, ConfigKeys.wordListViolation(words), remedy));
+      }
+    });
   }
 
   public static void checkChoices(ValidationInput input, ValidationReport report) {
-    input
-        .validationTables()
-        .configKeys()
-        .choices()
-        .forEach((key, values) -> {
-          String value = input.spec().config().get(key);
-          if (value != null && !values.contains(value)) {
-            report.reject(
-                ConfigKeyRules.fieldPath(key),
-                MessageValues.quote(value) + " " + INVALID_CHOICE,
-                choiceRemedy(values));
-          }
-        });
+    var choicesByKey = input.configKeys().choices();
+    choicesByKey.forEach((key, values) -> {
+      String value = input.spec().config().get(key);
+      if (value != null && !values.contains(value)) {
+        report.reject(invalidValue(key, value, INVALID_CHOICE, choiceRemedy(values)));
+      }
+    });
   }
 
   public static String choiceRemedy(List<String> values) {
@@ -106,13 +87,10 @@ public final class ConfigValueRules {
   }
 
   public static void checkForbiddenValues(ValidationInput input, ValidationReport report) {
-    for (ForbiddenValue forbidden : input.validationTables().configKeys().refusedValues()) {
+    for (ForbiddenValue forbidden : input.configKeys().refusedValues()) {
       String value = input.spec().config().get(forbidden.key());
       if (value != null && forbidden.matches(value)) {
-        report.reject(
-            ConfigKeyRules.fieldPath(forbidden.key()),
-            MessageValues.quote(value) + " " + forbidden.reason(),
-            forbidden.remedy());
+        report.reject(invalidValue(forbidden.key(), value, forbidden.reason(), forbidden.remedy()));
       }
     }
   }
@@ -120,7 +98,7 @@ public final class ConfigValueRules {
   /** ZooKeeper reads some numbers only if a different key enables their feature. */
   public static void checkConditionalMinimums(ValidationInput input, ValidationReport report) {
     var config = input.spec().config();
-    for (var minimum : input.validationTables().configKeys().usedWith()) {
+    for (var minimum : input.configKeys().usedWith()) {
       String value = config.get(minimum.key());
       if (value != null
           && minimum.isEnabledBy(config.get(minimum.with()))
@@ -302,5 +280,10 @@ public final class ConfigValueRules {
         .flatMap(ConfigIntegers::parse)
         .filter(number -> number >= 0)
         .orElse(fallback);
+  }
+
+  private static Violation invalidValue(String key, String value, String reason, String remedy) {
+    return new Violation(
+        ConfigKeyRules.fieldPath(key), MessageValues.quote(value) + " " + reason, remedy);
   }
 }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * Validates the containers in the user's pod template overlay. The overlay may change only a few
  * fields of the ZooKeeper container, and other containers must not use ZooKeeper's ports.
  */
-final class ContainerOverlayValidator {
+record ContainerOverlayValidator(String podPath, ValidationReport report, ConfigKeys keys) {
   private static final Set<String> ALLOWED_FIELDS =
       Set.of(
           "name",
@@ -25,16 +25,6 @@ final class ContainerOverlayValidator {
           "terminationMessagePolicy");
   private static final Pattern RESERVED_ENV_VAR =
       Pattern.compile(ReservedPodSettings.ENV_VAR_PATTERN);
-
-  private final String podPath;
-  private final ValidationReport report;
-  private final ConfigKeys keys;
-
-  ContainerOverlayValidator(String podPath, ValidationReport report, ConfigKeys keys) {
-    this.podPath = podPath;
-    this.report = report;
-    this.keys = keys;
-  }
 
   void checkContainer(String field, JsonNode container) {
     if (ResourceKeys.SERVER_CONTAINER.equals(container.path("name").asText())) {
@@ -56,18 +46,14 @@ final class ContainerOverlayValidator {
   }
 
   private void checkServerContainer(String field, JsonNode container) {
-    container
-        .fieldNames()
-        .forEachRemaining(key -> {
-          if (!ALLOWED_FIELDS.contains(key)) {
-            report.reject(
-                field + "." + MessageValues.pathSegment(key),
-                "cannot be set for the zookeeper container, because the operator manages this field",
-                "resources".equals(key)
-                    ? "remove it and set " + podPath + ".resources"
-                    : "remove it");
-          }
-        });
+    container.forEachEntry((key, _) -> {
+      if (!ALLOWED_FIELDS.contains(key)) {
+        report.reject(
+            field + "." + MessageValues.pathSegment(key),
+            "cannot be set for the zookeeper container, because the operator manages this field",
+            "resources".equals(key) ? "remove it and set " + podPath + ".resources" : "remove it");
+      }
+    });
     for (JsonNode variable : container.path("env")) {
       String name = variable.path("name").asText();
       if (name.isEmpty() || RESERVED_ENV_VAR.matcher(name).matches()) {

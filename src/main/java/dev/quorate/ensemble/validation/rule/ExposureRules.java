@@ -9,7 +9,6 @@ import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import io.fabric8.kubernetes.api.model.networking.v1.IPBlock;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,7 +21,7 @@ import java.util.stream.Collectors;
  * Warns if the Service settings let unintended clients connect from outside the Kubernetes cluster,
  * or block the intended ones.
  */
-public final class ExposureRules {
+public record ExposureRules(ValidationInput input, ValidationReport report) {
   private static final String SHARED = "spec.clientService";
   private static final String PER_MEMBER = SHARED + ".perMember";
   private static final String RANGES = SHARED + ".loadBalancerSourceRanges";
@@ -45,6 +44,10 @@ public final class ExposureRules {
 
   /** The shared Service, or all Services of {@code perMember}. */
   private record ExposedService(String field, ServiceType type, Map<String, String> annotations) {
+    ExposedService {
+      annotations = SpecValues.sortedMapOrEmpty(annotations);
+    }
+
     boolean isLoadBalancer() {
       return type == ServiceType.LOAD_BALANCER;
     }
@@ -64,18 +67,20 @@ public final class ExposureRules {
     }
   }
 
-  private ExposureRules() {}
-
   public static void check(ValidationInput input, ValidationReport report) {
+    new ExposureRules(input, report).checkServices();
+  }
+
+  private void checkServices() {
     var service = input.spec().clientService();
     var exposedServices = exposedServices(service);
     if (!TlsRules.isTlsRequiredForClients(input)) {
-      exposedServices.forEach(exposed -> checkPlaintextExposure(input, exposed, report));
+      exposedServices.forEach(this::checkPlaintextExposure);
     }
-    checkAnnotations(exposedServices, report);
+    checkAnnotations(exposedServices);
     if (exposedServices.stream().anyMatch(ExposedService::isExternal)) {
-      checkNetworkPolicy(input, exposedServices, report);
-      checkNodePortHost(service, report);
+      checkNetworkPolicy(exposedServices);
+      checkNodePortHost(service);
     } else if (service.externalTrafficPolicy() == TrafficPolicy.LOCAL) {
       report.warn(
           POLICY,
@@ -85,21 +90,15 @@ public final class ExposureRules {
   }
 
   private static List<ExposedService> exposedServices(ClientServiceSpec service) {
-    List<ExposedService> all = new ArrayList<>();
-    all.add(
-        new ExposedService(
-            SHARED, service.type(), SpecValues.sortedMapOrEmpty(service.annotations())));
+    var shared = new ExposedService(SHARED, service.type(), service.annotations());
     var perMember = service.perMember();
-    if (perMember != null) {
-      all.add(
-          new ExposedService(
-              PER_MEMBER, perMember.type(), SpecValues.sortedMapOrEmpty(perMember.annotations())));
-    }
-    return all;
+    return perMember == null
+        ? List.of(shared)
+        : List.of(
+            shared, new ExposedService(PER_MEMBER, perMember.type(), perMember.annotations()));
   }
 
-  private static void checkPlaintextExposure(
-      ValidationInput input, ExposedService exposed, ValidationReport report) {
+  private void checkPlaintextExposure(ExposedService exposed) {
     if (exposed.isLoadBalancer()) {
       findUnrestrictedCause(input.spec().clientService(), exposed)
           .ifPresent(cause ->
@@ -107,7 +106,7 @@ public final class ExposureRules {
                   exposed.field() + ".type",
                   "LoadBalancer exposes ZooKeeper in plaintext, and %s. List only your clients' networks in %s, or set spec.tls.clients: Required"
                       .formatted(cause, RANGES)));
-    } else if (exposed.isExternal() && !areNodePortsRestricted(input)) {
+    } else if (exposed.isExternal() && !areNodePortsRestricted()) {
       report.warn(
           exposed.field() + ".type",
           "NodePort exposes ZooKeeper in plaintext to any client that can reach a node. Protect the"
@@ -152,14 +151,14 @@ public final class ExposureRules {
   }
 
   /** A NetworkPolicy sees a client's address only with {@code externalTrafficPolicy: Local}. */
-  private static boolean areNodePortsRestricted(ValidationInput input) {
-    var blocks = clientBlocks(input);
+  private boolean areNodePortsRestricted() {
+    var blocks = clientBlocks();
     return input.spec().clientService().externalTrafficPolicy() == TrafficPolicy.LOCAL
         && !blocks.isEmpty()
         && blocks.stream().noneMatch(block -> isWide(block.getCidr()));
   }
 
-  private static List<IPBlock> clientBlocks(ValidationInput input) {
+  private List<IPBlock> clientBlocks() {
     return input.spec().networkPolicy().clients().stream()
         .map(NetworkPolicyPeer::getIpBlock)
         .filter(Objects::nonNull)
@@ -167,8 +166,7 @@ public final class ExposureRules {
   }
 
   /** The shared Service and the per-member Services do not inherit each other's annotations. */
-  private static void checkAnnotations(
-      List<ExposedService> exposedServices, ValidationReport report) {
+  private void checkAnnotations(List<ExposedService> exposedServices) {
     var shared = exposedServices.getFirst();
     var last = exposedServices.getLast();
     boolean meantForLoadBalancers =
@@ -183,40 +181,36 @@ public final class ExposureRules {
               + " their load balancers may get public addresses. Repeat the annotations here");
       return;
     }
-    checkBothInternal(shared, last, report);
-    checkBothInternal(last, shared, report);
-    exposedServices.stream()
-        .filter(exposed -> !exposed.isLoadBalancer())
-        .forEach(exposed ->
-            exposed
-                .loadBalancerAnnotation()
-                .ifPresent(key ->
-                    report.warn(
-                        exposed.field() + ".annotations",
-                        ("%s configures a load balancer, but %s.type is not LoadBalancer. Remove the"
-                                + " annotation, or change the type")
-                            .formatted(MessageValues.quote(key), exposed.field()))));
+    checkBothInternal(shared, last);
+    checkBothInternal(last, shared);
+    for (var exposed : exposedServices) {
+      var key = exposed.loadBalancerAnnotation();
+      if (key.isPresent() && !exposed.isLoadBalancer()) {
+        report.warn(
+            exposed.field() + ".annotations",
+            ("%s configures a load balancer, but %s.type is not LoadBalancer. Remove the"
+                    + " annotation, or change the type")
+                .formatted(MessageValues.quote(key.get()), exposed.field()));
+      }
+    }
   }
 
-  private static void checkBothInternal(
-      ExposedService internal, ExposedService other, ValidationReport report) {
-    internal
-        .internalAnnotation()
-        .filter(_ -> other.isLoadBalancer() && other.internalAnnotation().isEmpty())
-        .ifPresent(key ->
-            report.warn(
-                other.field() + ".annotations",
-                "lacks %s, which is set only in %s.annotations, so a load balancer may get a public address. Repeat the annotation here"
-                    .formatted(MessageValues.quote(key), internal.field())));
+  private void checkBothInternal(ExposedService internal, ExposedService other) {
+    var key = internal.internalAnnotation();
+    if (key.isPresent() && other.isLoadBalancer() && other.internalAnnotation().isEmpty()) {
+      report.warn(
+          other.field() + ".annotations",
+          "lacks %s, which is set only in %s.annotations, so a load balancer may get a public address. Repeat the annotation here"
+              .formatted(MessageValues.quote(key.get()), internal.field()));
+    }
   }
 
-  private static void checkNetworkPolicy(
-      ValidationInput input, List<ExposedService> exposedServices, ValidationReport report) {
+  private void checkNetworkPolicy(List<ExposedService> exposedServices) {
     var policy = input.spec().networkPolicy();
     if (policy.clients().isEmpty() && policy.monitoring().isEmpty() && policy.members().isEmpty()) {
       return;
     }
-    if (clientBlocks(input).isEmpty()) {
+    if (clientBlocks().isEmpty()) {
       report.warn(
           "spec.networkPolicy.clients",
           "has no ipBlock, so the NetworkPolicy can block the external clients of %s. Add an ipBlock with their network"
@@ -233,7 +227,7 @@ public final class ExposureRules {
     }
   }
 
-  private static void checkNodePortHost(ClientServiceSpec service, ValidationReport report) {
+  private void checkNodePortHost(ClientServiceSpec service) {
     var perMember = service.perMember();
     if (service.externalTrafficPolicy() == TrafficPolicy.LOCAL
         && perMember != null

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * Checks that {@code spec.jvm.options} are well-formed and do not override what other spec fields
  * or the operator configure.
  */
-public final class JvmOptionRules {
+public record JvmOptionRules(ValidationInput input, ValidationReport report) {
   private static final int MAX_OPTIONS = 50;
   private static final int MAX_OPTION_LENGTH = 512;
 
@@ -41,9 +41,14 @@ public final class JvmOptionRules {
   private static final Set<String> READ_WITHOUT_PREFIX =
       Set.of("follower.nodelay", "leader.nodelay");
 
-  private JvmOptionRules() {}
+  public static void check(ValidationInput input, ValidationReport report) {
+    var rules = new JvmOptionRules(input, report);
+    rules.checkCountAndLength();
+    rules.checkAllowed();
+    rules.checkPropertiesHaveEffect();
+  }
 
-  public static void checkCountAndLength(ValidationInput input, ValidationReport report) {
+  private void checkCountAndLength() {
     List<String> options = input.spec().jvm().options();
     if (options.size() > MAX_OPTIONS
         || options.stream().anyMatch(o -> o.length() > MAX_OPTION_LENGTH)) {
@@ -54,59 +59,41 @@ public final class JvmOptionRules {
     }
   }
 
-  public static void checkSyntax(ValidationInput input, ValidationReport report) {
+  private void checkAllowed() {
     rejectMatching(
-        input,
-        report,
         OPTION.and(SAFE_CHARACTERS).negate(),
         "is not a single supported JVM option",
         "use one option per entry, such as -XX:+UseG1GC, without spaces, quotes or"
             + " shell characters");
-  }
-
-  public static void checkNoHeapOptions(ValidationInput input, ValidationReport report) {
+    rejectMatching(HEAP_OPTION, "sets the heap size", "remove it and set spec.jvm.heap");
     rejectMatching(
-        input, report, HEAP_OPTION, "sets the heap size", "remove it and set spec.jvm.heap");
-  }
-
-  public static void checkNoZooKeeperProperties(ValidationInput input, ValidationReport report) {
-    rejectMatching(
-        input,
-        report,
         ZOOKEEPER_PROPERTY,
         "sets a ZooKeeper property",
         "remove it and set the key in spec.config, without the \"zookeeper.\" prefix");
-  }
-
-  public static void checkNoReservedOptions(ValidationInput input, ValidationReport report) {
     rejectMatching(
-        input,
-        report,
-        RESERVED_OPTION,
-        "conflicts with a JVM option that the operator sets",
-        "remove it");
+        RESERVED_OPTION, "conflicts with a JVM option that the operator sets", "remove it");
   }
 
   /**
    * Warns about system properties that a member never reads, or that override a key of {@code
    * spec.config}.
    */
-  public static void checkPropertiesHaveEffect(ValidationInput input, ValidationReport report) {
+  private void checkPropertiesHaveEffect() {
     for (String option : input.spec().jvm().options()) {
       if (option.startsWith("-D")) {
-        findIneffectiveCause(input, option.substring(2).split("=", 2)[0])
+        findIneffectiveCause(option.substring(2).split("=", 2)[0])
             .ifPresent(cause ->
                 report.warn("spec.jvm.options", MessageValues.quote(option) + " " + cause));
       }
     }
   }
 
-  private static Optional<String> findIneffectiveCause(ValidationInput input, String property) {
+  private Optional<String> findIneffectiveCause(String property) {
     if (READ_WITHOUT_PREFIX.contains(property)) {
       return Optional.of("overrides spec.config.%s; remove one of them".formatted(property))
           .filter(_ -> input.spec().config().containsKey(property));
     }
-    if (input.validationTables().configKeys().isKnown(property)) {
+    if (input.configKeys().isKnown(property)) {
       return Optional.of(
           "has no effect as a JVM option; set %s in spec.config".formatted(property));
     }
@@ -118,12 +105,7 @@ public final class JvmOptionRules {
         .filter(_ -> DNS_CACHE.test(property));
   }
 
-  private static void rejectMatching(
-      ValidationInput input,
-      ValidationReport report,
-      Predicate<String> forbidden,
-      String reason,
-      String remedy) {
+  private void rejectMatching(Predicate<String> forbidden, String reason, String remedy) {
     input.spec().jvm().options().stream()
         .filter(forbidden)
         .forEach(

@@ -30,18 +30,14 @@ public final class MaintenanceWindowRules {
 
   private MaintenanceWindowRules() {}
 
-  public static void checkCount(ValidationInput input, ValidationReport report) {
-    int windows = input.spec().rollout().windows().size();
-    if (windows > MAX_WINDOWS) {
+  public static void check(ValidationInput input, ValidationReport report) {
+    List<MaintenanceWindowSpec> windows = input.spec().rollout().windows();
+    if (windows.size() > MAX_WINDOWS) {
       report.reject(
           "spec.rollout.windows",
-          "has %d windows".formatted(windows),
+          "has %d windows".formatted(windows.size()),
           "use at most " + MAX_WINDOWS);
     }
-  }
-
-  public static void checkWindows(ValidationInput input, ValidationReport report) {
-    List<MaintenanceWindowSpec> windows = input.spec().rollout().windows();
     for (int i = 0; i < Math.min(windows.size(), MAX_WINDOWS); i++) {
       checkWindow("spec.rollout.windows[%d].".formatted(i), windows.get(i), report);
     }

@@ -53,28 +53,23 @@ public final class MemoryRules {
 
   public static void checkMinimumLimits(ValidationInput input, ValidationReport report) {
     input.forEachPod((field, pod) -> {
-      limit(pod, "memory")
-          .filter(limit -> limit.compareTo(MIN_MEMORY_LIMIT) < 0)
-          .ifPresent(_ ->
-              report.reject(
-                  field + ".resources.limits.memory",
-                  "is less than 128Mi, which is too little for ZooKeeper to start",
-                  "use a value such as 1Gi"));
-      limit(pod, "memory")
-          .filter(limit ->
-              limit.compareTo(MIN_MEMORY_LIMIT) >= 0 && limit.compareTo(LOW_MEMORY_LIMIT) < 0)
-          .ifPresent(_ ->
-              report.warn(
-                  field + ".resources.limits.memory",
-                  "is less than 256Mi, so members may be OOMKilled even with little data; use a"
-                      + " value such as 1Gi"));
-      limit(pod, "cpu")
-          .filter(limit -> limit.compareTo(LOW_CPU_LIMIT) < 0)
-          .ifPresent(_ ->
-              report.warn(
-                  field + ".resources.limits.cpu",
-                  "is less than 50m, so members may not answer heartbeats in time; raise or"
-                      + " remove the CPU limit"));
+      if (isLimitBelow(pod, "memory", MIN_MEMORY_LIMIT)) {
+        report.reject(
+            field + ".resources.limits.memory",
+            "is less than 128Mi, which is too little for ZooKeeper to start",
+            "use a value such as 1Gi");
+      } else if (isLimitBelow(pod, "memory", LOW_MEMORY_LIMIT)) {
+        report.warn(
+            field + ".resources.limits.memory",
+            "is less than 256Mi, so members may be OOMKilled even with little data; use a"
+                + " value such as 1Gi");
+      }
+      if (isLimitBelow(pod, "cpu", LOW_CPU_LIMIT)) {
+        report.warn(
+            field + ".resources.limits.cpu",
+            "is less than 50m, so members may not answer heartbeats in time; raise or"
+                + " remove the CPU limit");
+      }
     });
   }
 
@@ -108,17 +103,18 @@ public final class MemoryRules {
     input.forEachPod((field, pod) ->
         SpecValues.sortedMapOrEmpty(pod.resources().getRequests())
             .forEach((resource, request) -> {
-              var limit = limit(pod, resource);
               var requested = QuantityParser.parse(request);
-              if (limit.isPresent()
-                  && requested.isPresent()
-                  && requested.get().compareTo(limit.get()) > 0) {
+              if (requested.isPresent() && isLimitBelow(pod, resource, requested.get())) {
                 report.reject(
                     field + ".resources.requests." + MessageValues.pathSegment(resource),
                     MessageValues.quote(request) + " exceeds the limit",
                     "lower the request or raise the limit");
               }
             }));
+  }
+
+  private static boolean isLimitBelow(PodSettingsSpec pod, String resource, BigDecimal amount) {
+    return limit(pod, resource).filter(limit -> limit.compareTo(amount) < 0).isPresent();
   }
 
   static Optional<BigDecimal> limit(PodSettingsSpec pod, String resource) {

@@ -33,22 +33,21 @@ public final class MetadataRules {
 
   public static void checkServiceMetadata(ValidationInput input, ValidationReport report) {
     var service = input.spec().clientService();
-    checkLabels("spec.clientService.labels", SpecValues.sortedMapOrEmpty(service.labels()), report);
-    checkAnnotations(
-        "spec.clientService.annotations",
-        SpecValues.sortedMapOrEmpty(service.annotations()),
-        report);
+    check("spec.clientService", service.labels(), service.annotations(), report);
   }
 
   public static void checkPodMetadata(ValidationInput input, ValidationReport report) {
-    var pod = input.spec().pod();
-    checkLabels("spec.pod.labels", pod.labels(), report);
-    checkAnnotations("spec.pod.annotations", pod.annotations(), report);
-    var observers = input.spec().observers().pod();
-    if (observers != null) {
-      checkLabels("spec.observers.pod.labels", observers.labels(), report);
-      checkAnnotations("spec.observers.pod.annotations", observers.annotations(), report);
-    }
+    input.forEachPod((field, pod) -> check(field, pod.labels(), pod.annotations(), report));
+  }
+
+  /** Checks the labels and annotations of one section of a spec. Either may be null. */
+  static void check(
+      String section,
+      Map<String, String> labels,
+      Map<String, String> annotations,
+      ValidationReport report) {
+    checkLabels(section + ".labels", SpecValues.sortedMapOrEmpty(labels), report);
+    checkAnnotations(section + ".annotations", SpecValues.sortedMapOrEmpty(annotations), report);
   }
 
   static void checkLabels(String field, Map<String, String> labels, ValidationReport report) {

@@ -3,7 +3,6 @@ package dev.quorate.ensemble.validation.rule;
 import dev.quorate.api.AdoptionSource;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.validation.context.MessageValues;
-import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.model.Ensemble;
@@ -20,21 +19,26 @@ public final class NameRules {
 
   private NameRules() {}
 
-  public static void checkLength(ValidationInput input, ValidationReport report) {
-    String name = SpecValues.orDefault(input.metadata().getName(), "");
+  public static void checkName(ValidationInput input, ValidationReport report) {
+    String name = input.name();
     var spec = input.spec();
     boolean hasPravegaLimit =
         spec.adopt() != null
             && spec.adopt().from() == AdoptionSource.PRAVEGA_RESOURCE
             && spec.observers().replicas() == 0;
-    if (name.length()
-        > (hasPravegaLimit
-            ? ZookeeperCluster.LONGEST_PRAVEGA_NAME
-            : ZookeeperCluster.LONGEST_NAME)) {
+    int limit =
+        hasPravegaLimit ? ZookeeperCluster.LONGEST_PRAVEGA_NAME : ZookeeperCluster.LONGEST_NAME;
+    if (name.length() > limit) {
       report.reject(
           "metadata.name",
           "is longer than 40 characters, so the names and labels of the members would be too long",
           "use a shorter name");
+    }
+    if (!DNS_LABEL.matcher(name).matches()) {
+      report.reject(
+          "metadata.name",
+          MessageValues.quote(name) + " cannot be used in Service names and host names",
+          "use lowercase letters, digits and dashes (no dots), and start with a letter");
     }
   }
 
@@ -47,15 +51,5 @@ public final class NameRules {
                 "spec.applications.namespaces",
                 MessageValues.quote(name) + " is not a valid namespace name",
                 "use lowercase letters, digits and dashes, or \"*\" for all namespaces"));
-  }
-
-  public static void checkDnsLabel(ValidationInput input, ValidationReport report) {
-    String name = SpecValues.orDefault(input.metadata().getName(), "");
-    if (!DNS_LABEL.matcher(name).matches()) {
-      report.reject(
-          "metadata.name",
-          MessageValues.quote(name) + " cannot be used in Service names and host names",
-          "use lowercase letters, digits and dashes (no dots), and start with a letter");
-    }
   }
 }

@@ -4,7 +4,6 @@ import dev.quorate.api.AdoptSpec;
 import dev.quorate.api.MigrationSpec;
 import dev.quorate.api.ZookeeperClusterSpec;
 import dev.quorate.ensemble.validation.context.MessageValues;
-import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.model.ResourceNames;
@@ -79,8 +78,7 @@ public final class OriginRules {
                 "spec.adopt.subPath",
                 MessageValues.quote(path) + " is not a valid directory path within a volume",
                 "use a relative path such as data"));
-    var resourceNames =
-        new ResourceNames("", SpecValues.orDefault(input.metadata().getName(), ""), "");
+    var resourceNames = new ResourceNames("", input.name(), "");
     strippedValues(adopt.services())
         .filter(name -> !isServiceName(name) || isManagedService(name, resourceNames))
         .forEach(name ->

@@ -202,13 +202,9 @@ public final class PlacementRules {
   }
 
   private String remedy() {
+    String role = ownLabels.role().label();
     return "To select the %ss, use matchLabels: {%s: %s, %s: %s}"
-        .formatted(
-            ownLabels.role().label(),
-            Labels.CLUSTER,
-            cluster,
-            Labels.ROLE,
-            ownLabels.role().label());
+        .formatted(role, Labels.CLUSTER, cluster, Labels.ROLE, role);
   }
 
   private void checkMatchLabelKeys(String field, List<String> keys) {

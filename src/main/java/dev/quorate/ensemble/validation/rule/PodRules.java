@@ -91,8 +91,7 @@ public final class PodRules {
   public static void checkTemplateOverlay(ValidationInput input, ValidationReport report) {
     input.forEachPod((field, pod) -> {
       if (pod.template() != null && !pod.template().isNull()) {
-        new TemplateOverlayValidator(
-                field + ".template", report, input.validationTables().configKeys())
+        new TemplateOverlayValidator(field + ".template", report, input.configKeys())
             .check(pod.template());
       }
     });

@@ -27,10 +27,8 @@ public final class RecoveryRules {
   private RecoveryRules() {}
 
   public static void checkRecoverFromAnnotation(ValidationInput input, ValidationReport report) {
-    String marker =
-        SpecValues.sortedMapOrEmpty(input.metadata().getAnnotations()).get(Labels.RECOVER_FROM);
-    var resourceNames =
-        new ResourceNames("", SpecValues.orDefault(input.metadata().getName(), ""), "");
+    String marker = input.annotation(Labels.RECOVER_FROM);
+    var resourceNames = new ResourceNames("", input.name(), "");
     if (marker != null
         && (marker.length() > MAX_MARKER_LENGTH
             || !marker.matches("[ -~]*")
@@ -49,8 +47,7 @@ public final class RecoveryRules {
    * the restore.
    */
   public static void checkRestoreAnnotation(ValidationInput input, ValidationReport report) {
-    String marker =
-        SpecValues.sortedMapOrEmpty(input.metadata().getAnnotations()).get(Labels.RESTORE);
+    String marker = input.annotation(Labels.RESTORE);
     if (marker != null
         && SpecValues.sortedMapOrEmpty(input.metadata().getAnnotations())
             .containsKey(Labels.RECOVER_FROM)) {

@@ -1,7 +1,6 @@
 package dev.quorate.ensemble.validation.rule;
 
 import dev.quorate.ensemble.validation.context.MessageValues;
-import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.model.Labels;
@@ -17,8 +16,7 @@ public final class RolloutRules {
    * pods' annotations.
    */
   public static void checkRestartAnnotation(ValidationInput input, ValidationReport report) {
-    String annotation =
-        SpecValues.sortedMapOrEmpty(input.metadata().getAnnotations()).get(Labels.RESTART_AT);
+    String annotation = input.annotation(Labels.RESTART_AT);
     if (annotation != null && !annotation.matches("[!-~]{1," + MAX_ANNOTATION_LENGTH + "}")) {
       report.reject(
           "metadata.annotations." + Labels.RESTART_AT,
@@ -33,8 +31,7 @@ public final class RolloutRules {
    * rejected instead of ignored.
    */
   public static void checkPlanAnnotation(ValidationInput input, ValidationReport report) {
-    String annotation =
-        SpecValues.sortedMapOrEmpty(input.metadata().getAnnotations()).get(Labels.PLAN);
+    String annotation = input.annotation(Labels.PLAN);
     if (annotation != null && !annotation.equals("true") && !annotation.equals("false")) {
       report.reject(
           "metadata.annotations." + Labels.PLAN,

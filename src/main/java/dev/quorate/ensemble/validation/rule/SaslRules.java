@@ -13,6 +13,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -126,12 +127,9 @@ public final class SaslRules {
 
   private static void checkSecretName(
       ValidationInput input, String field, String text, ValidationReport report) {
-    var names = new ResourceNames("", SpecValues.orDefault(input.metadata().getName(), ""), "");
-    if (text != null
-        && secretName(text)
-            .filter(name ->
-                !name.equals(names.credentialsSecret()) && !name.equals(names.saslUsersSecret()))
-            .isEmpty()) {
+    var names = new ResourceNames("", input.name(), "");
+    var managed = List.of(names.credentialsSecret(), names.saslUsersSecret());
+    if (text != null && secretName(text).filter(name -> !managed.contains(name)).isEmpty()) {
       report.reject(
           field,
           MessageValues.quote(text)

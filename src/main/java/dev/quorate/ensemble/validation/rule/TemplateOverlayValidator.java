@@ -7,7 +7,6 @@ import dev.quorate.ensemble.validation.context.ConfigKeys;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -80,23 +79,24 @@ final class TemplateOverlayValidator {
   private void checkMetadata(JsonNode metadata) {
     String field = root + ".metadata";
     checkAllowedKeys(field, metadata, Set.of("labels", "annotations"));
-    MetadataRules.checkLabels(field + ".labels", textValues(metadata.path("labels")), report);
-    MetadataRules.checkAnnotations(
-        field + ".annotations", textValues(metadata.path("annotations")), report);
+    MetadataRules.check(
+        field,
+        textValues(metadata.path("labels")),
+        textValues(metadata.path("annotations")),
+        report);
   }
 
   private void checkSpec(JsonNode spec) {
     String field = root + ".spec";
     checkObjectOrAbsent(field, spec);
-    spec.fieldNames()
-        .forEachRemaining(key -> {
-          if (remedyByReservedField.containsKey(key)) {
-            report.reject(
-                field + "." + key,
-                "cannot be set in the pod template, because the operator manages this field",
-                remedyByReservedField.get(key));
-          }
-        });
+    spec.forEachEntry((key, _) -> {
+      if (remedyByReservedField.containsKey(key)) {
+        report.reject(
+            field + "." + key,
+            "cannot be set in the pod template, because the operator manages this field",
+            remedyByReservedField.get(key));
+      }
+    });
     checkVolumes(field + ".volumes", spec.path("volumes"));
     var containers =
         new ContainerOverlayValidator(root.substring(0, root.lastIndexOf('.')), report, keys);
@@ -138,15 +138,14 @@ final class TemplateOverlayValidator {
 
   private void checkAllowedKeys(String field, JsonNode node, Set<String> allowed) {
     checkObjectOrAbsent(field, node);
-    node.fieldNames()
-        .forEachRemaining(key -> {
-          if (!allowed.contains(key)) {
-            report.reject(
-                field + "." + MessageValues.pathSegment(key),
-                "cannot be set in the pod template",
-                "remove it");
-          }
-        });
+    node.forEachEntry((key, _) -> {
+      if (!allowed.contains(key)) {
+        report.reject(
+            field + "." + MessageValues.pathSegment(key),
+            "cannot be set in the pod template",
+            "remove it");
+      }
+    });
   }
 
   private void checkObjectOrAbsent(String field, JsonNode node) {
@@ -157,24 +156,14 @@ final class TemplateOverlayValidator {
 
   private static Map<String, String> textValues(JsonNode node) {
     var textValues = new TreeMap<String, String>();
-    node.properties()
-        .forEach(e ->
-            textValues.put(e.getKey(), e.getValue().isTextual() ? e.getValue().asText() : null));
+    node.forEachEntry((key, value) -> textValues.put(key, value.textValue()));
     return textValues;
   }
 
   private static boolean hasNullOrDirective(JsonNode node) {
-    var names = new ArrayList<String>();
-    node.fieldNames().forEachRemaining(names::add);
-    if (node.isNull() || names.stream().anyMatch(name -> name.startsWith("$"))) {
-      return true;
-    }
-    for (JsonNode child : node) {
-      if (hasNullOrDirective(child)) {
-        return true;
-      }
-    }
-    return false;
+    return node.isNull()
+        || node.propertyStream().anyMatch(property -> property.getKey().startsWith("$"))
+        || node.valueStream().anyMatch(TemplateOverlayValidator::hasNullOrDirective);
   }
 
   private static boolean isPodTemplate(JsonNode template) {
@@ -186,14 +175,6 @@ final class TemplateOverlayValidator {
   }
 
   private static boolean isDeeperThan(JsonNode node, int levels) {
-    if (levels == 0) {
-      return true;
-    }
-    for (JsonNode child : node) {
-      if (isDeeperThan(child, levels - 1)) {
-        return true;
-      }
-    }
-    return false;
+    return levels == 0 || node.valueStream().anyMatch(child -> isDeeperThan(child, levels - 1));
   }
 }

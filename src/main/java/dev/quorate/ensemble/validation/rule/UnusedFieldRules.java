@@ -18,14 +18,8 @@ import java.util.Map;
  * Warns about fields that have no effect because of another field. A field that has its default
  * value is not reported: charts and overlays often spell defaults out.
  */
-public final class UnusedFieldRules {
+public record UnusedFieldRules(ValidationReport report) {
   private static final int DEFAULT_PROBE_INTERVAL = 10;
-
-  private final ValidationReport report;
-
-  private UnusedFieldRules(ValidationReport report) {
-    this.report = report;
-  }
 
   public static void check(ValidationInput input, ValidationReport report) {
     var rules = new UnusedFieldRules(report);
@@ -35,8 +29,7 @@ public final class UnusedFieldRules {
     rules.checkCertificate(spec);
     rules.checkProbe(spec.diagnosis().performanceProbe(), spec.diagnosis().thresholds());
     rules.checkRetention(spec);
-    rules.checkStorage("spec.storage", spec.storage());
-    rules.checkStorage("spec.observers.storage", spec.observers().storage());
+    input.forEachStorage(rules::checkStorage);
     input.forEachPod((field, pod) -> {
       if (pod.template() != null) {
         rules.checkOverriddenByTemplate(field, "labels", pod.labels(), pod.template());
@@ -123,7 +116,7 @@ public final class UnusedFieldRules {
   }
 
   private void checkStorage(String field, StorageSpec storage) {
-    if (storage != null && storage.type() == StorageType.PERSISTENT) {
+    if (storage.type() == StorageType.PERSISTENT) {
       warnIf(
           storage.acknowledgeDataLoss(),
           field + ".acknowledgeDataLoss",
