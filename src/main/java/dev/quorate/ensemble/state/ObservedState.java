@@ -6,6 +6,7 @@ import dev.quorate.model.MemberRecords;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerIdMapping;
+import dev.quorate.model.ServerLine;
 import dev.quorate.model.TlsStage;
 import dev.quorate.model.ZooKeeperVersion;
 import java.time.Instant;
@@ -172,9 +173,19 @@ public record ObservedState(
     return objects.stream().filter(o -> o.kind().equals(kind) && o.name().equals(name)).findFirst();
   }
 
+  /** The recorded membership; empty if its ConfigMap does not exist or cannot be parsed. */
+  public Optional<RecordedMembership> knownMembership() {
+    return membership.ifKnown().flatMap(recorded -> recorded);
+  }
+
+  /** The servers of the {@link #knownMembership}. */
+  public List<ServerLine> recordedServers() {
+    return knownMembership().map(RecordedMembership::servers).orElse(List.of());
+  }
+
   /** The ID of the history that volumes must belong to; empty for the ensemble's first history. */
   public Optional<String> history() {
-    return membership.ifKnown().flatMap(recorded -> recorded.flatMap(RecordedMembership::history));
+    return knownMembership().flatMap(RecordedMembership::history);
   }
 
   /** The StatefulSet of a role; empty if it does not exist. */
@@ -275,10 +286,14 @@ public record ObservedState(
 
   /** The oldest ZooKeeper version that a member runs; empty if no member reports its version. */
   public Optional<ZooKeeperVersion> oldestVersion() {
+    return runningVersions().min(Comparator.naturalOrder());
+  }
+
+  /** The ZooKeeper version of each member that reports one. */
+  public Stream<ZooKeeperVersion> runningVersions() {
     return members.values().stream()
         .flatMap(m -> m.serving().stream())
-        .flatMap(s -> ZooKeeperVersion.parse(s.version()).stream())
-        .min(Comparator.naturalOrder());
+        .flatMap(s -> ZooKeeperVersion.parse(s.version()).stream());
   }
 
   /**
@@ -287,10 +302,7 @@ public record ObservedState(
    */
   public Optional<ZooKeeperVersion> lastKnownVersion() {
     return oldestVersion()
-        .or(() ->
-            membership
-                .ifKnown()
-                .flatMap(recorded -> recorded.flatMap(RecordedMembership::lastRunningVersion)));
+        .or(() -> knownMembership().flatMap(RecordedMembership::lastRunningVersion));
   }
 
   /**
@@ -299,7 +311,7 @@ public record ObservedState(
    * running version, unless the members still belong to a previous operator.
    */
   public Optional<ZooKeeperVersion> pinnedVersion(ResourceNames resourceNames) {
-    var recorded = membership.ifKnown().flatMap(all -> all.map(RecordedMembership::version));
+    var recorded = knownMembership().map(RecordedMembership::version);
     boolean runByPreviousOperator =
         resourceNames.isAdopted()
             && findObject("StatefulSet", resourceNames.votersStatefulSet())
@@ -323,10 +335,6 @@ public record ObservedState(
 
   /** What the membership ConfigMap records about single members. */
   public MemberRecords memberRecords() {
-    return membership
-        .ifKnown()
-        .flatMap(recorded -> recorded)
-        .map(RecordedMembership::memberRecords)
-        .orElse(MemberRecords.NONE);
+    return knownMembership().map(RecordedMembership::memberRecords).orElse(MemberRecords.NONE);
   }
 }

@@ -3,7 +3,6 @@ package dev.quorate.ensemble.status;
 import dev.quorate.api.Condition;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
@@ -20,29 +19,26 @@ import java.util.stream.Stream;
  * object is reported only in steady state, because then it reverts a change that was made outside
  * the operator.
  */
-final class ActionEvents {
-  private ActionEvents() {}
+record ActionEvents(StatusView before, StatusView after, EventCollector events) {
 
-  static Stream<ClusterEvent> of(
-      StatusView before, StatusView after, ObservedState observed, List<Action> done) {
+  void collect(ObservedState observed, List<Action> done) {
     boolean steadyState =
         before.isTrue(ConditionType.READY)
             && after.isTrue(ConditionType.READY)
             && before.generation().equals(after.generation())
             && conditionMessages(before).equals(conditionMessages(after));
-    return done.stream()
-        .flatMap(action ->
-            switch (action) {
-              case Action.CreateSuperuser _ ->
-                  superuserRecreatedEvent(before.formed().isPresent() && !isAdopting(before));
-              case Action.Apply(StatefulSet set) when !revertedEdits(set, observed).isEmpty() ->
-                  revertedEdits(set, observed).stream();
-              default -> of(action, steadyState);
-            });
+    for (Action action : done) {
+      switch (action) {
+        case Action.CreateSuperuser _ -> reportRecreatedSuperuser();
+        case Action.Apply(StatefulSet set) when !revertedEdits(set, observed).isEmpty() ->
+            revertedEdits(set, observed).forEach(edit -> events.add(Reason.OBJECT_REPAIRED, edit));
+        default -> report(action, steadyState);
+      }
+    }
   }
 
   /** These are reported in any state, because the edit itself may have ended the steady state. */
-  private static List<ClusterEvent> revertedEdits(StatefulSet set, ObservedState observed) {
+  private static List<String> revertedEdits(StatefulSet set, ObservedState observed) {
     String name = set.getMetadata().getName();
     var role =
         Role.OBSERVER.label().equals(set.getSpec().getSelector().getMatchLabels().get(Labels.ROLE))
@@ -69,9 +65,7 @@ final class ActionEvents {
             }
           }
         });
-    return messages.stream()
-        .map(message -> ClusterEvent.of(Reason.OBJECT_REPAIRED, message))
-        .toList();
+    return messages;
   }
 
   /**
@@ -88,74 +82,61 @@ final class ActionEvents {
    * During an adoption the superuser Secret is created for the first time, although the ensemble
    * formed long ago.
    */
-  private static boolean isAdopting(StatusView status) {
-    return status
-        .condition(ConditionType.READY)
-        .map(Condition::reason)
-        .filter(Set.of(Reason.ADOPTING.text(), Reason.ADOPTION_HELD.text())::contains)
-        .isPresent();
+  private boolean wasAdopting() {
+    return before.hasAnyReason(ConditionType.READY, Set.of(Reason.ADOPTING, Reason.ADOPTION_HELD));
   }
 
   /**
    * Warns if the ensemble has already formed, because its members were started with the digest of
    * the previous password.
    */
-  private static Stream<ClusterEvent> superuserRecreatedEvent(boolean hasFormed) {
-    return hasFormed
-        ? Stream.of(
-            ClusterEvent.of(
-                Reason.OBJECT_REPAIRED,
-                "The superuser Secret was missing, so the operator recreated it with a new"
-                    + " password. The members restart one at a time to load the new password"))
-        : Stream.empty();
+  private void reportRecreatedSuperuser() {
+    if (before.formed().isPresent() && !wasAdopting()) {
+      events.add(
+          Reason.OBJECT_REPAIRED,
+          "The superuser Secret was missing, so the operator recreated it with a new"
+              + " password. The members restart one at a time to load the new password");
+    }
   }
 
-  private static Stream<ClusterEvent> of(Action action, boolean steadyState) {
-    return switch (action) {
+  private void report(Action action, boolean steadyState) {
+    switch (action) {
       case Action.DeletePod delete ->
-          Stream.of(
-              ClusterEvent.of(
-                  delete.reason(),
-                  delete.pod(),
-                  "Deleted pod %s so that it is recreated: %s"
-                      .formatted(delete.pod(), delete.message())));
+          events.add(
+              delete.reason(),
+              delete.pod(),
+              "Deleted pod %s so that it is recreated: %s"
+                  .formatted(delete.pod(), delete.message()));
       case Action.EvictPod evict ->
-          Stream.of(ClusterEvent.of(Reason.RESTARTING_MEMBERS, evict.pod(), evict.message()));
-      case Action.Reconfigure change ->
-          Stream.of(ClusterEvent.of(reconfigureReason(change), change.message()));
+          events.add(Reason.RESTARTING_MEMBERS, evict.pod(), evict.message());
+      case Action.Reconfigure change -> events.add(reconfigureReason(change), change.message());
       case Action.RemovePods remove ->
-          Stream.of(
-              ClusterEvent.of(Reason.REMOVING_MEMBER, remove.message() + "; deleting its pod"));
+          events.add(Reason.REMOVING_MEMBER, remove.message() + "; deleting its pod");
       case Action.ReplaceVolumes replace ->
-          Stream.of(ClusterEvent.of(Reason.REPLACING_MEMBER, replace.pod(), replace.message()));
+          events.add(Reason.REPLACING_MEMBER, replace.pod(), replace.message());
       case Action.DeleteVolumes delete ->
-          Stream.of(
-              ClusterEvent.of(
-                  Reason.REMOVING_MEMBER,
-                  "Deleted the PVCs of removed members, because retention.whenScaled is Delete: "
-                      + delete.pvcNames()));
-      case Action.StopMembers stop -> Stream.of(ClusterEvent.of(stop.reason(), stop.message()));
-      case Action.BeginHistory begin ->
-          Stream.of(ClusterEvent.of(Reason.RECOVERING, begin.message()));
-      case Action.AddPod add -> Stream.of(ClusterEvent.of(Reason.ADDING_MEMBER, add.message()));
+          events.add(
+              Reason.REMOVING_MEMBER,
+              "Deleted the PVCs of removed members, because retention.whenScaled is Delete: "
+                  + delete.pvcNames());
+      case Action.StopMembers stop -> events.add(stop.reason(), stop.message());
+      case Action.BeginHistory begin -> events.add(Reason.RECOVERING, begin.message());
+      case Action.AddPod add -> events.add(Reason.ADDING_MEMBER, add.message());
       case Action.GrowClaim grow ->
-          Stream.of(
-              ClusterEvent.of(
-                  Reason.GROWING_VOLUMES,
-                  "Expanding PVC %s from %s to %s".formatted(grow.pvc(), grow.from(), grow.to())));
-      case Action.AutoExpandPvc(var growth) -> of(growth, steadyState);
-      case Action.OrphanPods orphan ->
-          Stream.of(ClusterEvent.of(Reason.REPLACING_STATEFULSET, orphan.message()));
+          events.add(
+              Reason.GROWING_VOLUMES,
+              "Expanding PVC %s from %s to %s".formatted(grow.pvc(), grow.from(), grow.to()));
+      case Action.AutoExpandPvc(var growth) -> report(growth, steadyState);
+      case Action.OrphanPods orphan -> events.add(Reason.REPLACING_STATEFULSET, orphan.message());
       case Action.Apply(var object) when steadyState ->
-          objectRepairedEvent("%s %s".formatted(object.getKind(), object.getMetadata().getName()));
+          reportRepaired("%s %s".formatted(object.getKind(), object.getMetadata().getName()));
       case Action.AdvanceCaRotation _ ->
-          Stream.of(
-              ClusterEvent.of(
-                  Reason.CHANGING_AUTHORITIES,
-                  "Advanced the CA rotation to its next step; see the Encrypted condition"));
+          events.add(
+              Reason.CHANGING_AUTHORITIES,
+              "Advanced the CA rotation to its next step; see the Encrypted condition");
       case Action.AnnotatePvc annotate
           when steadyState && annotate.annotations().containsKey(Labels.FORMED) ->
-          objectRepairedEvent("The operator's annotation on PVC " + annotate.pvc());
+          reportRepaired("The operator's annotation on PVC " + annotate.pvc());
       case Action.Apply _,
           Action.CreateSuperuser _,
           Action.CreateCertificates _,
@@ -166,9 +147,8 @@ final class ActionEvents {
           Action.AdoptObject _,
           Action.AnswerBootstrap _,
           Action.RetryStart _,
-          Action.Prune _ ->
-          Stream.empty();
-    };
+          Action.Prune _ -> {}
+    }
   }
 
   private static Reason reconfigureReason(Action.Reconfigure action) {
@@ -180,10 +160,8 @@ final class ActionEvents {
         : Reason.MEMBER_ADDED;
   }
 
-  private static Stream<ClusterEvent> objectRepairedEvent(String description) {
-    return Stream.of(
-        ClusterEvent.of(
-            Reason.OBJECT_REPAIRED,
-            description + " was changed or deleted; the operator restored it"));
+  private void reportRepaired(String description) {
+    events.add(
+        Reason.OBJECT_REPAIRED, description + " was changed or deleted; the operator restored it");
   }
 }

@@ -1,22 +1,19 @@
 package dev.quorate.ensemble.status;
 
 import dev.quorate.api.BlockedStatus;
-import dev.quorate.api.Condition;
 import dev.quorate.api.MemberStatus;
-import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Reason;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Creates Kubernetes events for new entries in {@code status.blocked} that may last long or need
  * manual action. Each pair of reason and member is reported once, even if its message changes
  * later. Blockers that clear within seconds are not reported.
  */
-final class BlockerEvents {
+record BlockerEvents(StatusView before, StatusView after, EventCollector events) {
   static final Set<Reason> REPORTED_REASONS =
       Set.of(
           Reason.ADOPTION_HELD,
@@ -56,25 +53,30 @@ final class BlockerEvents {
   private static final Set<Reason> REASONS_AFTER_EXPANSION =
       Set.of(Reason.UP_TO_DATE, Reason.REPLACING_STATEFULSET);
 
-  private BlockerEvents() {}
-
-  static Stream<ClusterEvent> of(StatusView before, StatusView after) {
+  void collect() {
     if (before.isMissing()) {
       // RestoreRefused already appears in the first status and stays, so there is no later
       // transition.
-      return after.blocked().stream()
+      after.blocked().stream()
           .filter(current -> Reason.RESTORE_REFUSED.text().equals(current.reason()))
-          .flatMap(current -> toEvent(after, current).stream());
+          .forEach(this::report);
+      return;
     }
-    return Stream.of(
-            after.blocked().stream()
-                .filter(current ->
-                    before.blocked().stream()
-                        .noneMatch(previous -> isSameBlocker(previous, current)))
-                .flatMap(current -> toEvent(after, current).stream()),
-            deadlineExceededEvent(before, after).stream(),
-            volumesExpandedEvent(before, after).stream())
-        .flatMap(s -> s);
+    for (var current : after.blocked()) {
+      if (before.blocked().stream().noneMatch(previous -> isSameBlocker(previous, current))) {
+        report(current);
+      }
+    }
+    var overdue = Reason.PROGRESS_DEADLINE_EXCEEDED;
+    if (after.hasReason(ConditionType.STALLED, overdue)
+        && !before.hasReason(ConditionType.STALLED, overdue)) {
+      events.add(overdue, after.condition(ConditionType.STALLED).orElseThrow().message());
+    }
+    if (before.hasReason(ConditionType.UP_TO_DATE, Reason.GROWING_VOLUMES)
+        && after.hasAnyReason(ConditionType.UP_TO_DATE, REASONS_AFTER_EXPANSION)) {
+      events.add(
+          Reason.VOLUMES_GROWN, "Volume expansion is complete: every PVC has the requested size");
+    }
   }
 
   private static boolean isSameBlocker(BlockedStatus previous, BlockedStatus current) {
@@ -85,48 +87,15 @@ final class BlockerEvents {
   /**
    * The event names a pod only for members in the status, because an unmanaged server has no pod.
    */
-  private static Optional<ClusterEvent> toEvent(StatusView after, BlockedStatus current) {
-    var member =
-        Optional.ofNullable(current.member()).flatMap(after::member).map(MemberStatus::name);
-    return findReportedReason(current.reason())
-        .filter(reason -> reason != Reason.POD_REFUSED || isRunning(after, current))
-        .map(reason -> new ClusterEvent(reason, member, current.message()));
-  }
-
-  /** {@link MemberEvents} reports a member whose pod is missing because it was rejected. */
-  private static boolean isRunning(StatusView after, BlockedStatus current) {
-    return Optional.ofNullable(current.member())
-        .flatMap(after::member)
-        .filter(member -> !MemberState.REFUSED.text().equals(member.state()))
-        .isPresent();
-  }
-
-  private static Optional<Reason> findReportedReason(String text) {
-    return REPORTED_REASONS.stream().filter(reason -> reason.text().equals(text)).findFirst();
-  }
-
-  private static Optional<ClusterEvent> deadlineExceededEvent(StatusView before, StatusView after) {
-    return after
-        .condition(ConditionType.STALLED)
-        .filter(current -> hasReason(Optional.of(current), Reason.PROGRESS_DEADLINE_EXCEEDED))
-        .filter(_ ->
-            !hasReason(before.condition(ConditionType.STALLED), Reason.PROGRESS_DEADLINE_EXCEEDED))
-        .map(current -> ClusterEvent.of(Reason.PROGRESS_DEADLINE_EXCEEDED, current.message()));
-  }
-
-  private static Optional<ClusterEvent> volumesExpandedEvent(StatusView before, StatusView after) {
-    var type = ConditionType.UP_TO_DATE;
-    return hasReason(before.condition(type), Reason.GROWING_VOLUMES)
-            && REASONS_AFTER_EXPANSION.stream()
-                .anyMatch(reason -> hasReason(after.condition(type), reason))
-        ? Optional.of(
-            ClusterEvent.of(
-                Reason.VOLUMES_GROWN,
-                "Volume expansion is complete: every PVC has the requested size"))
-        : Optional.empty();
-  }
-
-  private static boolean hasReason(Optional<Condition> condition, Reason reason) {
-    return condition.map(c -> reason.text().equals(c.reason())).orElse(false);
+  private void report(BlockedStatus blocker) {
+    var member = Optional.ofNullable(blocker.member()).flatMap(after::member);
+    // MemberEvents reports a member whose pod is missing because it was rejected.
+    boolean isRunning =
+        member.filter(m -> !MemberState.REFUSED.text().equals(m.state())).isPresent();
+    for (Reason reason : REPORTED_REASONS) {
+      if (reason.text().equals(blocker.reason()) && (reason != Reason.POD_REFUSED || isRunning)) {
+        events.add(reason, member.map(MemberStatus::name).orElse(null), blocker.message());
+      }
+    }
   }
 }

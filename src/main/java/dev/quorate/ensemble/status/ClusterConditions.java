@@ -7,14 +7,13 @@ import dev.quorate.ensemble.validation.context.SpecWarning;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Conditions;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.stream.Collectors;
 
 /**
@@ -25,14 +24,12 @@ import java.util.stream.Collectors;
 final class ClusterConditions {
   private final Map<ConditionType, ConditionText> values = new EnumMap<>(ConditionType.class);
 
-  private ClusterConditions() {}
-
   /**
    * Evaluates every condition.
    *
    * @param diagnosis the DiagnosisClear condition, which affects no other condition
    */
-  static ClusterConditions of(
+  ClusterConditions(
       ConditionInput input, StatusView before, ConditionText diagnosis, RequestReport requests) {
     var outage = PlannedOutage.evaluate(input, before);
     var quorum =
@@ -50,25 +47,20 @@ final class ClusterConditions {
         outage
             .map(planned -> ConditionValue.ofFalse(planned.reason(), evaluatedReady.message()))
             .orElse(evaluatedReady);
-    var clusterConditions = new ClusterConditions();
-    clusterConditions.put(ConditionType.READY, stalled.isTrue() ? notReady(ready, stalled) : ready);
-    clusterConditions.put(ConditionType.QUORUM_AVAILABLE, quorum);
-    clusterConditions.put(
-        ConditionType.DEGRADED, outage.orElseGet(() -> evaluateDegraded(input, quorum)));
-    clusterConditions.put(ConditionType.MEMBERSHIP_IN_SYNC, membership);
-    clusterConditions.put(ConditionType.UP_TO_DATE, upToDate);
-    clusterConditions.put(ConditionType.PAUSED, evaluatePaused(input, stalled));
-    clusterConditions.put(ConditionType.RECONCILING, evaluateReconciling(input, ready, stalled));
-    clusterConditions.put(ConditionType.STALLED, stalled);
-    clusterConditions.values.put(ConditionType.DIAGNOSIS_CLEAR, diagnosis);
-    evaluateSpecWarnings(input)
-        .ifPresent(w -> clusterConditions.put(ConditionType.SPEC_WARNINGS, w));
-    EncryptedCondition.evaluate(input)
-        .ifPresent(e -> clusterConditions.put(ConditionType.ENCRYPTED, e));
+    put(ConditionType.READY, stalled.isTrue() ? notReady(ready, stalled) : ready);
+    put(ConditionType.QUORUM_AVAILABLE, quorum);
+    put(ConditionType.DEGRADED, outage.orElseGet(() -> evaluateDegraded(input, quorum)));
+    put(ConditionType.MEMBERSHIP_IN_SYNC, membership);
+    put(ConditionType.UP_TO_DATE, upToDate);
+    put(ConditionType.PAUSED, evaluatePaused(input, stalled));
+    put(ConditionType.RECONCILING, evaluateReconciling(input, ready, stalled));
+    put(ConditionType.STALLED, stalled);
+    values.put(ConditionType.DIAGNOSIS_CLEAR, diagnosis);
+    evaluateSpecWarnings(input).ifPresent(w -> put(ConditionType.SPEC_WARNINGS, w));
+    EncryptedCondition.evaluate(input).ifPresent(e -> put(ConditionType.ENCRYPTED, e));
     requests
         .restoredCondition(input, before)
-        .ifPresent(restored -> clusterConditions.values.put(ConditionType.RESTORED, restored));
-    return clusterConditions;
+        .ifPresent(restored -> values.put(ConditionType.RESTORED, restored));
   }
 
   private void put(ConditionType type, ConditionValue result) {
@@ -106,24 +98,17 @@ final class ClusterConditions {
    *     only if the condition's status is unchanged
    */
   List<Condition> asList(List<Condition> previous, long generation, Instant now) {
-    return values.entrySet().stream()
-        .map(e -> toCondition(e.getKey(), e.getValue(), previous, generation, now))
-        .toList();
-  }
-
-  private static Condition toCondition(
-      ConditionType type,
-      ConditionText value,
-      List<Condition> previous,
-      long generation,
-      Instant now) {
-    return new Condition(
-        type.text(),
-        value.conditionStatus().text(),
-        value.reason(),
-        BoundedText.truncate(value.message()),
-        Conditions.transitionTime(previous, type.text(), value.conditionStatus(), now),
-        generation);
+    List<Condition> conditions = new ArrayList<>();
+    values.forEach((type, value) ->
+        conditions.add(
+            new Condition(
+                type.text(),
+                value.conditionStatus().text(),
+                value.reason(),
+                BoundedText.truncate(value.message()),
+                Conditions.transitionTime(previous, type.text(), value.conditionStatus(), now),
+                generation)));
+    return List.copyOf(conditions);
   }
 
   /**
@@ -171,14 +156,10 @@ final class ClusterConditions {
         unsynced.stream()
             .map(input.health()::get)
             .anyMatch(h -> h != null && h.reason() == Reason.DISK_WIPED);
+    String causes =
+        unsynced.stream().map(input::describeNotReady).collect(Collectors.joining("; "));
     return ConditionValue.ofTrue(
         wiped ? Reason.DISK_WIPED : Reason.VOTER_NOT_SYNCED,
-        QuorumSummary.format(input.quorum()) + "; " + describeUnsynced(input, unsynced));
-  }
-
-  private static String describeUnsynced(ConditionInput input, SortedSet<MemberId> ids) {
-    return ids.stream()
-        .map(id -> input.memberName(id) + ": " + input.notReadyMessage(id))
-        .collect(Collectors.joining("; "));
+        QuorumSummary.format(input.quorum()) + "; " + causes);
   }
 }

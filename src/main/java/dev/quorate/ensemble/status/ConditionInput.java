@@ -170,12 +170,7 @@ record ConditionInput(
   }
 
   private SortedSet<MemberId> recordedVoters() {
-    return state()
-        .membership()
-        .ifKnown()
-        .flatMap(m -> m)
-        .map(m -> m.servers().stream())
-        .orElseGet(Stream::empty)
+    return state().recordedServers().stream()
         .filter(s -> s.role() == Role.VOTER)
         .map(ServerLine::id)
         .collect(Collectors.toCollection(TreeSet::new));
@@ -205,6 +200,11 @@ record ConditionInput(
         && (id.isInRangeOf(Role.OBSERVER) || quorum().synced().contains(id));
   }
 
+  /** Returns the member's name, followed by {@link #notReadyMessage}. */
+  String describeNotReady(MemberId id) {
+    return memberName(id) + ": " + notReadyMessage(id);
+  }
+
   /** Describes why a member is not ready yet. */
   String notReadyMessage(MemberId id) {
     var member = health.get(id);
@@ -228,10 +228,9 @@ record ConditionInput(
       case ReconcileSummary.InvalidSpec invalid ->
           ReconcileSummary.InvalidSpec.blockersOf(invalid.validated()).stream();
       case ReconcileSummary.Planned planned ->
-          Stream.of(
-                  planned.executionResult().failures().map(ConditionInput::toBlocker),
-                  planned.plan().blockers().stream())
-              .flatMap(s -> s);
+          Stream.concat(
+              planned.executionResult().failures().map(ConditionInput::toBlocker),
+              planned.plan().blockers().stream());
     };
   }
 

@@ -10,13 +10,13 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.StreamSupport;
 
 /**
  * Finds the names of the settings that differ between the current and the new pod template and
@@ -49,7 +49,7 @@ final class ConfigurationDiff {
   static SortedSet<String> changedKeys(ObservedPodTemplate before, ObservedPodTemplate after) {
     var diff = new ConfigurationDiff();
     if (!before.configFiles().isEmpty() && !after.configFiles().isEmpty()) {
-      diff.compareFiles(before, after);
+      diff.compareFiles(before.configFiles(), after.configFiles());
     }
     diff.compare(POD_KEY, JSON.valueToTree(before.pod()), JSON.valueToTree(after.pod()));
     if (diff.keys.isEmpty()) {
@@ -58,19 +58,14 @@ final class ConfigurationDiff {
     return Collections.unmodifiableSortedSet(diff.keys);
   }
 
-  private void compareFiles(ObservedPodTemplate before, ObservedPodTemplate after) {
-    union(before.configFiles().keySet(), after.configFiles().keySet()).stream()
-        .filter(
-            file -> !Objects.equals(before.configFiles().get(file), after.configFiles().get(file)))
-        .forEach(file -> {
-          if (file.equals(ZOO_CFG)) {
-            compareZooCfg(
-                parseProperties(before.configFiles().get(file)),
-                parseProperties(after.configFiles().get(file)));
-          } else {
-            keys.add(file);
-          }
-        });
+  private void compareFiles(Map<String, String> before, Map<String, String> after) {
+    for (String file : union(before.keySet(), after.keySet())) {
+      if (file.equals(ZOO_CFG)) {
+        compareZooCfg(parseProperties(before.get(file)), parseProperties(after.get(file)));
+      } else if (!Objects.equals(before.get(file), after.get(file))) {
+        keys.add(file);
+      }
+    }
   }
 
   private void compareZooCfg(Properties before, Properties after) {
@@ -134,9 +129,7 @@ final class ConfigurationDiff {
   }
 
   private static boolean isNamedList(JsonNode node) {
-    return node.isArray()
-        && StreamSupport.stream(node.spliterator(), false)
-            .allMatch(e -> e.path("name").isTextual());
+    return node.isArray() && node.valueStream().allMatch(e -> e.path("name").isTextual());
   }
 
   private static String name(JsonNode element) {
@@ -144,9 +137,7 @@ final class ConfigurationDiff {
   }
 
   private static Optional<JsonNode> findByName(JsonNode list, String name) {
-    return StreamSupport.stream(list.spliterator(), false)
-        .filter(element -> name(element).equals(name))
-        .findFirst();
+    return list.valueStream().filter(element -> name(element).equals(name)).findFirst();
   }
 
   private void addKey(String key) {

@@ -52,29 +52,20 @@ final class ConfigurationHistory {
 
   private static Optional<ConfigurationChangeStatus> createEntry(
       ReconcileSummary.Planned planned, Instant now) {
+    var desired = planned.plan().revisions().map(Revisions::voters);
+    if (desired.isEmpty()) {
+      return Optional.empty();
+    }
+    String revision = desired.get();
     var live = planned.state().statefulSet(Role.VOTER).flatMap(StatefulSetFacts::template);
-    return planned
-        .plan()
-        .revisions()
-        .map(Revisions::voters)
-        .flatMap(revision -> createEntry(planned, revision, live, now));
-  }
-
-  private static Optional<ConfigurationChangeStatus> createEntry(
-      ReconcileSummary.Planned planned,
-      String revision,
-      Optional<ObservedPodTemplate> live,
-      Instant now) {
-    var liveRevision = live.flatMap(ObservedPodTemplate::revision);
-    if (liveRevision.equals(Optional.of(revision))) {
+    if (live.flatMap(ObservedPodTemplate::revision).equals(desired)) {
       return Optional.of(entryWithoutKeys(revision, now));
     }
-    var applied = findAppliedTemplate(planned);
-    return applied.map(appliedTemplate ->
-        live.map(template ->
-                entryWithKeys(
-                    revision, ConfigurationDiff.changedKeys(template, appliedTemplate), now))
-            .orElseGet(() -> entryWithoutKeys(revision, now)));
+    return findAppliedTemplate(planned)
+        .map(applied ->
+            live.isPresent()
+                ? entryWithKeys(revision, ConfigurationDiff.changedKeys(live.get(), applied), now)
+                : entryWithoutKeys(revision, now));
   }
 
   /**

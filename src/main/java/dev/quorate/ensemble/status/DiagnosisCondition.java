@@ -7,7 +7,6 @@ import dev.quorate.model.ConditionType;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.ConditionValue.ConditionStatus;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Computes the DiagnosisClear condition, which is False while the diagnosis reports a warning or a
@@ -32,39 +31,26 @@ final class DiagnosisCondition {
     static ConditionText of(ConditionValue value) {
       return new ConditionText(value.status(), value.reason().text(), value.message());
     }
+
+    static ConditionText stillTrue(Condition previous) {
+      return new ConditionText(ConditionStatus.TRUE, previous.reason(), previous.message());
+    }
   }
 
   static ConditionText evaluate(
       DiagnosisResult diagnosis, List<ProblemStatus> problems, StatusView before) {
-    return ProblemStatuses.findRootCause(problems)
-        .map(rootCause ->
-            new ConditionText(
-                ConditionStatus.FALSE, rootCause.rule(), message(rootCause, problems)))
-        .or(() -> keepPreviousIfClear(diagnosis, before))
-        .orElseGet(() -> withoutProblem(diagnosis.clear()));
-  }
-
-  /** Keeps a True condition after an operator restart, until there are enough samples to decide. */
-  private static Optional<ConditionText> keepPreviousIfClear(
-      DiagnosisResult diagnosis, StatusView before) {
-    return diagnosis.warmingUp()
-        ? before
-            .condition(ConditionType.DIAGNOSIS_CLEAR)
-            .filter(c -> ConditionStatus.TRUE.text().equals(c.status()))
-            .map(DiagnosisCondition::copyOf)
-        : Optional.empty();
-  }
-
-  private static ConditionText copyOf(Condition condition) {
-    return new ConditionText(ConditionStatus.TRUE, condition.reason(), condition.message());
-  }
-
-  private static ConditionText withoutProblem(Probed<Boolean> clear) {
-    return switch (clear) {
-      case Probed.Known<Boolean> _ -> new ConditionText(ConditionStatus.TRUE, REASON_CLEAR, "");
-      case Probed.Unknown<Boolean>(String cause) ->
-          new ConditionText(ConditionStatus.UNKNOWN, REASON_NOT_EXAMINED, cause);
-    };
+    var rootCause = ProblemStatuses.findRootCause(problems);
+    if (rootCause.isPresent()) {
+      return new ConditionText(
+          ConditionStatus.FALSE, rootCause.get().rule(), message(rootCause.get(), problems));
+    }
+    // Keep a True condition after an operator restart, until there are enough samples to decide.
+    if (diagnosis.warmingUp() && before.isTrue(ConditionType.DIAGNOSIS_CLEAR)) {
+      return ConditionText.stillTrue(before.condition(ConditionType.DIAGNOSIS_CLEAR).orElseThrow());
+    }
+    return diagnosis.clear() instanceof Probed.Unknown<Boolean>(String cause)
+        ? new ConditionText(ConditionStatus.UNKNOWN, REASON_NOT_EXAMINED, cause)
+        : new ConditionText(ConditionStatus.TRUE, REASON_CLEAR, "");
   }
 
   private static String message(ProblemStatus rootCause, List<ProblemStatus> problems) {

@@ -4,11 +4,6 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.ExecutionResult;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.ensemble.state.PodFacts.ContainerState;
-import dev.quorate.ensemble.state.PodFacts.Exit;
-import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.ServerFacts;
-import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
 import java.time.Instant;
 import java.util.Optional;
@@ -66,11 +61,14 @@ final class LeaderChangeCause {
    * Whether a planned removal did not take effect, because the member is still a configured voter.
    */
   static boolean isCancelled(String leader, String cause, ConditionInput input) {
-    return REMOVAL.equals(cause)
-        && input.quorum().config().ifKnown().stream()
-            .flatMap(config -> config.voters().stream())
-            .map(input::memberName)
-            .anyMatch(leader::equals);
+    return REMOVAL.equals(cause) && isVoter(leader, input);
+  }
+
+  private static boolean isVoter(String leader, ConditionInput input) {
+    return input.quorum().config().ifKnown().stream()
+        .flatMap(config -> config.voters().stream())
+        .map(input::memberName)
+        .anyMatch(leader::equals);
   }
 
   private static Optional<String> fromActions(String leader, Action action, ConditionInput input) {
@@ -91,15 +89,10 @@ final class LeaderChangeCause {
    */
   static Optional<String> fromObservedState(
       String leader, Optional<Instant> since, ConditionInput input) {
-    return fromMembership(leader, input)
-        .or(() -> findMember(leader, input).flatMap(m -> fromMember(m, since)));
-  }
-
-  private static Optional<String> fromMembership(String leader, ConditionInput input) {
-    Optional<QuorumConfig> config = input.quorum().config().ifKnown();
-    return config
-        .filter(c -> c.voters().stream().map(input::memberName).noneMatch(leader::equals))
-        .map(_ -> LEFT);
+    if (input.quorum().config().ifKnown().isPresent() && !isVoter(leader, input)) {
+      return Optional.of(LEFT);
+    }
+    return findMember(leader, input).flatMap(member -> fromMember(member, since));
   }
 
   private static Optional<ObservedMember> findMember(String leader, ConditionInput input) {
@@ -109,35 +102,26 @@ final class LeaderChangeCause {
   }
 
   private static Optional<String> fromMember(ObservedMember member, Optional<Instant> since) {
-    return fromPod(member.pod(), since)
-        .or(() -> member.pod().flatMap(pod -> fromProcessExit(pod, since)))
-        .or(() -> fromProbe(member.server()));
-  }
-
-  private static Optional<String> fromPod(Optional<PodFacts> pod, Optional<Instant> since) {
-    if (pod.isEmpty()
-        || pod.get().terminating()
-        || since.filter(t -> !pod.get().createdAt().isBefore(t)).isPresent()) {
+    var pod = member.pod().orElse(null);
+    if (pod == null
+        || pod.terminating()
+        || since.filter(t -> !pod.createdAt().isBefore(t)).isPresent()) {
       return Optional.of(POD_DELETED);
     }
-    return pod.get().isInTerminalPhase() ? Optional.of(POD_ENDED) : Optional.empty();
+    if (pod.isInTerminalPhase()) {
+      return Optional.of(POD_ENDED);
+    }
+    var exit = since.flatMap(time -> fromProcessExit(pod, time));
+    boolean responds = member.server().ifKnown().isPresent();
+    return exit.isPresent() || responds ? exit : Optional.of(NOT_RESPONDING);
   }
 
   /** Considers only exits that are known to have happened after the member became the leader. */
-  private static Optional<String> fromProcessExit(PodFacts pod, Optional<Instant> since) {
-    Optional<Exit> currentExit =
-        pod.container() instanceof ContainerState.Terminated(Exit exit)
-            ? Optional.of(exit)
-            : Optional.empty();
-    return Stream.of(currentExit, pod.process().lastExit())
+  private static Optional<String> fromProcessExit(PodFacts pod, Instant since) {
+    return Stream.of(pod.latestExit(), pod.process().lastExit())
         .flatMap(Optional::stream)
-        .filter(exit -> exit.finishedAt().isPresent() && since.isPresent())
-        .filter(exit -> !exit.finishedAt().get().isBefore(since.get()))
+        .filter(exit -> exit.finishedAt().filter(time -> !time.isBefore(since)).isPresent())
         .map(exit -> "process ended (exit code %d)".formatted(exit.code()))
         .findFirst();
-  }
-
-  private static Optional<String> fromProbe(Probed<ServerFacts> server) {
-    return server.ifKnown().isPresent() ? Optional.empty() : Optional.of(NOT_RESPONDING);
   }
 }

@@ -4,7 +4,6 @@ import dev.quorate.api.PlanStatus;
 import dev.quorate.api.StepStatus;
 import dev.quorate.ensemble.plan.PendingStep;
 import dev.quorate.ensemble.plan.PendingSteps;
-import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Ensemble;
 import java.util.List;
 import java.util.Optional;
@@ -24,20 +23,11 @@ final class PlanStatusMapper {
   static Optional<PlanStatus> of(ConditionInput input, StatusView before) {
     boolean approvalRequired =
         input.ensemble().map(Ensemble::approval).filter(a -> a.required()).isPresent();
-    return approvalRequired
-        ? input
-            .planned()
-            .flatMap(planned -> toStatusOrPrevious(planned.plan().pendingSteps(), before))
-        : Optional.empty();
-  }
-
-  private static Optional<PlanStatus> toStatusOrPrevious(
-      Probed<Optional<PendingSteps>> pendingSteps, StatusView before) {
-    return switch (pendingSteps) {
-      case Probed.Known<Optional<PendingSteps>>(Optional<PendingSteps> known) ->
-          known.map(PlanStatusMapper::toStatus);
-      case Probed.Unknown<Optional<PendingSteps>> _ -> before.plan();
-    };
+    if (!approvalRequired) {
+      return Optional.empty();
+    }
+    var pending = input.planned().orElseThrow().plan().pendingSteps().ifKnown();
+    return pending.isPresent() ? pending.get().map(PlanStatusMapper::toStatus) : before.plan();
   }
 
   private static PlanStatus toStatus(PendingSteps pendingSteps) {

@@ -16,7 +16,7 @@ public final class PlannedOutage {
   /** After this time, restarted members that have not formed a quorum are reported as usual. */
   private static final Duration STARTUP_GRACE_PERIOD = Duration.ofMinutes(5);
 
-  private static final Set<String> REASONS = Set.of(Reason.STOPPED.text(), Reason.WAKING.text());
+  private static final Set<Reason> REASONS = Set.of(Reason.STOPPED, Reason.WAKING);
 
   private PlannedOutage() {}
 
@@ -26,10 +26,7 @@ public final class PlannedOutage {
   }
 
   static boolean isActive(StatusView status) {
-    return status
-        .condition(ConditionType.QUORUM_AVAILABLE)
-        .filter(quorum -> quorum.reason() != null && REASONS.contains(quorum.reason()))
-        .isPresent();
+    return status.hasAnyReason(ConditionType.QUORUM_AVAILABLE, REASONS);
   }
 
   /**

@@ -2,43 +2,32 @@ package dev.quorate.ensemble.status;
 
 import dev.quorate.api.ProblemStatus;
 import dev.quorate.ensemble.diagnosis.client.MissingClient;
-import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.Reason;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Creates Kubernetes events for diagnosed problems that appeared, became more severe, name a
  * further missing client or cleared. Informational problems cause no event.
  */
-final class ProblemEvents {
-  private ProblemEvents() {}
+record ProblemEvents(StatusView before, StatusView after, EventCollector events) {
 
-  static Stream<ClusterEvent> of(StatusView before, StatusView after) {
+  void collect() {
     if (before.isMissing()) {
-      return Stream.empty();
+      return;
     }
-    var detected =
-        after.problems().stream()
-            .filter(ProblemStatuses::isAtLeastWarning)
-            .filter(current ->
-                before.problems().stream()
-                    .noneMatch(previous -> wasAlreadyReported(previous, current)))
-            .map(current ->
-                toEvent(
-                    Reason.PROBLEM_DETECTED,
-                    current,
-                    ProblemStatuses.formatMessage(
-                        current.rule() + ": " + current.message(), current, "")));
-    var cleared =
-        before.problems().stream()
-            .filter(ProblemStatuses::isAtLeastWarning)
-            .filter(previous ->
-                after.problems().stream()
-                    .noneMatch(current -> ProblemStatuses.isSame(previous, current)))
-            .map(previous ->
-                toEvent(Reason.PROBLEM_CLEARED, previous, previous.rule() + " is resolved"));
-    return Stream.concat(detected, cleared);
+    for (var problem : after.problems()) {
+      if (ProblemStatuses.isAtLeastWarning(problem)
+          && before.problems().stream().noneMatch(old -> wasAlreadyReported(old, problem))) {
+        String message =
+            ProblemStatuses.formatMessage(problem.rule() + ": " + problem.message(), problem, "");
+        events.add(Reason.PROBLEM_DETECTED, problem.member(), message);
+      }
+    }
+    for (var old : before.problems()) {
+      if (ProblemStatuses.isAtLeastWarning(old)
+          && after.problems().stream().noneMatch(problem -> ProblemStatuses.isSame(old, problem))) {
+        events.add(Reason.PROBLEM_CLEARED, old.member(), old.rule() + " is resolved");
+      }
+    }
   }
 
   private static boolean wasAlreadyReported(ProblemStatus previous, ProblemStatus current) {
@@ -46,9 +35,5 @@ final class ProblemEvents {
         && ProblemStatuses.severity(previous) >= ProblemStatuses.severity(current)
         && MissingClient.addressesIn(String.valueOf(previous.message()))
             .containsAll(MissingClient.addressesIn(String.valueOf(current.message())));
-  }
-
-  private static ClusterEvent toEvent(Reason reason, ProblemStatus problem, String message) {
-    return new ClusterEvent(reason, Optional.ofNullable(problem.member()), message);
   }
 }

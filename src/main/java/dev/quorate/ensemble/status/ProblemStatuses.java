@@ -35,33 +35,22 @@ final class ProblemStatuses {
 
   private static ProblemStatus toStatus(
       Problem problem, StatusView before, String runbookLocation) {
-    var status =
-        new ProblemStatus(
-            problem.reason(),
-            problem.level().text(),
-            problem.member().orElse(null),
-            StatusTimestamps.format(problem.since()),
-            BoundedText.truncate("%s. %s".formatted(problem.message(), problem.remedy())),
-            problem.command(),
-            "%s/%s.md".formatted(runbookLocation, problem.reason()),
-            problem.consequenceOf().orElse(null));
-    return before.problems().stream()
-        .filter(p -> isSame(p, status) && p.since() != null)
-        .findFirst()
-        .map(p -> withSince(status, p.since()))
-        .orElse(status);
-  }
-
-  private static ProblemStatus withSince(ProblemStatus p, String since) {
+    String member = problem.member().orElse(null);
+    String since =
+        before.problems().stream()
+            .filter(p -> problem.reason().equals(p.rule()) && Objects.equals(member, p.member()))
+            .flatMap(p -> Stream.ofNullable(p.since()))
+            .findFirst()
+            .orElseGet(() -> StatusTimestamps.format(problem.since()));
     return new ProblemStatus(
-        p.rule(),
-        p.level(),
-        p.member(),
+        problem.reason(),
+        problem.level().text(),
+        member,
         since,
-        p.message(),
-        p.command(),
-        p.runbook(),
-        p.causedBy());
+        BoundedText.truncate("%s. %s".formatted(problem.message(), problem.remedy())),
+        problem.command(),
+        "%s/%s.md".formatted(runbookLocation, problem.reason()),
+        problem.consequenceOf().orElse(null));
   }
 
   /**

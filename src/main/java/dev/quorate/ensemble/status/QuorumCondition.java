@@ -25,12 +25,7 @@ final class QuorumCondition {
   static ConditionValue evaluate(ConditionInput input, StatusView before) {
     var quorum = input.quorum();
     boolean wasLost =
-        before
-            .condition(ConditionType.QUORUM_AVAILABLE)
-            .filter(previous ->
-                QuorumEvents.LOSS_REASONS.stream()
-                    .anyMatch(r -> r.text().equals(previous.reason())))
-            .isPresent();
+        before.hasAnyReason(ConditionType.QUORUM_AVAILABLE, QuorumEvents.LOSS_REASONS);
     return wasLost && quorum.canCommitWrites() && !quorum.hasSyncedMajority()
         ? ConditionValue.ofUnknown(
             Reason.QUORUM_UNKNOWN,
@@ -40,22 +35,19 @@ final class QuorumCondition {
 
   static ConditionValue evaluate(ConditionInput input) {
     var quorum = input.quorum();
-    return switch (quorum.leader()) {
-      case Probed.Known<MemberId>(MemberId leader)
-          when quorum.isAvailable() && !quorum.canCommitWrites() ->
-          ConditionValue.ofUnknown(
-              Reason.QUORUM_UNKNOWN,
-              "%s is the leader, but its followers are still copying its data; %s"
-                  .formatted(input.memberName(leader), QuorumSummary.format(quorum)));
-      case Probed.Known<MemberId>(MemberId leader) when quorum.isAvailable() ->
-          ConditionValue.ofTrue(
-              Reason.LEADER_ELECTED,
-              "%s is the leader; %s"
-                  .formatted(input.memberName(leader), QuorumSummary.format(quorum)));
-      case Probed.Known<MemberId> _ ->
-          ConditionValue.ofUnknown(Reason.QUORUM_UNKNOWN, QuorumSummary.format(quorum));
-      case Probed.Unknown<MemberId>(String cause) -> withoutLeader(input, cause);
-    };
+    if (quorum.leader() instanceof Probed.Unknown<MemberId>(String cause)) {
+      return withoutLeader(input, cause);
+    }
+    String summary = QuorumSummary.format(quorum);
+    if (!quorum.isAvailable()) {
+      return ConditionValue.ofUnknown(Reason.QUORUM_UNKNOWN, summary);
+    }
+    String leader = input.memberName(quorum.knownLeader().orElseThrow());
+    return quorum.canCommitWrites()
+        ? ConditionValue.ofTrue(Reason.LEADER_ELECTED, leader + " is the leader; " + summary)
+        : ConditionValue.ofUnknown(
+            Reason.QUORUM_UNKNOWN,
+            leader + " is the leader, but its followers are still copying its data; " + summary);
   }
 
   private static ConditionValue withoutLeader(ConditionInput input, String cause) {

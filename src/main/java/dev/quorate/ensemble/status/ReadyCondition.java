@@ -118,7 +118,7 @@ final class ReadyCondition {
     String waiting =
         input.voters().stream()
             .filter(id -> !input.isReady(id))
-            .map(id -> input.memberName(id) + ": " + input.notReadyMessage(id))
+            .map(input::describeNotReady)
             .collect(Collectors.joining("; "));
     return waiting.isEmpty()
         ? Optional.empty()

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.status;
 
+import dev.quorate.api.Condition;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.status.DiagnosisCondition.ConditionText;
 import dev.quorate.model.ClusterEvent;
@@ -73,31 +74,21 @@ public record RequestReport(
     if (isStopping) {
       return Optional.empty();
     }
-    return restored
-        .filter(_ -> input.quorum().isAvailable())
-        .map(result ->
-            ConditionText.of(
-                ConditionValue.ofTrue(
-                    result.lacksLog() ? Reason.RESTORED_WITHOUT_LOG : Reason.RESTORE_COMPLETED,
-                    result.describe())))
-        .or(() ->
-            before
-                .condition(ConditionType.RESTORED)
-                .map(kept ->
-                    new ConditionText(
-                        ConditionValue.ConditionStatus.TRUE, kept.reason(), kept.message())));
+    if (restored.isPresent() && input.quorum().isAvailable()) {
+      var result = restored.get();
+      var reason = result.lacksLog() ? Reason.RESTORED_WITHOUT_LOG : Reason.RESTORE_COMPLETED;
+      return Optional.of(ConditionText.of(ConditionValue.ofTrue(reason, result.describe())));
+    }
+    return before.condition(ConditionType.RESTORED).map(ConditionText::stillTrue);
   }
 
-  /** Returns the event for a Restored condition that has appeared or changed. */
-  static Stream<ClusterEvent> restoredEvent(StatusView before, StatusView after) {
-    var previous = before.condition(ConditionType.RESTORED);
-    return after.condition(ConditionType.RESTORED).stream()
-        .filter(now -> previous.filter(old -> now.message().equals(old.message())).isEmpty())
-        .map(now ->
-            ClusterEvent.of(
-                Reason.RESTORED_WITHOUT_LOG.text().equals(now.reason())
-                    ? Reason.RESTORED_WITHOUT_LOG
-                    : Reason.RESTORE_COMPLETED,
-                now.message()));
+  /** Reports a Restored condition that has appeared or changed. */
+  static void reportRestored(StatusView before, StatusView after, EventCollector events) {
+    var message = after.condition(ConditionType.RESTORED).map(Condition::message);
+    var previous = before.condition(ConditionType.RESTORED).map(Condition::message);
+    if (message.isPresent() && !message.equals(previous)) {
+      boolean lacksLog = after.hasReason(ConditionType.RESTORED, Reason.RESTORED_WITHOUT_LOG);
+      events.add(lacksLog ? Reason.RESTORED_WITHOUT_LOG : Reason.RESTORE_COMPLETED, message.get());
+    }
   }
 }

@@ -1,11 +1,13 @@
 package dev.quorate.ensemble.status;
 
+import dev.quorate.api.RolloutStatus;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.health.RestartReason;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Revisions;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -91,5 +93,23 @@ record RolloutProgress(
           "%d of %d members use the current superuser password".formatted(updated, total);
       default -> "%d of %d members run revision %s".formatted(updated, total, revision);
     };
+  }
+
+  /** Returns the value of {@code status.rollout}. */
+  RolloutStatus toStatus(StatusView before, Instant now) {
+    String observers = observerRevision.orElse(null);
+    var startedAt = before.rolloutSince(revision);
+    // A rollout is finished only when its last member is ready again.
+    if (isComplete() && (member.isEmpty() || startedAt.isEmpty())) {
+      return new RolloutStatus(revision, observers, updated, total, null, null, null);
+    }
+    return new RolloutStatus(
+        revision,
+        observers,
+        updated,
+        total,
+        member.orElse(null),
+        canary.or(this::reason).map(Reason::text).or(before::rolloutReason).orElse(null),
+        startedAt.orElseGet(() -> StatusTimestamps.format(now)));
   }
 }

@@ -61,11 +61,7 @@ final class StalledCondition {
     Instant latest = input.state().now().minusSeconds(deadline);
     return input.health().values().stream()
         .filter(h -> !input.isReady(h.id()))
-        .filter(h ->
-            input
-                .pod(h.id())
-                .filter(p -> !isReady(p) && unreadySince(p).isBefore(latest))
-                .isPresent())
+        .filter(h -> input.pod(h.id()).filter(pod -> becameUnreadyBefore(pod, latest)).isPresent())
         .map(h ->
             ConditionValue.ofTrue(
                 Reason.PROGRESS_DEADLINE_EXCEEDED,
@@ -74,12 +70,10 @@ final class StalledCondition {
         .findFirst();
   }
 
-  private static boolean isReady(PodFacts pod) {
-    return pod.ready() && pod.readiness().unreadySince().isEmpty();
-  }
-
-  private static Instant unreadySince(PodFacts pod) {
-    return pod.readiness().unreadySince().orElse(pod.createdAt());
+  private static boolean becameUnreadyBefore(PodFacts pod, Instant time) {
+    var unreadySince = pod.readiness().unreadySince();
+    boolean isReady = pod.ready() && unreadySince.isEmpty();
+    return !isReady && unreadySince.orElse(pod.createdAt()).isBefore(time);
   }
 
   private static Optional<ConditionValue> findCrashLoop(ConditionInput input) {
@@ -92,21 +86,14 @@ final class StalledCondition {
 
   private static Optional<ConditionValue> findFailingOtherContainer(ConditionInput input) {
     return input.health().keySet().stream()
-        .filter(id ->
-            input
-                .pod(id)
-                .flatMap(facts -> facts.readiness().readinessIssue())
-                .filter(o -> needsManualAction(o))
-                .isPresent())
-        .map(id ->
-            ConditionValue.ofTrue(
-                Reason.CRASH_LOOP,
-                "%s: %s".formatted(input.memberName(id), input.notReadyMessage(id))))
+        .filter(id -> input.pod(id).filter(StalledCondition::hasFailingContainer).isPresent())
+        .map(id -> ConditionValue.ofTrue(Reason.CRASH_LOOP, input.describeNotReady(id)))
         .findFirst();
   }
 
-  private static boolean needsManualAction(PodReadinessIssue podReadinessIssue) {
-    return podReadinessIssue instanceof PodReadinessIssue.OtherContainer otherContainer
+  private static boolean hasFailingContainer(PodFacts pod) {
+    var issue = pod.readiness().readinessIssue().orElse(null);
+    return issue instanceof PodReadinessIssue.OtherContainer otherContainer
         && !otherContainer.ready()
         && (isMisconfigured(otherContainer.state())
             || (otherContainer.restarts() >= CRASH_LOOP_RESTARTS

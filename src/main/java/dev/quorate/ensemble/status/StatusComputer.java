@@ -5,14 +5,10 @@ import dev.quorate.api.BlockedStatus;
 import dev.quorate.api.FormedStatus;
 import dev.quorate.api.ProblemStatus;
 import dev.quorate.api.QuorumStatus;
-import dev.quorate.api.RolloutStatus;
 import dev.quorate.api.SourceServerStatus;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.plan.Blocker;
-import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.QuorumView;
-import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.ensemble.validation.context.OpenAdvisory;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
@@ -23,7 +19,6 @@ import dev.quorate.model.ZooKeeperVersion;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -83,7 +78,7 @@ public final class StatusComputer {
     int ready = (int) voters.stream().filter(input::isReady).count();
     return new ZookeeperClusterStatus(
         generation,
-        ClusterConditions.of(input, before, diagnosis, requests)
+        new ClusterConditions(input, before, diagnosis, requests)
             .asList(before.conditions(), generation, now),
         countVoterPods(input),
         ready,
@@ -97,7 +92,7 @@ public final class StatusComputer {
         LeaderHistory.of(input, before, now),
         ConfigurationHistory.of(input, before, now),
         MemberStatuses.of(input),
-        rolloutStatus(input, before, now),
+        RolloutProgress.of(input).map(rollout -> rollout.toStatus(before, now)).orElse(null),
         PlanStatusMapper.of(input, before).orElse(null),
         Stream.concat(input.blockers(), requests.notices().stream())
             .map(b -> blockedStatus(b, before, now))
@@ -132,19 +127,17 @@ public final class StatusComputer {
    */
   private static Optional<FormedStatus> formedStatus(
       StatusView before, ReconcileSummary summary, Instant now) {
-    boolean isDataLost =
-        summary instanceof ReconcileSummary.Planned planned
-            && planned.plan().stage().reason() == Reason.EPHEMERAL_DATA_LOST;
-    return before
-        .formed()
-        .filter(_ -> !isDataLost)
-        .or(() ->
-            summary instanceof ReconcileSummary.Planned planned && !mayStillRestore(planned)
-                ? planned
-                    .plan()
-                    .formedVersion()
-                    .map(version -> new FormedStatus(version, StatusTimestamps.format(now)))
-                : Optional.empty());
+    if (!(summary instanceof ReconcileSummary.Planned planned)) {
+      return before.formed();
+    }
+    var plan = planned.plan();
+    if (before.formed().isPresent() && plan.stage().reason() != Reason.EPHEMERAL_DATA_LOST) {
+      return before.formed();
+    }
+    return mayStillRestore(planned)
+        ? Optional.empty()
+        : plan.formedVersion()
+            .map(version -> new FormedStatus(version, StatusTimestamps.format(now)));
   }
 
   /**
@@ -167,48 +160,6 @@ public final class StatusComputer {
     return Labels.roleSelector(input.resourceNames().cluster(), Role.VOTER).entrySet().stream()
         .map(e -> e.getKey() + "=" + e.getValue())
         .collect(Collectors.joining(","));
-  }
-
-  private static RolloutStatus rolloutStatus(ConditionInput input, StatusView before, Instant now) {
-    return RolloutProgress.of(input)
-        .map(r -> isFinished(r, before) ? completedRollout(r) : rolloutInProgress(r, before, now))
-        .orElse(null);
-  }
-
-  /** A rollout is finished only when its last member is ready again. */
-  private static boolean isFinished(RolloutProgress rolloutProgress, StatusView before) {
-    boolean wasInProgress = before.rolloutSince(rolloutProgress.revision()).isPresent();
-    return rolloutProgress.isComplete() && (rolloutProgress.member().isEmpty() || !wasInProgress);
-  }
-
-  private static RolloutStatus completedRollout(RolloutProgress rolloutProgress) {
-    return new RolloutStatus(
-        rolloutProgress.revision(),
-        rolloutProgress.observerRevision().orElse(null),
-        rolloutProgress.updated(),
-        rolloutProgress.total(),
-        null,
-        null,
-        null);
-  }
-
-  private static RolloutStatus rolloutInProgress(
-      RolloutProgress rolloutProgress, StatusView before, Instant now) {
-    return new RolloutStatus(
-        rolloutProgress.revision(),
-        rolloutProgress.observerRevision().orElse(null),
-        rolloutProgress.updated(),
-        rolloutProgress.total(),
-        rolloutProgress.member().orElse(null),
-        rolloutProgress
-            .canary()
-            .or(rolloutProgress::reason)
-            .map(Reason::text)
-            .or(before::rolloutReason)
-            .orElse(null),
-        before
-            .rolloutSince(rolloutProgress.revision())
-            .orElseGet(() -> StatusTimestamps.format(now)));
   }
 
   private static BlockedStatus blockedStatus(Blocker blocker, StatusView before, Instant now) {
@@ -258,33 +209,20 @@ public final class StatusComputer {
   private static QuorumStatus quorumStatus(ConditionInput input) {
     var quorum = input.quorum();
     String leader = quorum.knownLeader().map(input::memberName).orElse(null);
-    return switch (quorum.config()) {
-      case Probed.Known<QuorumConfig>(QuorumConfig config) ->
-          committedQuorumStatus(quorum, config, leader);
-      case Probed.Unknown<QuorumConfig> _ -> {
-        int voters = input.electionVoters().size();
-        if (voters == 0) {
-          yield null;
-        }
-        String summary = leader == null ? "?/%d, no leader seen" : "?/%d";
-        yield new QuorumStatus(
-            voters, null, voters / 2 + 1, null, leader, null, summary.formatted(voters));
-      }
-    };
-  }
-
-  private static QuorumStatus committedQuorumStatus(
-      QuorumView quorum, QuorumConfig config, String leader) {
-    int synced = quorum.synced().size();
-    int voters = config.voters().size();
-    return new QuorumStatus(
-        voters,
-        synced,
-        config.majority(),
-        quorum.tolerableFailures(),
-        leader,
-        config.versionHex(),
-        "%d/%d, may lose %d".formatted(synced, voters, quorum.tolerableFailures()));
+    if (quorum.config() instanceof Probed.Known<QuorumConfig>(QuorumConfig config)) {
+      int synced = quorum.synced().size();
+      int voters = config.voters().size();
+      int mayLose = quorum.tolerableFailures();
+      String summary = "%d/%d, may lose %d".formatted(synced, voters, mayLose);
+      return new QuorumStatus(
+          voters, synced, config.majority(), mayLose, leader, config.versionHex(), summary);
+    }
+    int voters = input.electionVoters().size();
+    if (voters == 0) {
+      return null;
+    }
+    String summary = (leader == null ? "?/%d, no leader seen" : "?/%d").formatted(voters);
+    return new QuorumStatus(voters, null, voters / 2 + 1, null, leader, null, summary);
   }
 
   /**
@@ -292,14 +230,7 @@ public final class StatusComputer {
    * differ, the desired version comes last, as in {@code 3.8.4 → 3.9.3}.
    */
   private static Optional<String> runningVersion(ConditionInput input) {
-    SortedSet<ZooKeeperVersion> running =
-        input.state().members().values().stream()
-            .map(ObservedMember::serving)
-            .flatMap(Optional::stream)
-            .map(Serving::version)
-            .map(ZooKeeperVersion::parse)
-            .flatMap(Optional::stream)
-            .collect(Collectors.toCollection(TreeSet::new));
+    var running = new TreeSet<>(input.state().runningVersions().toList());
     if (running.isEmpty()) {
       return Optional.empty();
     }

@@ -7,7 +7,6 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.Reason;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Computes the Kubernetes events of one reconciliation from the actions that it performed and from
@@ -50,18 +49,16 @@ public final class StatusEvents {
       List<Action> done) {
     var before = StatusView.of(previous);
     var after = StatusView.of(current);
-    return Stream.of(
-            ActionEvents.of(before, after, observed, done),
-            SpecEvents.of(before, after),
-            CanaryEvents.of(before, after),
-            PlanEvents.of(before, after),
-            BlockerEvents.of(before, after),
-            QuorumEvents.of(before, after),
-            MemberEvents.of(before, after, observed),
-            RequestReport.restoredEvent(before, after),
-            ProblemEvents.of(before, after))
-        .flatMap(s -> s)
-        .map(a -> new ClusterEvent(a.reason(), a.member(), BoundedText.truncate(a.message())))
-        .toList();
+    var events = new EventCollector();
+    new ActionEvents(before, after, events).collect(observed, done);
+    new SpecEvents(before, after, events).collect();
+    new CanaryEvents(before, after, events).collect();
+    new PlanEvents(before, after, events).collect();
+    new BlockerEvents(before, after, events).collect();
+    new QuorumEvents(before, after, events).collect();
+    new MemberEvents(before, after, events).collect(observed);
+    RequestReport.reportRestored(before, after, events);
+    new ProblemEvents(before, after, events).collect();
+    return events.toList();
   }
 }

@@ -46,10 +46,7 @@ public record StatusMetrics(
             .condition(ConditionType.QUORUM_AVAILABLE)
             .filter(quorum -> !Conditions.isTrue(quorum))
             .map(Condition::reason),
-        status
-            .condition(ConditionType.READY)
-            .filter(ready -> Reason.RECOVERING.text().equals(ready.reason()))
-            .isPresent());
+        status.hasReason(ConditionType.READY, Reason.RECOVERING));
   }
 
   /** Takes the highest severity per rule, because several members can have the same problem. */

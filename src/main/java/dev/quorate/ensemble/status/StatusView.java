@@ -15,9 +15,11 @@ import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Conditions;
+import dev.quorate.model.Reason;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A null-safe view of a {@link ZookeeperClusterStatus}. A stored status may be missing or may have
@@ -37,48 +39,30 @@ record StatusView(
     List<ProblemStatus> problems,
     List<AdvisoryStatus> advisories) {
 
-  private static final StatusView NONE =
-      new StatusView(
-          Optional.empty(),
-          List.of(),
-          Optional.empty(),
-          Optional.empty(),
-          List.of(),
-          List.of(),
-          List.of(),
-          Optional.empty(),
-          Optional.empty(),
-          List.of(),
-          List.of(),
-          List.of());
-
   /**
    * Creates the view.
    *
    * @param status null if the resource has no status
    */
   static StatusView of(ZookeeperClusterStatus status) {
-    return status == null ? NONE : fromStatus(status);
-  }
-
-  private static StatusView fromStatus(ZookeeperClusterStatus status) {
+    var stored = Optional.ofNullable(status);
     return new StatusView(
-        Optional.ofNullable(status.observedGeneration()),
-        withoutNulls(status.conditions()),
-        Optional.ofNullable(status.formed()).filter(f -> f.configVersion() != null),
-        Optional.ofNullable(status.quorum()).map(QuorumStatus::leader),
-        withoutNulls(status.leaderHistory()),
-        withoutNulls(status.configurationHistory()),
-        withoutNulls(status.members()),
-        Optional.ofNullable(status.rollout()),
-        Optional.ofNullable(status.plan()),
-        withoutNulls(status.blocked()),
-        withoutNulls(status.problems()),
-        withoutNulls(status.advisories()));
+        stored.map(ZookeeperClusterStatus::observedGeneration),
+        withoutNulls(stored.map(ZookeeperClusterStatus::conditions)),
+        stored.map(ZookeeperClusterStatus::formed).filter(f -> f.configVersion() != null),
+        stored.map(ZookeeperClusterStatus::quorum).map(QuorumStatus::leader),
+        withoutNulls(stored.map(ZookeeperClusterStatus::leaderHistory)),
+        withoutNulls(stored.map(ZookeeperClusterStatus::configurationHistory)),
+        withoutNulls(stored.map(ZookeeperClusterStatus::members)),
+        stored.map(ZookeeperClusterStatus::rollout),
+        stored.map(ZookeeperClusterStatus::plan),
+        withoutNulls(stored.map(ZookeeperClusterStatus::blocked)),
+        withoutNulls(stored.map(ZookeeperClusterStatus::problems)),
+        withoutNulls(stored.map(ZookeeperClusterStatus::advisories)));
   }
 
-  private static <T> List<T> withoutNulls(List<T> list) {
-    return list == null ? List.of() : list.stream().filter(Objects::nonNull).toList();
+  private static <T> List<T> withoutNulls(Optional<List<T>> list) {
+    return list.orElse(List.of()).stream().filter(Objects::nonNull).toList();
   }
 
   Optional<Condition> condition(ConditionType type) {
@@ -95,6 +79,14 @@ record StatusView(
 
   boolean hasStatus(ConditionType type, ConditionValue.ConditionStatus expected) {
     return condition(type).map(c -> expected.text().equals(c.status())).orElse(false);
+  }
+
+  boolean hasReason(ConditionType type, Reason reason) {
+    return condition(type).filter(c -> reason.text().equals(c.reason())).isPresent();
+  }
+
+  boolean hasAnyReason(ConditionType type, Set<Reason> reasons) {
+    return reasons.stream().anyMatch(reason -> hasReason(type, reason));
   }
 
   Optional<MemberStatus> member(String name) {

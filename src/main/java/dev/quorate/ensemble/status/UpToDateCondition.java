@@ -72,11 +72,10 @@ final class UpToDateCondition {
   }
 
   private static Optional<ConditionValue> findChangeInProgress(ConditionInput input) {
-    return input
-        .planned()
-        .map(p -> p.plan().stage())
-        .filter(stage -> IN_PROGRESS_REASONS.contains(stage.reason()))
-        .map(stage -> ConditionValue.ofFalse(stage.reason(), stage.message()));
+    var stage = input.planned().orElseThrow().plan().stage();
+    return IN_PROGRESS_REASONS.contains(stage.reason())
+        ? Optional.of(ConditionValue.ofFalse(stage.reason(), stage.message()))
+        : Optional.empty();
   }
 
   private static Optional<ConditionValue> findOutdatedPods(ConditionInput input) {
@@ -110,9 +109,7 @@ final class UpToDateCondition {
   }
 
   private static ConditionValue upToDateResult(ConditionInput input) {
-    boolean anyPodExists =
-        input.state().members().values().stream().anyMatch(m -> m.pod().isPresent());
-    return anyPodExists
+    return input.state().pods().findAny().isPresent()
         ? ConditionValue.ofTrue(Reason.UP_TO_DATE, "")
         : ConditionValue.ofUnknown(Reason.POD_MISSING, "no member has a pod");
   }

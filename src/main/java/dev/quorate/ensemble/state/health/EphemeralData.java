@@ -3,11 +3,9 @@ package dev.quorate.ensemble.state.health;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
-import java.util.List;
 
 /**
  * Determines which members with ephemeral storage still have data. The state of a pod can suggest
@@ -29,12 +27,7 @@ public final class EphemeralData {
    */
   public static boolean seemsLost(Ensemble ensemble, ObservedState state) {
     var members = state.members().values();
-    var servers =
-        state
-            .membership()
-            .ifKnown()
-            .flatMap(m -> m.map(RecordedMembership::servers))
-            .orElse(List.of());
+    var servers = state.recordedServers();
     return ensemble.hasEphemeralStorage()
         && ensemble.requests().restore().isEmpty()
         && members.stream().anyMatch(DataLossCheck::hasLostData)

@@ -3,7 +3,6 @@ package dev.quorate.ensemble.state.health;
 import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts.VolumeContent;
-import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
@@ -56,8 +55,7 @@ public record FormationState(
     Optional<DataPvcFacts> newest = pvcs.stream().filter(DataPvcFacts::hasFormed).max(RECORD_ORDER);
     boolean recordedOnPvcs =
         newest.isPresent() || pvcs.stream().anyMatch(c -> c.records().leftVersion().isPresent());
-    boolean inMembership =
-        state.membership().ifKnown().flatMap(m -> m.map(RecordedMembership::formed)).orElse(false);
+    boolean inMembership = state.knownMembership().map(RecordedMembership::formed).orElse(false);
     Optional<String> committed = findServingConfig(state).map(QuorumConfig::versionHex);
     return new FormationState(
         state.formedInStatus() || inMembership || recordedOnPvcs || hasData(state),
@@ -104,12 +102,10 @@ public record FormationState(
    */
   private static Optional<QuorumConfig> findServingConfig(ObservedState state) {
     var quorum = state.quorum();
-    return switch (quorum.config()) {
-      case Probed.Known<QuorumConfig>(QuorumConfig config)
-          when quorum.isAvailable() && quorum.synced().size() >= config.majority() ->
-          Optional.of(config);
-      default -> Optional.empty();
-    };
+    return quorum
+        .config()
+        .ifKnown()
+        .filter(config -> quorum.isAvailable() && quorum.synced().size() >= config.majority());
   }
 
   /** Returns the version (hex) for a record that supersedes all others. */
