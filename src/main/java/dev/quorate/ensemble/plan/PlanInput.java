@@ -6,9 +6,11 @@ import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.ensemble.state.health.MemberHealth;
 import dev.quorate.ensemble.state.health.MembershipDrift;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Role;
+import dev.quorate.model.ShellLine;
 import dev.quorate.model.Topology;
 import java.util.SortedMap;
 
@@ -71,6 +73,13 @@ public record PlanInput(
     return "the ensemble has %d %ss, and the spec requests %d"
         .formatted(
             committedConfig().members(role).size(), role.label(), ensemble.desiredIds(role).size());
+  }
+
+  /** Returns the command that requests new volumes for the member. */
+  public String replaceCommand(MemberId id) {
+    return ShellLine.format(
+        "kubectl annotate pod %s -n %s --overwrite %s=true",
+        podName(id), ensemble.names().namespace(), Labels.REPLACE);
   }
 
   /** Returns the pod name, which identifies a member in messages. */

@@ -59,17 +59,26 @@ class RepairTest {
     return marked(corrupt().committed(1, 2), POD, NOW);
   }
 
-  private static ObservedStates unready(ObservedStates states, Duration since) {
+  private static ObservedStates unready(ObservedStates states, int id, Duration since) {
     var then = Optional.of(NOW.minus(since));
     return states
         .podCreatedAt(2, then.orElseThrow())
         .change(2, m -> m.readySince = then)
         .change(
-            3,
+            id,
             m -> {
               m.unreadySince = then;
               m.runningSince = then;
             });
+  }
+
+  private static ObservedStates electingObserver(Duration since) {
+    return unready(ObserversTest.threeVotersAndTwoObservers().electing(101), 101, since);
+  }
+
+  private boolean repairsObserver(ObservedStates states) {
+    return steps.plan(Ensembles.of(3).observers(2).build(), states).stage().reason()
+        == Reason.REPAIRING_MEMBER;
   }
 
   private Map<String, String> pvcAnnotations(ObservedStates states) {
@@ -121,16 +130,6 @@ class RepairTest {
 
   private static ObservedStates exited(ObservedStates states, PodFacts.Exit exit) {
     return states.change(3, m -> m.container = new PodFacts.ContainerState.Terminated(exit));
-  }
-
-  @Test
-  void unknownRevisionsDoNotProveThatTheSettingsWork() {
-    var states = unready(ObservedStates.healthy(3).electing(3), Duration.ofHours(1));
-    for (int id = 1; id <= 3; id++) {
-      states = states.change(id, m -> m.revision = Optional.empty());
-    }
-    assertThat(steps.planWithActualRevisions(Ensembles.three(), states).stage().reason())
-        .isEqualTo(Reason.MEMBERS_NOT_READY);
   }
 
   @Test
@@ -233,12 +232,10 @@ class RepairTest {
   }
 
   @Test
-  void memberThatFindsNoLeaderIsRepairedAfterTheDeadline() {
+  void observerThatFindsNoLeaderIsRepairedAfterTheDeadline() {
     var deadline = Duration.ofSeconds(Ensembles.three().rollout().progressDeadlineSeconds());
-    var electing = ObservedStates.healthy(3).electing(3);
-    assertThat(pvcAnnotations(unready(electing, deadline))).doesNotContainKey(Labels.REPAIR);
-    assertThat(pvcAnnotations(unready(electing, deadline.plusSeconds(1))))
-        .containsKey(Labels.REPAIR);
+    assertThat(repairsObserver(electingObserver(deadline))).isFalse();
+    assertThat(repairsObserver(electingObserver(deadline.plusSeconds(1)))).isTrue();
   }
 
   /** The data has a znode that was written while jute.maxbuffer was larger. */
@@ -251,19 +248,12 @@ class RepairTest {
     assertThat(next(lowered)).containsExactly("wait for CrashLoop zk-2");
   }
 
-  /** The member is the first to run a new setting, which may be what keeps it from syncing. */
+  /** It may be cut off from only the leader, and is then needed to elect the next one. */
   @Test
-  void memberOnAnUnprovenRevisionIsNotRepaired() {
-    var three = Ensembles.three();
-    var revision = PlannerFixture.revisions(three).voters();
-    var first =
-        unready(ObservedStates.healthy(3).electing(3), Duration.ofHours(1))
-            .revision("gfr7t5bwxk")
-            .revision(3, revision);
-    assertThat(steps.planWithActualRevisions(three, first).stage().reason())
-        .isEqualTo(Reason.MEMBERS_NOT_READY);
-    assertThat(steps.planWithActualRevisions(three, first.revision(2, revision)).stage().reason())
-        .isEqualTo(Reason.REPAIRING_MEMBER);
+  void voterThatFindsNoLeaderKeepsItsVoteAndData() {
+    var electing = unready(ObservedStates.healthy(3).electing(3), 3, Duration.ofDays(1));
+    assertThat(next(electing)).containsExactly("wait for MemberElecting zk-2");
+    assertThat(next(withReplaceRequest(electing, 3))).containsExactly("leave [3]" + OTHERS);
   }
 
   /**
@@ -274,21 +264,20 @@ class RepairTest {
   void deadlineCountsOnlyTheTimeWithALeader() {
     var hour = Duration.ofHours(1);
     var justNow = Optional.of(NOW.minusSeconds(10));
-    var electing = ObservedStates.healthy(3).electing(3);
-    assertThat(pvcAnnotations(unready(electing, hour).change(2, m -> m.readySince = justNow)))
-        .doesNotContainKey(Labels.REPAIR);
+    assertThat(repairsObserver(electingObserver(hour).change(2, m -> m.readySince = justNow)))
+        .isFalse();
     assertThat(
-            pvcAnnotations(unready(electing, hour).change(2, m -> m.readySince = Optional.empty())))
-        .doesNotContainKey(Labels.REPAIR);
-    assertThat(pvcAnnotations(unready(electing, hour).change(3, m -> m.runningSince = justNow)))
-        .doesNotContainKey(Labels.REPAIR);
-    assertThat(pvcAnnotations(unready(electing, hour))).containsKey(Labels.REPAIR);
+            repairsObserver(electingObserver(hour).change(2, m -> m.readySince = Optional.empty())))
+        .isFalse();
+    assertThat(repairsObserver(electingObserver(hour).change(101, m -> m.runningSince = justNow)))
+        .isFalse();
+    assertThat(repairsObserver(electingObserver(hour))).isTrue();
   }
 
   @Test
-  void unreachableMemberIsNotRepaired() {
-    var cutOff = unready(ObservedStates.healthy(3).unreachable(3), Duration.ofDays(1));
-    assertThat(pvcAnnotations(cutOff)).doesNotContainKey(Labels.REPAIR);
+  void unreachableObserverIsNotRepaired() {
+    var cutOff = ObserversTest.threeVotersAndTwoObservers().unreachable(101);
+    assertThat(repairsObserver(unready(cutOff, 101, Duration.ofDays(1)))).isFalse();
   }
 
   // Replacement
@@ -416,8 +405,7 @@ class RepairTest {
    */
   @Test
   void unreadySidecarDoesNotTriggerARepair() {
-    var electing = unready(ObservedStates.healthy(3).electing(3), Duration.ofHours(1));
-    assertThat(next(electing)).as("alone").doesNotContain("wait for MemberElecting zk-2");
-    assertThat(next(electing.sidecarNotReady(3))).containsExactly("wait for MemberElecting zk-2");
+    assertThat(repairsObserver(electingObserver(Duration.ofHours(1)).sidecarNotReady(101)))
+        .isFalse();
   }
 }

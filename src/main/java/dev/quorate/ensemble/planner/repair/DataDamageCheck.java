@@ -8,6 +8,7 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.health.CrashCause;
 import dev.quorate.ensemble.state.health.MemberExitCode;
+import dev.quorate.model.Role;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -28,7 +29,7 @@ public final class DataDamageCheck {
    * Describes what is wrong with the member's data; empty if no damage is evident.
    *
    * @param leaderSince since when a leader has been available to the member; empty if unknown
-   * @param timeout how long a server may look for a leader while there is one
+   * @param timeout how long an observer may look for a leader while there is one
    */
   static Optional<String> findDamage(
       ObservedMember member, Optional<Instant> leaderSince, Instant now, Duration timeout) {
@@ -62,6 +63,10 @@ public final class DataDamageCheck {
         .map("ZooKeeper cannot load the data on its volume (%s)"::formatted);
   }
 
+  /**
+   * Applies only to observers. A voter that is cut off from the leader looks the same, and the
+   * others need its vote and its data if that leader fails.
+   */
   private static Optional<String> findSyncFailure(
       ObservedMember member,
       PodFacts pod,
@@ -71,7 +76,7 @@ public final class DataDamageCheck {
     boolean isElecting =
         pod.container() instanceof ContainerState.Running
             && member.server() instanceof Probed.Known<ServerFacts>(ServerFacts.NotServing _);
-    return isElecting
+    return isElecting && member.id().role() == Role.OBSERVER
         ? latest(List.of(pod.serverUnreadySince(), pod.process().runningSince(), leaderSince))
             .filter(since -> since.plus(timeout).isBefore(now))
             .map(since ->

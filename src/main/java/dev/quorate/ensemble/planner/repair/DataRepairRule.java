@@ -9,10 +9,8 @@ import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.RepairMark;
-import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
-import dev.quorate.model.ShellLine;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -59,7 +57,6 @@ public final class DataRepairRule implements PlanningRule {
             .state()
             .quorum()
             .knownLeader()
-            .filter(_ -> isRevisionProven(input, member))
             .flatMap(leader ->
                 input
                     .state()
@@ -87,18 +84,6 @@ public final class DataRepairRule implements PlanningRule {
         : Optional.empty();
   }
 
-  /**
-   * Unless a synced voter runs the same revision, a setting may be the cause instead of the data.
-   */
-  private static boolean isRevisionProven(PlanInput input, ObservedMember member) {
-    var revision = member.pod().flatMap(PodFacts::revision);
-    return member.id().role() == Role.OBSERVER
-        || input.state().quorum().synced().stream()
-            .map(input.state()::member)
-            .flatMap(other -> other.pod().flatMap(PodFacts::revision).stream())
-            .anyMatch(other -> revision.equals(Optional.of(other)));
-  }
-
   private static RuleResult repair(
       PlanInput input, ObservedMember member, DataPvcFacts pvc, String damage) {
     if (member.isInRepair()) {
@@ -115,13 +100,7 @@ public final class DataRepairRule implements PlanningRule {
     String name = input.podName(member.id());
     String message =
         "%s: %s, although the member was repaired at %s; check its disk, or replace its volumes: %s"
-            .formatted(
-                name,
-                damage,
-                last.startedAt(),
-                ShellLine.format(
-                    "kubectl annotate pod %s -n %s --overwrite %s=true",
-                    name, input.ensemble().names().namespace(), Labels.REPLACE));
+            .formatted(name, damage, last.startedAt(), input.replaceCommand(member.id()));
     return RejoinSteps.waitResult(input, Reason.REPAIR_FAILED, name, message);
   }
 

@@ -7,11 +7,9 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
-import dev.quorate.model.ShellLine;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -67,9 +65,7 @@ public final class DivergenceGate {
         finding
             + "it keeps its vote, but rejects clients. Save any data that only it has, and then replace its"
             + " volumes: "
-            + ShellLine.format(
-                "kubectl annotate pod %s -n %s --overwrite %s=true",
-                pod, input.ensemble().names().namespace(), Labels.REPLACE));
+            + input.replaceCommand(id));
   }
 
   /** Waits instead of reporting, so that the retention policy deletes no PVC either. */
