@@ -67,6 +67,12 @@ public record ObservedMember(
         .isPresent();
   }
 
+  /** Whether a PVC with current data has been deleted, and exists only as long as the pod. */
+  public boolean losesPvcWithPod() {
+    return pod.isPresent()
+        && pvc.filter(c -> c.beingDeleted() && c.records().leftVersion().isEmpty()).isPresent();
+  }
+
   /** Whether the current pod has to be deleted before the member joins again. */
   public boolean isPodToBeReplaced() {
     return pod.map(p -> p.userRequests().replace()).orElse(false) || isInRepair();

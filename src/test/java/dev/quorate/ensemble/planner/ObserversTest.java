@@ -93,4 +93,11 @@ public class ObserversTest {
     assertThat(next(0, two.committed(withObservers()).observerReplicas(1)))
         .containsExactly("keep 0 pods, not [101]");
   }
+
+  @Test
+  void repairedObserverRejoinsWhileTheRolloutIsPaused() {
+    var paused = Ensembles.of(3).observers(1).rolloutPaused().build();
+    var states = ObservedStates.healthy(3).observerReplicas(1).synced(101).restartRequested(1);
+    assertThat(steps.nextSteps(paused, states).getFirst()).startsWith("join server.101=");
+  }
 }

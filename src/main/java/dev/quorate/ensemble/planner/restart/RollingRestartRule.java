@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
+import dev.quorate.ensemble.planner.membership.AddMemberRule;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.health.MembershipDiff;
 import dev.quorate.ensemble.state.health.QuorumSummary;
@@ -62,10 +63,16 @@ public final class RollingRestartRule implements PlanningRule {
         .toList();
   }
 
-  /** A new member whose pod already exists joins before any member restarts. */
+  /**
+   * A new voter that has a pod, or a new observer that has synced, joins before any member
+   * restarts.
+   */
   private static boolean isMemberJoining(PlanInput input) {
     return MembershipDiff.of(Role.VOTER, input.committedConfig(), input.ensemble())
-        .isJoinInProgress(input.state());
+            .isJoinInProgress(input.state())
+        || MembershipDiff.nextJoiner(input.committedConfig(), input.ensemble())
+            .filter(joiner -> AddMemberRule.prepareJoiner(input, joiner).isEmpty())
+            .isPresent();
   }
 
   /** An ensemble of two voters needs both, so a third voter joins before they restart. */
@@ -77,22 +84,31 @@ public final class RollingRestartRule implements PlanningRule {
 
   /** The new members copy the data, after which the first one can restart without losing it. */
   private static boolean mustScaleUpFirst(PlanInput input) {
-    return hasOnlyOneEphemeralCopy(input) && input.ensemble().voters() > 1;
+    return restartWouldLoseData(input) && input.ensemble().voters() > 1;
   }
 
-  private static boolean hasOnlyOneEphemeralCopy(PlanInput input) {
-    return input.committedConfig().voters().size() == 1 && input.ensemble().hasEphemeralStorage();
+  private static boolean restartWouldLoseData(PlanInput input) {
+    var voters = input.committedConfig().voters();
+    return voters.size() == 1
+        && (input.ensemble().hasEphemeralStorage()
+            || input.state().member(voters.first()).losesPvcWithPod());
   }
 
   private RuleResult restartOrWait(PlanInput input, List<MemberId> outdated) {
     var next = outdated.getFirst();
     var blockers = new ArrayList<Blocker>();
-    if (next.role() == Role.VOTER && hasOnlyOneEphemeralCopy(input)) {
+    if (next.role() == Role.VOTER && restartWouldLoseData(input)) {
       blockers.add(
           Blocker.of(
               Reason.RESTART_WOULD_LOSE_DATA,
               input.podName(next),
-              "it is the only voter and has ephemeral storage, so a restart would delete all data; revert the change or remove the annotation that requests the restart, set spec.replicas to 3, or delete the ZookeeperCluster and create it again to start empty"));
+              ("it is the only voter and has %s, so a restart would delete all data; revert the"
+                      + " change or remove the annotation that requests the restart, set spec.replicas"
+                      + " to 3, or delete the ZookeeperCluster and create it again to start empty")
+                  .formatted(
+                      input.ensemble().hasEphemeralStorage()
+                          ? "ephemeral storage"
+                          : "a terminating PVC")));
     }
     if (input.ensemble().rollout().paused()) {
       blockers.add(

@@ -1,0 +1,33 @@
+package dev.quorate.ensemble.planner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.ObservedStates;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A PVC that somebody has deleted keeps its data only as long as its pod exists. */
+class TerminatingPvcTest {
+  private static List<String> next(Ensembles spec, int voters) {
+    var states = ObservedStates.healthy(voters).restartRequested(1).pvcTerminating(1);
+    return new PlannerFixture().nextSteps(spec.build(), states);
+  }
+
+  @Test
+  void onlyVoterIsNotRestarted() {
+    assertThat(next(Ensembles.of(1), 1)).containsExactly("wait for RestartWouldLoseData zk-0");
+  }
+
+  @Test
+  void scalingUpComesBeforeTheRestart() {
+    assertThat(next(Ensembles.of(3), 1)).containsExactly("make 2 pods");
+    assertThat(next(Ensembles.of(3), 3).getFirst()).startsWith("evict zk-0");
+  }
+
+  @Test
+  void ensembleIsNotStopped() {
+    assertThat(next(Ensembles.of(3).stopped(), 3))
+        .containsExactly("wait for RestartWouldLoseData zk-0");
+  }
+}
