@@ -24,6 +24,10 @@ import java.util.Optional;
 public final class ReplaceMemberRule implements PlanningRule {
   @Override
   public RuleResult evaluate(PlanInput input) {
+    if (mayRemoveLostVoters(input)) {
+      var lost = input.state().member(input.state().quorum().unsyncedVoters().first());
+      return leave(input, lost).orElseThrow();
+    }
     return RejoinSteps.findFirstStep(
         input,
         member ->
@@ -34,6 +38,32 @@ public final class ReplaceMemberRule implements PlanningRule {
                     RejoinSteps.isConfigured(input, member)
                         ? leaveUnlessAnotherJoins(input, member)
                         : replaceVolumes(input, member, pod)));
+  }
+
+  /**
+   * Voters that are down together would wait for each other indefinitely. If all of them are to be
+   * replaced, they leave first, which costs no working vote. Their volumes are deleted only after
+   * that.
+   */
+  private static boolean mayRemoveLostVoters(PlanInput input) {
+    var quorum = input.state().quorum();
+    return !quorum.unsyncedVoters().isEmpty()
+        && quorum.external().isEmpty()
+        && quorum.hasSyncedMajority()
+        && quorum.synced().size() > 2
+        && quorum.synced().stream().allMatch(input::isServing)
+        && quorum.unsyncedVoters().stream()
+            .map(input.state()::member)
+            .allMatch(ReplaceMemberRule::isDownAndToBeReplaced);
+  }
+
+  private static boolean isDownAndToBeReplaced(ObservedMember member) {
+    return member.server().ifKnown().isEmpty()
+        && member
+            .pod()
+            .filter(pod -> pod.userRequests().replace() && !pod.terminating())
+            .filter(pod -> !(pod.container() instanceof PodFacts.ContainerState.Running))
+            .isPresent();
   }
 
   /**
