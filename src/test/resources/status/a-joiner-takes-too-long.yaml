@@ -6,8 +6,9 @@ conditions:
   message: "waiting for zk-3 to copy the leader's data before it joins: the server\
     \ is serving as follower (following - synchronization), but no leader has confirmed\
     \ that it is synced; this has taken longer than 900 s (spec.rollout.progressDeadlineSeconds);\
-    \ to cancel, set spec.replicas back to 3; the ensemble has 3 voters, and the spec\
-    \ requests 5; 3 of 3 voters synced, majority is 2, may lose 1"
+    \ to cancel a scale-up, restore the previous spec.replicas; the ensemble has 3\
+    \ voters, and the spec requests 5; 3 of 3 voters synced, majority is 2, may lose\
+    \ 1"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
 - type: "MembershipInSync"
@@ -23,7 +24,7 @@ conditions:
   message: "zk-3: waiting for zk-3 to copy the leader's data before it joins: the\
     \ server is serving as follower (following - synchronization), but no leader has\
     \ confirmed that it is synced; this has taken longer than 900 s (spec.rollout.progressDeadlineSeconds);\
-    \ to cancel, set spec.replicas back to 3"
+    \ to cancel a scale-up, restore the previous spec.replicas"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
 replicas: 4
@@ -74,5 +75,5 @@ blocked:
   message: "waiting for zk-3 to copy the leader's data before it joins: the server\
     \ is serving as follower (following - synchronization), but no leader has confirmed\
     \ that it is synced; this has taken longer than 900 s (spec.rollout.progressDeadlineSeconds);\
-    \ to cancel, set spec.replicas back to 3"
+    \ to cancel a scale-up, restore the previous spec.replicas"
   since: "2026-07-01T12:00:00Z"

@@ -94,4 +94,12 @@ class FileSystemResizeTest {
     assertThat(next(3, expanded(restarted, LONG_AGO).build()))
         .containsExactly("wait for VolumeResizeError zk-0");
   }
+
+  @Test
+  void pausedRolloutHoldsTheRestart() {
+    var paused = Ensembles.of(3).storage(Ensembles.persistent("20Gi")).rolloutPaused().build();
+    var plan = planner.plan(paused, expanded(pods(3), LONG_AGO).build());
+    assertThat(plan.actions()).noneMatch(Action::isDisruptive);
+    assertThat(plan.blockers().getFirst().message()).contains("spec.rollout.paused");
+  }
 }

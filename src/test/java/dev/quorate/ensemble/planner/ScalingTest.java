@@ -174,7 +174,7 @@ class ScalingTest {
     var plan = plan(5, late);
     assertThat(plan.blockers()).map(Blocker::reason).containsExactly(Reason.JOINING_TAKES_LONG);
     assertThat(plan.stage().message())
-        .contains("progressDeadlineSeconds", "set spec.replicas back to 3");
+        .contains("progressDeadlineSeconds", "restore the previous spec.replicas");
   }
 
   @Test

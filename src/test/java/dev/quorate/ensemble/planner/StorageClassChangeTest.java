@@ -281,4 +281,32 @@ class StorageClassChangeTest {
     assertThat(next(FAST, all.build())).containsExactly("wait for VolumeChangeRefused");
     assertThat(next(STANDARD, all.build())).containsExactly("wait for VolumeChangeRefused");
   }
+
+  /** A replacement is the only way to a larger volume if the driver cannot expand it. */
+  @Test
+  void memberIsReplacedOnlyAfterTheTemplatesHaveTheNewSize() {
+    var larger = ensemble(3, "20Gi", "standard");
+    var marked =
+        ObservedStates.healthy(3)
+            .change(3, m -> m.requests = new PodFacts.UserRequests(true, false));
+    assertThat(next(larger, standard(marked).build())).containsExactly(REPLACE_SET);
+    assertThat(next(larger, standard(marked).templatesOf(larger).build()))
+        .containsExactly("leave [3]");
+  }
+
+  /** The corrected spec does not change the PVC that was created with the misspelled class. */
+  @Test
+  void joinerWithAnUnboundPvcIsAdvisedToBeReplaced() {
+    var joining =
+        ObservedStates.healthy(3)
+            .committed(1, 2)
+            .pending(3, "unbound PVC")
+            .podCreatedAt(3, ObservedStates.NOW.minusSeconds(901));
+    var state =
+        standard(joining).withStorageClass("data-zk-2", "standrad").notBound("data-zk-2").build();
+    assertThat(message(STANDARD, state))
+        .contains("PVC data-zk-2 with StorageClass standrad is not bound")
+        .endsWith("kubectl annotate pod zk-2 -n ns --overwrite zookeeper.quorate.dev/replace=true")
+        .doesNotContain("back to 2");
+  }
 }

@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
+import dev.quorate.ensemble.planner.volume.StorageClassMismatchRule;
 import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.health.MemberHealthCheck;
@@ -27,6 +28,8 @@ import java.util.Optional;
  * voters are synced.
  */
 public final class AddMemberRule implements PlanningRule {
+  private static final Duration NORMAL_BINDING_TIME = Duration.ofMinutes(1);
+
   @Override
   public RuleResult evaluate(PlanInput input) {
     return MembershipDiff.nextJoiner(input.committedConfig(), input.ensemble())
@@ -159,8 +162,11 @@ public final class AddMemberRule implements PlanningRule {
     String summary =
         "waiting for %s to copy the leader's data before it joins: %s"
             .formatted(input.podName(joiner), health.message());
-    boolean late = isPastDeadline(input, joiner);
+    boolean late = isPodOlderThan(input, joiner, deadline(input));
     String message = late ? summary + "; " + deadlineMessage(input, joiner) : summary;
+    if (isPodOlderThan(input, joiner, NORMAL_BINDING_TIME)) {
+      message += StorageClassMismatchRule.describeUnboundPvc(input, joiner);
+    }
     boolean podRejected = health.reason() == Reason.POD_REFUSED;
     var waitReason = podRejected ? Reason.POD_REFUSED : Reason.ADDING_MEMBER;
     var reason = late ? Reason.JOINING_TAKES_LONG : waitReason;
@@ -168,13 +174,13 @@ public final class AddMemberRule implements PlanningRule {
         stage(input, joiner, message), List.of(Blocker.of(reason, input.podName(joiner), message)));
   }
 
-  private static boolean isPastDeadline(PlanInput input, MemberId joiner) {
+  private static boolean isPodOlderThan(PlanInput input, MemberId joiner, Duration age) {
     return input
         .state()
         .member(joiner)
         .pod()
         .map(PodFacts::createdAt)
-        .map(created -> created.plus(deadline(input)).isBefore(input.state().now()))
+        .map(created -> created.plus(age).isBefore(input.state().now()))
         .orElse(false);
   }
 
@@ -183,11 +189,9 @@ public final class AddMemberRule implements PlanningRule {
   }
 
   private static String deadlineMessage(PlanInput input, MemberId joiner) {
-    return "this has taken longer than %d s (spec.rollout.progressDeadlineSeconds); to cancel, set"
-            .formatted(deadline(input).toSeconds())
-        + " %s back to %d"
-            .formatted(
-                replicasField(joiner), input.committedConfig().members(joiner.role()).size());
+    return ("this has taken longer than %d s (spec.rollout.progressDeadlineSeconds); to cancel a"
+            + " scale-up, restore the previous %s")
+        .formatted(deadline(input).toSeconds(), replicasField(joiner));
   }
 
   private static String replicasField(MemberId joiner) {

@@ -57,6 +57,12 @@ record FileSystemResize(PlanInput input, VolumeFacts volume, Instant since) {
   }
 
   private RuleResult restart(Stage stage, PodFacts pod, String message) {
+    if (input.ensemble().rollout().paused()) {
+      return waitFor(
+          stage,
+          Reason.ROLLOUT_PAUSED,
+          message + ": the file system resize requires a restart, but spec.rollout.paused is true");
+    }
     var evict =
         Action.EvictPod.of(
             volume.member(),

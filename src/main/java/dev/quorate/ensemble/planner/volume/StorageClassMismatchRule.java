@@ -5,11 +5,9 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.state.VolumeFacts;
-import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
-import dev.quorate.model.ShellLine;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -30,6 +28,22 @@ public final class StorageClassMismatchRule implements PlanningRule {
   public RuleResult evaluate(PlanInput input) {
     return RuleResult.reportIfAny(
         PvcTemplates.all(input).flatMap(templates -> findMismatches(input, templates)).toList());
+  }
+
+  /** Returns advice to append for a joining member with an unbound PVC, or an empty string. */
+  public static String describeUnboundPvc(PlanInput input, MemberId joiner) {
+    return input.state().statefulSet(joiner.role()).stream()
+        .flatMap(set -> set.volumes().stream())
+        .filter(volume -> volume.member().equals(joiner) && volume.capacity().isEmpty())
+        .findFirst()
+        .map(volume ->
+            ("; PVC %s with %s is not bound. If its class or size is wrong, correct the spec, and"
+                    + " then recreate the PVC: %s")
+                .formatted(
+                    volume.pvcName(),
+                    describeClasses(List.of(volume)),
+                    input.replaceCommand(joiner)))
+        .orElse("");
   }
 
   /** Returns one blocker per volume template. */
@@ -88,8 +102,6 @@ public final class StorageClassMismatchRule implements PlanningRule {
             .formatted(input.podName(next))
         : "the StorageClass of a PVC cannot be changed, so replace these members one at a time,"
             + " the leader last; next: "
-            + ShellLine.format(
-                "kubectl annotate pod %s -n %s --overwrite %s=true",
-                input.podName(next), input.ensemble().names().namespace(), Labels.REPLACE);
+            + input.replaceCommand(next);
   }
 }

@@ -15,12 +15,20 @@ public final class TemplateStorageClassRule implements PlanningRule {
   @Override
   public RuleResult evaluate(PlanInput input) {
     return PvcTemplates.all(input)
-        .filter(PvcTemplates::hasCreationSettingChanged)
+        .filter(templates ->
+            templates.hasCreationSettingChanged() || replacementNeedsNewSize(input, templates))
         .filter(templates -> new VolumeExpansion(input, templates).findViolations().isEmpty())
         .flatMap(
             templates -> nextStep(input, new StatefulSetReplacement(input, templates)).stream())
         .findFirst()
         .orElse(RuleResult.notApplicable());
+  }
+
+  /** A new size otherwise reaches the templates only after all volumes have been expanded. */
+  private static boolean replacementNeedsNewSize(PlanInput input, PvcTemplates templates) {
+    return templates.hasSizeChanged()
+        && input.ensemble().desiredIds(templates.role()).stream()
+            .anyMatch(id -> isReplacementRequested(input, id));
   }
 
   private static Optional<RuleResult> nextStep(

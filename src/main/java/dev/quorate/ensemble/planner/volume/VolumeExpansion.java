@@ -168,8 +168,7 @@ record VolumeExpansion(PlanInput input, PvcTemplates templates) {
             volume.storageClass().orElse("of the PVC"),
             isRequestedBySpec
                 ? "set %s.size back to %s".formatted(field, current)
-                : "remove %s.maxSize and replace the members to give them larger volumes"
-                    .formatted(field));
+                : "remove %s.maxSize, raise the size, and replace the members".formatted(field));
   }
 
   private RuleResult waitAfterFailure(Stage stage, VolumeFacts volume, String message) {
