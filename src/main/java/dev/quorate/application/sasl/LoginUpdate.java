@@ -20,6 +20,7 @@ import dev.quorate.model.SecretData;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -79,9 +80,11 @@ record LoginUpdate(
       password = Optional.of(choosePassword(old, passwordGenerator));
     } else if (isPrincipalRevoked(old) && !isRotationRequested(old)) {
       throw RejectedException.invalidCredentials(
-          ("the principal %s is revoked; set spec.login to a different principal, or change its"
-                  + " key, wait until its tickets have expired, and set the annotation %s")
-              .formatted(spec.login(), Labels.ROTATE_AT));
+          ("the principal %s is revoked; set spec.login to a principal that ACLs do not call"
+                  + " sasl:%s, or change its"
+                  + " key, wait until its tickets have expired, restart the members to close its"
+                  + " connections, and set the annotation %s")
+              .formatted(spec.login(), spec.aclName(), Labels.ROTATE_AT));
     }
     boolean isUnchanged = old.isValid() && old.password().equals(password);
     return new SaslLogin(
@@ -226,6 +229,14 @@ record LoginUpdate(
     old.password()
         .or(() -> publishedPassword().filter(published -> findProblem(published, old).isEmpty()))
         .ifPresent(replaced -> previous.put(replaced, now.plus(SubtreeOwnership.GRACE_PERIOD)));
+    if (old.lifecycle().state() == State.PENDING) {
+      // Applications cannot switch before their Secret has the new password. Rounding limits the
+      // writes.
+      var end = now.truncatedTo(ChronoUnit.HOURS).plus(SubtreeOwnership.GRACE_PERIOD);
+      publishedPassword()
+          .filter(published -> previous.getOrDefault(published, end).isBefore(end))
+          .ifPresent(published -> previous.put(published, end));
+    }
     previous.remove(password);
     previous.values().removeIf(end -> !end.isAfter(now));
     return UserIdentity.limitPreviousLogins(previous);
