@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -90,15 +89,10 @@ record CompetingZnodes(
         .toList();
   }
 
-  /** Returns the nested paths of other resources, including those created since {@link #of}. */
-  Set<String> findNestedPaths(CachedEnsemble ensemble) {
+  /** Like {@link #neighbors}, but includes the resources created since {@link #of}. */
+  DesiredSubtree.Neighbors findNeighbors(CachedEnsemble ensemble) {
     var current = findCandidates(znode, ensemble, index);
-    return new CompetingZnodes(znode, current, clusterNamespace, keptPaths, index).nestedPaths();
-  }
-
-  private Set<String> nestedPaths() {
-    return Stream.concat(nestedZnodes().map(ZnodePath::of), recordedBelow())
-        .collect(Collectors.toSet());
+    return new CompetingZnodes(znode, current, clusterNamespace, keptPaths, index).neighbors();
   }
 
   private static String recordName(String path) {
@@ -255,10 +249,18 @@ record CompetingZnodes(
 
   DesiredSubtree.Neighbors neighbors() {
     var path = ZnodePath.of(znode);
+    var nested = nestedZnodes().collect(Collectors.partitioningBy(index::hasPath));
+    var managed =
+        Stream.concat(nested.get(true).stream().map(ZnodePath::of), recordedBelow())
+            .collect(Collectors.toSet());
     return new DesiredSubtree.Neighbors(
-        nestedPaths(),
-        nestedZnodes()
-            .filter(other -> outranks(other, znode) && index.hasPath(other))
+        managed,
+        nested.get(false).stream()
+            .map(ZnodePath::of)
+            .filter(inner -> managed.stream().noneMatch(top -> ZnodePath.isWithin(inner, top)))
+            .collect(Collectors.toSet()),
+        nested.get(true).stream()
+            .filter(other -> outranks(other, znode))
             .map(ZnodePath::of)
             .map(child -> child.substring(0, child.lastIndexOf('/')))
             .collect(Collectors.toSet()),

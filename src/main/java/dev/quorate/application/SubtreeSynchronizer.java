@@ -203,7 +203,8 @@ record SubtreeSynchronizer(
               true,
               ResourceRequeueDelays.SOON,
               List.of());
-      case ZnodeSpecResolver.Result.Resolved(DesiredSubtree tree) -> provision(state, tree);
+      case ZnodeSpecResolver.Result.Resolved(var tree, var lostUser) ->
+          provision(state, tree, lostUser);
     };
   }
 
@@ -217,7 +218,8 @@ record SubtreeSynchronizer(
         state.isProvisioned());
   }
 
-  private Result provision(ReconcileState state, DesiredSubtree desired)
+  private Result provision(
+      ReconcileState state, DesiredSubtree desired, Optional<ConditionValue> lostUser)
       throws RequestFailedException {
     if (state.configMap().isForPath(desired.path())) {
       // Save the granted users first, so that their permissions can be revoked even if the operator
@@ -252,7 +254,9 @@ record SubtreeSynchronizer(
             walkStatus,
             saveState(state, tree, Optional.of(origin), walkStatus.isCurrent()));
         yield new Result(
-            quotaError.orElseGet(() -> readyCondition(tree, origin, state.now())),
+            lostUser
+                .or(() -> quotaError)
+                .orElseGet(() -> readyCondition(tree, origin, state.now())),
             protectedCondition(state, tree, walkStatus),
             true,
             false,
@@ -300,7 +304,7 @@ record SubtreeSynchronizer(
   private TreeWalkScheduler.WalkStatus scheduleWalk(ReconcileState state, DesiredSubtree tree) {
     var target =
         new WalkTarget(
-            tree, users(state, tree), () -> state.competitors().findNestedPaths(state.ensemble()));
+            tree, users(state, tree), () -> state.competitors().findNeighbors(state.ensemble()));
     return scheduler.scheduleIfDue(
         state.id(), target, () -> sessionFactory.apply(state.ensemble()));
   }
@@ -345,7 +349,8 @@ record SubtreeSynchronizer(
     updateIndex(state, tree, walkStatus, state.savedState());
     return new Result(
         condition,
-        protectedCondition(state, tree, walkStatus),
+        Optional.of(
+            condition.withMessage("the ACLs do not follow the spec; see the condition Ready")),
         true,
         false,
         ResourceRequeueDelays.min(

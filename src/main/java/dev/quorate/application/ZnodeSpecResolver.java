@@ -18,6 +18,7 @@ import dev.quorate.runtime.resource.SpecTypeErrors;
 import dev.quorate.zookeeper.Permission;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -51,8 +52,12 @@ record ZnodeSpecResolver(
 
   /** The result of resolving a spec. */
   sealed interface Result {
-    /** The spec is valid and the subtree can be provisioned. */
-    record Resolved(DesiredSubtree tree) implements Result {}
+    /**
+     * The spec is valid and the subtree can be provisioned.
+     *
+     * @param lostUser reports a user in {@code spec.access} that has disappeared since its grant
+     */
+    record Resolved(DesiredSubtree tree, Optional<ConditionValue> lostUser) implements Result {}
 
     /** The spec is invalid or conflicts with another resource. */
     record Rejected(ConditionValue condition) implements Result {}
@@ -62,30 +67,44 @@ record ZnodeSpecResolver(
   }
 
   Result resolve(Instant now) {
-
+    var violation =
+        SpecTypeErrors.toCondition(znode.getSpec().unreadable())
+            .or(() -> ZnodePath.validate(znode, competitors.clusterNamespace()))
+            .or(() -> competitors.findPathConflict(isProvisioned))
+            .or(() -> ZnodePolicyValidator.validate(znode, competitors.clusterNamespace()))
+            .or(this::findDeniedUser);
+    if (violation.isPresent()) {
+      return new Result.Rejected(violation.get());
+    }
     var cluster = EnsembleLookup.clusterId(znode, znode.getSpec().clusterRef());
-    var pendingUser =
-        UserReferences.all(znode).stream()
-            .filter(user -> index.isAwaitingReconcile(user, cluster))
-            .findFirst();
-    return Stream.<Optional<ConditionValue>>of(
-            SpecTypeErrors.toCondition(znode.getSpec().unreadable()),
-            ZnodePath.validate(znode, ensemble.ensemble().names().namespace()),
-            competitors.findPathConflict(isProvisioned),
-            ZnodePolicyValidator.validate(znode, ensemble.ensemble().names().namespace()),
-            findDeniedUser())
-        .flatMap(Optional::stream)
-        .findFirst()
-        .<Result>map(Result.Rejected::new)
-        .or(() ->
-            pendingUser.map(user ->
-                new Result.UserPending(
-                    ConditionValue.ofFalse(
-                        Reason.WAITING_FOR_CLUSTER,
-                        "waiting for the operator to reconcile ZookeeperUser %s"
-                            .formatted(EnsembleLookup.format(user))))))
-        .or(() -> findMissingUser().map(Result.Rejected::new))
-        .orElseGet(() -> new Result.Resolved(toDesiredSubtree(now)));
+    var users = UserReferences.all(znode);
+    for (var user : users) {
+      if (index.isAwaitingReconcile(user, cluster)) {
+        return new Result.UserPending(
+            ConditionValue.ofFalse(
+                Reason.WAITING_FOR_CLUSTER,
+                "waiting for the operator to reconcile ZookeeperUser "
+                    + EnsembleLookup.format(user)));
+      }
+    }
+    var problems = new ArrayList<ConditionValue>();
+    for (var user : users) {
+      var problem = checkUser(user, cluster);
+      if (problem.isPresent() && isRequired(user)) {
+        return new Result.Rejected(problem.get());
+      }
+      problem.ifPresent(problems::add);
+    }
+    return new Result.Resolved(toDesiredSubtree(now), problems.stream().findFirst());
+  }
+
+  /**
+   * A new name may be misspelled, and applying the spec would lock out the intended user. But a
+   * user with a grant must not be able to suspend the spec by deleting itself.
+   */
+  private boolean isRequired(ResourceID user) {
+    return UserReferences.owner(znode).equals(Optional.of(user))
+        || !savedState.granted().contains(UserIdentity.nameOf(user));
   }
 
   private boolean isCrossNamespace() {
@@ -105,13 +124,6 @@ record ZnodeSpecResolver(
                 user.getNamespace().orElseThrow(),
                 Target.of(ensemble.ensemble()))
                 .stream())
-        .findFirst();
-  }
-
-  private Optional<ConditionValue> findMissingUser() {
-    var cluster = EnsembleLookup.clusterId(znode, znode.getSpec().clusterRef());
-    return UserReferences.all(znode).stream()
-        .flatMap(user -> checkUser(user, cluster).stream())
         .findFirst();
   }
 
@@ -223,8 +235,7 @@ record ZnodeSpecResolver(
 
   /**
    * Returns the subtree to maintain while the spec is rejected: its grants stay unchanged and only
-   * follow the logins of its users. Entries without a grant are still removed, because any user in
-   * {@code spec.access} can get the spec rejected by deleting itself.
+   * follow the logins of its users. Entries without a grant are still removed.
    */
   DesiredSubtree resolveFromSavedState(Instant now) {
 

@@ -43,6 +43,10 @@ public record AclPolicy(
     OtherUsers otherUsers) {
   private static final Set<Permission> NONE = Set.of();
 
+  /** Changes no permission, and only updates the logins of users. */
+  static final AclPolicy LOGINS_ONLY =
+      preserving(SubtreeOwnership.UNKNOWN, OtherUsers.KEPT, Instant.EPOCH);
+
   /**
    * The ZookeeperUsers to which a policy grants nothing.
    *
@@ -246,7 +250,7 @@ public record AclPolicy(
     if (name.filter(userIdentities.existing()::contains).isPresent()) {
       return name;
     }
-    return Stream.of(revoked, previousOwners, expiredOwners)
+    return Stream.of(access.keySet(), revoked, previousOwners, expiredOwners)
         .flatMap(Set::stream)
         .filter(
             user -> otherUsers.former().contains(OtherUsers.loginRecord(user, entry.identity())))
@@ -288,6 +292,11 @@ public record AclPolicy(
     }
     if (appliesGrants && access.containsKey(name)) {
       return access.get(name);
+    }
+    if (previousOwners.contains(name) && access.containsKey(name)) {
+      return entry.permissions().stream()
+          .filter(access.get(name)::contains)
+          .collect(Collectors.toSet());
     }
     return appliesGrants && revoked.contains(name) ? NONE : entry.permissions();
   }

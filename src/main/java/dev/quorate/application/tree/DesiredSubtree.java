@@ -32,13 +32,20 @@ public record DesiredSubtree(
    * The effects of other resources on a subtree.
    *
    * @param nestedPaths the paths below this subtree that belong to other resources
+   * @param requestedPaths the paths below this subtree whose resources have not got them yet. The
+   *     grants of this subtree could lock out their clients, but rotations and revocations must
+   *     reach them.
    * @param guardedParents the znodes of a tenant that have a child of the ensemble's namespace
    * @param foreignAncestors the ancestors whose ACLs a different resource decides
    */
   public record Neighbors(
-      Set<String> nestedPaths, Set<String> guardedParents, Set<String> foreignAncestors) {
+      Set<String> nestedPaths,
+      Set<String> requestedPaths,
+      Set<String> guardedParents,
+      Set<String> foreignAncestors) {
     public Neighbors {
       nestedPaths = Set.copyOf(nestedPaths);
+      requestedPaths = Set.copyOf(requestedPaths);
       guardedParents = Set.copyOf(guardedParents);
       foreignAncestors = Set.copyOf(foreignAncestors);
     }

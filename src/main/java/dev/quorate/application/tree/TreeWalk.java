@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 
 /**
  * Visits all znodes of a managed subtree, updates their ACLs and counts the znodes that are open to
- * every client. It works from the leaves up, so that a client that is using the subtree is not
- * locked out of znodes that it still needs.
+ * every client. It updates a znode before it lists the children, because a client that is losing
+ * its access can create children until then.
  */
 final class TreeWalk {
   /** The number of znodes that are requested together. */
@@ -35,7 +35,7 @@ final class TreeWalk {
   private final TreeSession session;
   private final DesiredSubtree tree;
   private final UserIdentities userIdentities;
-  private final Supplier<Set<String>> currentNestedPaths;
+  private final Supplier<DesiredSubtree.Neighbors> currentNeighbors;
   private final SortedMap<String, UserIdentity> aclUsers = new TreeMap<>();
   private TreeWalkResult.OpenZnodes worldWritable = TreeWalkResult.OpenZnodes.NONE;
   private TreeWalkResult.OpenZnodes worldReadable = TreeWalkResult.OpenZnodes.NONE;
@@ -49,7 +49,7 @@ final class TreeWalk {
     this.session = session;
     tree = target.tree();
     userIdentities = target.userIdentities();
-    currentNestedPaths = target.currentNestedPaths();
+    currentNeighbors = target.currentNeighbors();
   }
 
   static TreeWalkResult run(TreeSession session, WalkTarget target, InstantSource clock)
@@ -60,8 +60,7 @@ final class TreeWalk {
     // walk.
     long startNanos = System.nanoTime();
     tree.aclPolicy().grantedUsers().forEach(walk::recordUser);
-    walk.walkDescendants(tree.path());
-    walk.updateAcls(session.readAcl(List.of(tree.path())), walk.tree.aclPolicy()::aclForRoot);
+    walk.visit(List.of(tree.path()));
 
     return new TreeWalkResult(
         tree,
@@ -83,10 +82,20 @@ final class TreeWalk {
    */
   static void updateZnodes(TreeSession session, WalkTarget target, Collection<String> paths)
       throws RequestFailedException {
-    var tree = target.tree();
-    var descendants = paths.stream().filter(path -> !path.equals(tree.path())).toList();
-    new TreeWalk(session, target)
-        .updateAcls(session.readAcl(descendants), tree.aclPolicy()::aclForDescendant);
+    var descendants = paths.stream().filter(path -> !path.equals(target.tree().path())).toList();
+    new TreeWalk(session, target).updateAcls(session.readAcl(descendants));
+  }
+
+  private void visit(List<String> paths) throws RequestFailedException {
+    var nodes = session.readAcl(paths);
+    if (updateAcls(nodes)) {
+      nodes = session.readAcl(paths);
+    }
+    for (var node : nodes.entrySet()) {
+      if (node.getValue().children() > 0) {
+        walkDescendants(node.getKey());
+      }
+    }
   }
 
   private void walkDescendants(String path) throws RequestFailedException {
@@ -97,55 +106,54 @@ final class TreeWalk {
             .toList();
     descendants += children.size();
     for (int from = 0; from < children.size(); from += BATCH_SIZE) {
-      var batch = children.subList(from, Math.min(from + BATCH_SIZE, children.size()));
-      var nodes = session.readAcl(batch);
-      for (var node : nodes.entrySet()) {
-        if (node.getValue().children() > 0) {
-          walkDescendants(node.getKey());
-        }
-      }
-      updateAcls(nodes, tree.aclPolicy()::aclForDescendant);
+      visit(children.subList(from, Math.min(from + BATCH_SIZE, children.size())));
     }
   }
 
-  private interface AclFunction {
-    List<AclEntry> apply(List<AclEntry> current, UserIdentities userIdentities);
-  }
-
-  /** Applies the function to the ACLs and records the resulting users and open znodes. */
-  private void updateAcls(Map<String, ZnodeWithAcl> nodes, AclFunction rule)
-      throws RequestFailedException {
-    var pending = nodes;
-    for (int attempt = 0; attempt < MAX_ATTEMPTS && !pending.isEmpty(); attempt++) {
-      var changes = new HashMap<String, TreeSession.AclChange>();
-      for (var node : withoutNestedSubtrees(pending)) {
-        var current = node.getValue().acl();
-        var desired = tree.restrict(node.getKey(), rule.apply(current, userIdentities));
-        desired.forEach(this::recordUser);
-        if (attempt == 0) {
-          countIfOpen(node.getKey(), desired);
-          found = found.plus(findUngranted(node.getKey(), current));
-          remaining = remaining.plus(findUngranted(node.getKey(), desired));
-        }
-        if (!AclPolicy.isEquivalent(desired, current)) {
-          changes.put(node.getKey(), new TreeSession.AclChange(node.getValue(), desired));
-        }
-      }
-      if (!changes.isEmpty()) {
-        changes.keySet().removeAll(session.setAcl(changes));
-      }
-      pending = changes.isEmpty() ? Map.of() : session.readAcl(changes.keySet());
+  /**
+   * Updates the ACLs, and records their users and open znodes. Returns whether any was outdated.
+   */
+  private boolean updateAcls(Map<String, ZnodeWithAcl> nodes) throws RequestFailedException {
+    var changes = findChanges(nodes, true);
+    boolean wasOutdated = !changes.isEmpty();
+    for (int attempt = 0; attempt < MAX_ATTEMPTS && !changes.isEmpty(); attempt++) {
+      changes.keySet().removeAll(session.setAcl(changes));
+      changes = findChanges(session.readAcl(changes.keySet()), false);
     }
-    complete &= pending.isEmpty();
+    complete &= changes.isEmpty();
+    return wasOutdated;
   }
 
-  /** A resource exists before its ACLs do, so the ACLs must be read before this check. */
-  private List<Map.Entry<String, ZnodeWithAcl>> withoutNestedSubtrees(
-      Map<String, ZnodeWithAcl> nodes) {
-    var nested = currentNestedPaths.get();
-    return nodes.entrySet().stream()
-        .filter(node -> Collections.disjoint(ZnodeBrowser.pathAndAncestors(node.getKey()), nested))
-        .toList();
+  private Map<String, TreeSession.AclChange> findChanges(
+      Map<String, ZnodeWithAcl> nodes, boolean isFirstAttempt) {
+    // A resource exists before its ACLs do, so the ACLs must be read before the neighbors.
+    var neighbors = currentNeighbors.get();
+    var changes = new HashMap<String, TreeSession.AclChange>();
+    nodes.forEach((path, node) -> {
+      var lineage = ZnodeBrowser.pathAndAncestors(path);
+      if (!Collections.disjoint(lineage, neighbors.nestedPaths())) {
+        return;
+      }
+      boolean isOwn = Collections.disjoint(lineage, neighbors.requestedPaths());
+      var desired = tree.restrict(path, desiredAcl(path, node.acl(), isOwn));
+      desired.forEach(this::recordUser);
+      if (isFirstAttempt && isOwn) {
+        countIfOpen(path, desired);
+        found = found.plus(findUngranted(path, node.acl()));
+        remaining = remaining.plus(findUngranted(path, desired));
+      }
+      if (!AclPolicy.isEquivalent(desired, node.acl())) {
+        changes.put(path, new TreeSession.AclChange(node, desired));
+      }
+    });
+    return changes;
+  }
+
+  private List<AclEntry> desiredAcl(String path, List<AclEntry> current, boolean isOwn) {
+    var policy = isOwn ? tree.aclPolicy() : AclPolicy.LOGINS_ONLY;
+    return path.equals(tree.path())
+        ? policy.aclForRoot(current, userIdentities)
+        : policy.aclForDescendant(current, userIdentities);
   }
 
   private UngrantedEntries findUngranted(String path, List<AclEntry> acl) {

@@ -64,7 +64,7 @@ public record TreeWalkResult(
     static final OpenZnodes NONE = new OpenZnodes(0, "");
 
     OpenZnodes plus(String path) {
-      return new OpenZnodes(count + 1, path);
+      return new OpenZnodes(count + 1, count == 0 ? path : example);
     }
 
     /**
@@ -151,6 +151,13 @@ public record TreeWalkResult(
 
   public ConditionValue protectedCondition() {
     var condition = openZnodesCondition();
+    var requested = tree.neighbors().requestedPaths();
+    if (!requested.isEmpty()) {
+      var gap =
+          "a ZookeeperZnode that is not ready requests %s, so that path is not checked; correct or delete that resource"
+              .formatted(Collections.min(requested));
+      condition = withGap(condition, ConditionValue.ofFalse(Reason.OPEN_NODES, gap));
+    }
     var remaining = ungranted.remaining();
     var previousOwners =
         tree.aclPolicy().previousOwners().stream()

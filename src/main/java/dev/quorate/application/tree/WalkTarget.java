@@ -1,13 +1,14 @@
 package dev.quorate.application.tree;
 
-import java.util.Set;
 import java.util.function.Supplier;
 
 /**
  * What a background update of a subtree's ACLs works from.
  *
- * @param currentNestedPaths returns the paths that belong to other resources at the time of the
- *     call. A walk can take minutes, and must leave the subtree of a new resource alone.
+ * @param currentNeighbors returns the paths that belong to other resources at the time of the call.
+ *     A walk can take minutes, and must leave the subtree of a new resource alone.
  */
 public record WalkTarget(
-    DesiredSubtree tree, UserIdentities userIdentities, Supplier<Set<String>> currentNestedPaths) {}
+    DesiredSubtree tree,
+    UserIdentities userIdentities,
+    Supplier<DesiredSubtree.Neighbors> currentNeighbors) {}

@@ -50,9 +50,12 @@ class NewZnodeAclUpdaterTest {
             new DesiredQuota.None(),
             false,
             false,
-            new DesiredSubtree.Neighbors(Set.of(), Set.of(), Set.of()),
+            new DesiredSubtree.Neighbors(Set.of(), Set.of(), Set.of(), Set.of()),
             "");
-    return new WalkTarget(tree, TWO_PASSWORDS, () -> Set.of(TREE + "/others"));
+    return new WalkTarget(
+        tree,
+        TWO_PASSWORDS,
+        () -> new DesiredSubtree.Neighbors(Set.of(TREE + "/others"), Set.of(), Set.of(), Set.of()));
   }
 
   @Test

@@ -6,7 +6,6 @@ import dev.quorate.testing.EmbeddedZooKeeper;
 import dev.quorate.zookeeper.TreeSession;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.InstantSource;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -31,7 +30,9 @@ class TreeWalkSchedulerTest {
           };
       var tree = NewZnodeAclUpdaterTest.target().tree();
       scheduler.scheduleIfDue(
-          znode, new WalkTarget(tree, UserIdentities.of(new TreeMap<>()), Set::of), sessions);
+          znode,
+          new WalkTarget(tree, UserIdentities.of(new TreeMap<>()), tree::neighbors),
+          sessions);
       hasStarted.join();
 
       scheduler.stop(znode);

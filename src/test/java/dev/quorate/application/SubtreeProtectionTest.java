@@ -1,0 +1,97 @@
+package dev.quorate.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.model.Labels;
+import dev.quorate.runtime.resource.OwnedObjectMetadata;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that a problem with one user or resource leaves no unreported gap in a subtree's ACLs. */
+@Tag("slow")
+class SubtreeProtectionTest extends UserZnodeTestBase {
+  private void awaitCondition(String namespace, String znode, String type, String... parts) {
+    fixture.await(() -> assertThat(fixture.conditionText(namespace, znode, type)).contains(parts));
+  }
+
+  @Test
+  void deletedReaderStopsNeitherProtectionNorTheRemovalOfAGrant() throws Exception {
+    var spec = ", protect: Everything, access: [{user: bi/gone}%s]";
+    fixture.user("bi", "gone", "Password");
+    try (var removed = startApplication("removed", "Password", "");
+        var owner = startApplication("shared", "Password", spec.formatted(", {user: removed}"));
+        var anonymous = ApplicationClient.anonymous(fixture.server())) {
+      delete(fixture.user("bi", "gone"));
+      awaitCondition("shop", "shared", "Ready", "False UserMissing");
+      createUnmanagedZnode("/shop/shared/new", everybody());
+
+      fixture.znode("shop", "shared", "owner: shared" + spec.formatted(""));
+
+      fixture.await(() -> {
+        assertThat(removed.mayRead("/shop/shared")).isFalse();
+        assertThat(anonymous.mayRead("/shop/shared/new")).isFalse();
+      });
+      assertThat(owner.mayWrite("/shop/shared/new")).isTrue();
+      awaitCondition("shop", "shared", "Ready", "False UserMissing");
+    }
+  }
+
+  @Test
+  void misspelledUserRemovesNoGrantAndTheSubtreeIsNotProtected() throws Exception {
+    try (var reader = startApplication("reader", "Password", "");
+        var _ = startApplication("edited", "Password", ", access: [{user: reader}]")) {
+      fixture.znode("shop", "edited", "owner: edited, access: [{user: raeder}]");
+
+      awaitCondition("shop", "edited", "Protected", "False UserMissing");
+      assertThat(reader.mayRead("/shop/edited")).isTrue();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"taken, '', PathTaken", "missing, ', owner: typo', UserMissing"})
+  void revocationReachesThePathOfARejectedNestedResource(String name, String spec, String reason)
+      throws Exception {
+    var inner = "/" + name + "/inner";
+    var outerSpec = "path: /%s, owner: shop/%s, protect: Everything".formatted(name, name);
+    try (var leaked = startApplication(name, "Password", "")) {
+      fixture.znode("zoo", name, outerSpec);
+      fixture.awaitReady("zoo", name);
+      leaked.create(inner);
+      leaked.create(inner + "/data");
+      fixture.znode("zoo", name + "-inner", "path: " + inner + spec);
+      awaitCondition("zoo", name + "-inner", "Ready", reason);
+      createUnmanagedZnode(inner + "/open", everybody());
+
+      fixture.annotate(fixture.user("shop", name), Labels.REVOKE_AT, "1");
+
+      fixture.await(() ->
+          assertThat(OwnedObjectMetadata.annotation(fixture.secret("shop", name), Labels.REVOKE_AT))
+              .isEqualTo("1"));
+      assertThat(leaked.mayRead(inner + "/data")).isFalse();
+      assertThat(leaked.mayRead(inner + "/open")).as("the outer grants do not apply").isTrue();
+      try (var renewed = fixture.connectAs("shop", name)) {
+        assertThat(renewed.mayWrite(inner + "/data")).isTrue();
+      }
+      awaitCondition("zoo", name, "Protected", "False", "not ready requests " + inner);
+
+      delete(fixture.znode("zoo", name + "-inner"));
+      fixture.advanceClock(Duration.ofMinutes(2));
+      fixture.await(() -> assertThat(leaked.mayRead(inner + "/open")).isFalse());
+    }
+  }
+
+  @Test
+  void accessEntryLimitsAPreviousOwnerInTheWholeSubtree() throws Exception {
+    try (var heir = startApplication("heir", "Password", "");
+        var previous = startApplication("demoted", "Password", "")) {
+      fixture.znode("shop", "demoted", "owner: heir, access: [{user: demoted}]");
+
+      fixture.await(() -> assertThat(heir.mayWrite("/shop/demoted/own")).isTrue());
+      assertThat(previous.mayWrite("/shop/demoted/own")).isFalse();
+      assertThat(previous.mayRead("/shop/demoted/own")).isTrue();
+    }
+  }
+}
