@@ -120,7 +120,7 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
             history,
             currentPassword(secret),
             isRotationRequested ? request.rotationId() : secret.completedRotationId());
-    return toCredentials(desired, request, secret, Optional.empty(), now);
+    return toCredentials(desired, request, secret, now);
   }
 
   private IssuedCredentials issueFirst(Request request, CurrentSecret secret, Instant now)
@@ -131,7 +131,6 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
         new DesiredLogin(history, Optional.of(password), request.rotationId()),
         request,
         secret,
-        Optional.empty(),
         now);
   }
 
@@ -154,8 +153,8 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
         new DesiredLogin(history, currentPassword(secret), secret.completedRotationId());
     var blocker = acls.findRotationBlocker();
     if (blocker.isPresent()) {
-      return toCredentials(
-          unchanged, request, secret, Optional.of(rotationInProgress(blocker.get())), now);
+      return toCredentials(unchanged, request, secret, now)
+          .withCondition(rotationInProgress(blocker.get()));
     }
     var password = secret.pendingPassword().orElseGet(passwordGenerator);
     var login = loginOf(request, secret, password);
@@ -169,19 +168,9 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
               history.withNewLogin(login, now), Optional.of(password), request.rotationId()),
           request,
           secret,
-          Optional.empty(),
           now);
     }
-    var waiting =
-        toCredentials(
-            unchanged,
-            request,
-            secret,
-            Optional.of(
-                rotationInProgress(
-                    "the credentials are being rotated; the current credentials stay in the Secret until"
-                        + " the ACLs of all znodes of this user also accept the new ones")),
-            now);
+    var waiting = toCredentials(unchanged, request, secret, now);
     var data = new TreeMap<>(waiting.data());
     if (request.isPassword()) {
       data.putAll(SecretData.encode(Map.of(NEXT_PASSWORD_KEY, password)));
@@ -191,7 +180,9 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
         data,
         waiting.annotations(),
         waiting.previousValidUntil(),
-        waiting.condition());
+        rotationInProgress(
+            "the credentials are being rotated; the current credentials stay in the Secret until"
+                + " the ACLs of all znodes of this user also accept the new ones"));
   }
 
   private static ConditionValue rotationInProgress(String message) {
@@ -203,11 +194,7 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
   }
 
   private IssuedCredentials toCredentials(
-      DesiredLogin desired,
-      Request request,
-      CurrentSecret secret,
-      Optional<ConditionValue> condition,
-      Instant now)
+      DesiredLogin desired, Request request, CurrentSecret secret, Instant now)
       throws GeneralSecurityException {
     var history = desired.history();
     var annotations = new TreeMap<>(history.toAnnotations());
@@ -217,7 +204,7 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
         buildSecretData(desired, request, secret, now),
         annotations,
         history.previousValidUntil(),
-        condition.orElse(IssuedCredentials.READY));
+        IssuedCredentials.READY);
   }
 
   private SortedMap<String, String> buildSecretData(

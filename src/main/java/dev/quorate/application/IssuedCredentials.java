@@ -42,6 +42,10 @@ record IssuedCredentials(
     annotations = Collections.unmodifiableSortedMap(new TreeMap<>(annotations));
   }
 
+  IssuedCredentials withCondition(ConditionValue ready) {
+    return new IssuedCredentials(userIdentity, data, annotations, previousValidUntil, ready);
+  }
+
   /** Returns a copy that also reports the rotation of a SASL password, which changes no ACL. */
   IssuedCredentials withProgressOf(SaslCredentials sasl) {
     return new IssuedCredentials(

@@ -232,16 +232,9 @@ record SubtreeSynchronizer(
     }
     var atRoot =
         state.isProvisioned() ? provisioner.findUngrantedEntries(desired) : UngrantedEntries.NONE;
-    var result =
-        state.rootOrigin().isPresent()
-            ? provisioner.provision(desired, state.rootOrigin().get())
-            : provisioner.provision(desired);
-    return switch (result) {
+    return switch (provisioner.provision(desired, state.rootOrigin())) {
       case SubtreeProvisioner.Result.Rejected(ConditionValue condition) -> reject(state, condition);
-      case SubtreeProvisioner.Result.Provisioned(
-              DesiredSubtree tree,
-              boolean changed,
-              RootZnodeOrigin origin) -> {
+      case SubtreeProvisioner.Result.Provisioned(var tree, var changed, var origin) -> {
         if (changed) {
           scheduler.invalidate(state.id());
         }
@@ -329,8 +322,7 @@ record SubtreeSynchronizer(
   }
 
   private Result rejectUnprovisioned(ReconcileState state, ConditionValue condition) {
-    scheduler.stop(state.id());
-    index.putSubtree(state.id(), SubtreeEntry.NONE);
+    recordAccessDenied(state.znode());
     return Result.rejected(condition, false);
   }
 
@@ -411,15 +403,12 @@ record SubtreeSynchronizer(
   private static ConditionValue readyCondition(
       DesiredSubtree tree, RootZnodeOrigin origin, Instant now) {
     var text = new StringJoiner("; ").add(READY.message());
-    var previousOwners = new TreeSet<String>();
-    tree.ownership()
-        .previousOwners()
-        .forEach((name, end) -> {
-          if (tree.ownership().hasUserOwner() && end.isAfter(now)) {
-            previousOwners.add("%s until %s".formatted(name, end.truncatedTo(ChronoUnit.SECONDS)));
-          }
-        });
-    if (!previousOwners.isEmpty()) {
+    var previousOwners =
+        tree.ownership().previousOwners().entrySet().stream()
+            .filter(end -> end.getValue().isAfter(now))
+            .map(end -> end.getKey() + " until " + end.getValue().truncatedTo(ChronoUnit.SECONDS))
+            .toList();
+    if (tree.ownership().hasUserOwner() && !previousOwners.isEmpty()) {
       text.add("previous owners still have access: " + String.join(", ", previousOwners));
     }
     if (origin == RootZnodeOrigin.FOUND) {
@@ -435,17 +424,14 @@ record SubtreeSynchronizer(
       return Optional.of(
           tree.ownership().owner().equals(SubtreeOwnership.OTHERS) ? EXISTING_ACLS_KEPT : NO_OWNER);
     }
+    if (walkStatus.lastResult().isEmpty()) {
+      return walkStatus
+          .failure()
+          .map(cause -> CHECKING_ACLS.withMessage("cannot check the ACLs of the znodes: " + cause));
+    }
+    var walk = walkStatus.lastResult().get();
+    var below = walk.isOutdatedFor(tree) ? CHECKING_ACLS : walk.protectedCondition();
     var gap = newProvisioner(state, tree).findParentGap(tree, state.ensemble().ensemble().names());
-    return walkStatus
-        .lastResult()
-        .map(walk -> walk.isOutdatedFor(tree) ? CHECKING_ACLS : walk.protectedCondition())
-        .map(below -> gap.isPresent() ? TreeWalkResult.withGap(below, gap.get()) : below)
-        .or(() ->
-            walkStatus
-                .failure()
-                .map(failure ->
-                    ConditionValue.ofFalse(
-                        Reason.WAITING_FOR_CLUSTER,
-                        "cannot check the ACLs of the znodes: " + failure)));
+    return Optional.of(gap.isPresent() ? TreeWalkResult.withGap(below, gap.get()) : below);
   }
 }

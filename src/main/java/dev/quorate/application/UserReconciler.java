@@ -1,6 +1,7 @@
 package dev.quorate.application;
 
 import dev.quorate.api.BindingStatus;
+import dev.quorate.api.Condition;
 import dev.quorate.api.UserType;
 import dev.quorate.api.ZookeeperUser;
 import dev.quorate.api.ZookeeperUserSpec;
@@ -9,7 +10,6 @@ import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.AuthSettings;
-import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
@@ -41,30 +41,15 @@ import java.util.stream.Stream;
  * details that its application needs.
  */
 @ControllerConfiguration(name = "zookeeperuser", fieldManager = Labels.MANAGER)
-final class UserReconciler implements Reconciler<ZookeeperUser> {
+record UserReconciler(
+    EnsembleLookup ensembles,
+    UserSecretWriter secrets,
+    CredentialRevoker revoker,
+    UserZnodeIndex index,
+    StatusReporter statusReporter,
+    InstantSource clock)
+    implements Reconciler<ZookeeperUser> {
   private static final Duration PASSWORD_POLL_INTERVAL = Duration.ofSeconds(30);
-
-  private final EnsembleLookup ensembles;
-  private final UserSecretWriter secrets;
-  private final CredentialRevoker revoker;
-  private final UserZnodeIndex index;
-  private final StatusReporter statusReporter;
-  private final InstantSource clock;
-
-  UserReconciler(
-      EnsembleLookup ensembles,
-      UserSecretWriter secrets,
-      CredentialRevoker revoker,
-      UserZnodeIndex index,
-      StatusReporter statusReporter,
-      InstantSource clock) {
-    this.ensembles = ensembles;
-    this.secrets = secrets;
-    this.revoker = revoker;
-    this.index = index;
-    this.statusReporter = statusReporter;
-    this.clock = clock;
-  }
 
   @Override
   public UpdateControl<ZookeeperUser> reconcile(
@@ -109,11 +94,9 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
         yield provideSecret(user, ensemble, context);
       }
       case EnsembleLookup.Result.Paused _ when isReady(user) && !revoker.isPending(user) ->
-          UpdateControl.<ZookeeperUser>noUpdate()
-              .rescheduleAfter(ResourceRequeueDelays.STEADY_STATE);
+          requeueAfter(ResourceRequeueDelays.STEADY_STATE);
       case EnsembleLookup.Result.NotReady _ when shouldKeepStatus(user) ->
-          UpdateControl.<ZookeeperUser>noUpdate()
-              .rescheduleAfter(ResourceRequeueDelays.WHILE_WAITING);
+          requeueAfter(ResourceRequeueDelays.WHILE_WAITING);
       case EnsembleLookup.Result.Paused(ConditionValue blocker) ->
           reportUnavailable(user, blocker, context);
       case EnsembleLookup.Result.NotReady(ConditionValue blocker) -> {
@@ -125,8 +108,7 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
       case EnsembleLookup.Result.NotFound(ConditionValue blocker) ->
           reportUnavailable(user, blocker, context);
       case EnsembleLookup.Result.OtherInstallation _ ->
-          UpdateControl.<ZookeeperUser>noUpdate()
-              .rescheduleAfter(ResourceRequeueDelays.STEADY_STATE);
+          requeueAfter(ResourceRequeueDelays.STEADY_STATE);
     };
   }
 
@@ -139,10 +121,16 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
     return report(user, Optional.empty(), blocker.withMessage(prefix + blocker.message()), context);
   }
 
+  private static UpdateControl<ZookeeperUser> requeueAfter(Duration delay) {
+    return UpdateControl.<ZookeeperUser>noUpdate().rescheduleAfter(delay);
+  }
+
+  private static List<Condition> conditionsOf(ZookeeperUser user) {
+    return user.getStatus() == null ? null : user.getStatus().conditions();
+  }
+
   private static boolean isReady(ZookeeperUser user) {
-    return user.getStatus() != null
-        && StatusConditions.isReady(
-            user.getStatus().conditions(), user.getMetadata().getGeneration());
+    return StatusConditions.isReady(conditionsOf(user), user.getMetadata().getGeneration());
   }
 
   /**
@@ -150,11 +138,10 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
    * reconciled.
    */
   private boolean shouldKeepStatus(ZookeeperUser user) {
-    return user.getStatus() != null
-        && !ensembles.isCached(user, user.getSpec().clusterRef())
+    return !ensembles.isCached(user, user.getSpec().clusterRef())
         && !revoker.isPending(user)
         && StatusConditions.hasObservedGeneration(
-            user.getStatus().conditions(), user.getMetadata().getGeneration());
+            conditionsOf(user), user.getMetadata().getGeneration());
   }
 
   private static Optional<ConditionValue> validateSpec(ZookeeperUser user) {
@@ -190,15 +177,12 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
         recordIdentity(user, Optional.of(userIdentity));
         blocker.ifPresent(condition ->
             updateStatus(user, Optional.empty(), Optional.empty(), condition, context));
-        yield UpdateControl.<ZookeeperUser>noUpdate().rescheduleAfter(ResourceRequeueDelays.SOON);
+        yield requeueAfter(ResourceRequeueDelays.SOON);
       }
-      case UserSecretWriter.Result.Written(
-              IssuedCredentials credentials,
-              ConditionValue condition,
-              List<ClusterEvent> events) -> {
+      case UserSecretWriter.Result.Written(var credentials, var events) -> {
         recordIdentity(user, Optional.of(credentials.userIdentity()));
         statusReporter.events().publish(user, events);
-        yield report(user, Optional.of(credentials), condition, context);
+        yield report(user, Optional.of(credentials), credentials.condition(), context);
       }
     };
   }
@@ -271,9 +255,8 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
         isNewSaslProblem(user, condition)
             ? ResourceRequeueDelays.SOON
             : ResourceRequeueDelays.forCondition(condition);
-    return UpdateControl.<ZookeeperUser>noUpdate()
-        .rescheduleAfter(
-            readsSecret ? ResourceRequeueDelays.min(delay, PASSWORD_POLL_INTERVAL) : delay);
+    return requeueAfter(
+        readsSecret ? ResourceRequeueDelays.min(delay, PASSWORD_POLL_INTERVAL) : delay);
   }
 
   /** Members usually get a password within seconds, and no event reports that they have it. */
@@ -282,9 +265,8 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
       return false;
     }
     var now = clock.instant();
-    var previous = user.getStatus() == null ? null : user.getStatus().conditions();
     var since =
-        new StatusConditions(previous, 0, now)
+        new StatusConditions(conditionsOf(user), 0, now)
             .toCondition(StatusConditions.READY, condition)
             .lastTransitionTime();
     return since.compareTo(now.minus(ResourceRequeueDelays.WHILE_WAITING).toString()) > 0
@@ -317,7 +299,7 @@ final class UserReconciler implements Reconciler<ZookeeperUser> {
       Optional<String> notAfter,
       ConditionValue condition,
       Context<ZookeeperUser> context) {
-    var previous = user.getStatus() == null ? null : user.getStatus().conditions();
+    var previous = conditionsOf(user);
     var conditions =
         new StatusConditions(previous, user.getMetadata().getGeneration(), clock.instant());
     var secret = identity.map(_ -> OwnedObjectMetadata.name(user));

@@ -2,7 +2,6 @@ package dev.quorate.application;
 
 import dev.quorate.api.UserType;
 import dev.quorate.api.ZookeeperUser;
-import dev.quorate.api.ZookeeperUserStatus;
 import dev.quorate.application.connection.UserConnectionDetails;
 import dev.quorate.application.revocation.RevocationStore;
 import dev.quorate.application.revocation.Revocations;
@@ -87,9 +86,7 @@ final class UserSecretWriter {
      *
      * @param events the rotation or revocation that has just finished
      */
-    record Written(
-        IssuedCredentials credentials, ConditionValue condition, List<ClusterEvent> events)
-        implements Result {}
+    record Written(IssuedCredentials credentials, List<ClusterEvent> events) implements Result {}
 
     /** The Secret will be written when the chroot path is known and the ACLs contain the login. */
     record Deferred(UserIdentity userIdentity, Optional<ConditionValue> condition)
@@ -140,11 +137,9 @@ final class UserSecretWriter {
       return new Result.Rejected(withStateOfRecord(revoked, claimed, store));
     }
     var result = provide(user, existing, ensemble, claimed);
-    return result instanceof Result.Written written
+    return result instanceof Result.Written(var issued, var events)
         ? new Result.Written(
-            written.credentials(),
-            withStateOfRecord(written.condition(), claimed, store),
-            written.events())
+            issued.withCondition(withStateOfRecord(issued.condition(), claimed, store)), events)
         : result;
   }
 
@@ -236,10 +231,8 @@ final class UserSecretWriter {
     var annotations = new TreeMap<>(credentials.annotations());
     annotations.putAll(revocation.toAnnotations());
     write(user, existing, data, annotations);
-    return new Result.Written(
-        credentials,
-        revocation.isRunning() ? REVOKING : readyCondition(credentials, user, data),
-        events);
+    var ready = revocation.isRunning() ? REVOKING : readyCondition(credentials, user, data);
+    return new Result.Written(credentials.withCondition(ready), events);
   }
 
   /**
@@ -307,11 +300,12 @@ final class UserSecretWriter {
     var claimed = ClaimedCredentials.of(user, secret, revocations);
     var ownsSaslLogin =
         ensemble.map(cached -> saslLogins.loginsOf(user, cached)).orElse(_ -> false);
+    var issuer = new CredentialIssuer(claimed.name(), passwordGenerator);
     return new StoredIdentity(
-        issue(user).findIdentity(claimed.accepted(_ -> true, now), now),
+        issuer.findIdentity(claimed.accepted(_ -> true, now), now),
         claimed.predates(revocations.of(claimed.name()))
             ? Optional.of(UserIdentity.revoked(claimed.name()))
-            : issue(user).findIdentity(claimed.accepted(ownsSaslLogin, now), now));
+            : issuer.findIdentity(claimed.accepted(ownsSaslLogin, now), now));
   }
 
   /**
@@ -335,11 +329,6 @@ final class UserSecretWriter {
                 Reason.WAITING_FOR_PATH,
                 "the operator writes the Secret after the ACLs of this user's ZookeeperZnodes accept"
                     + " its credentials"));
-  }
-
-  private CredentialIssuer issue(ZookeeperUser user) {
-    return new CredentialIssuer(
-        UserIdentity.nameOf(ResourceID.fromResource(user)), passwordGenerator);
   }
 
   private IssuedCredentials issue(
@@ -368,7 +357,7 @@ final class UserSecretWriter {
                     : annotationsOfLostSecret(user, claimed),
                 claimed.revocations());
     var current = source.accepted(saslLogins.loginsOf(user, ensemble), clock.instant());
-    return issue(user)
+    return new CredentialIssuer(claimed.name(), passwordGenerator)
         .issue(
             new CredentialIssuer.Request(
                 user.getSpec().type(),
@@ -393,22 +382,20 @@ final class UserSecretWriter {
     if (!CredentialRevoker.request(user).isEmpty()) {
       return annotations;
     }
-    var id = ResourceID.fromResource(user);
-    Optional.ofNullable(user.getStatus())
-        .map(ZookeeperUserStatus::identity)
-        .map(reported ->
-            UserIdentity.typeOf(reported) != UserType.PASSWORD
-                ? reported
-                // After an operator restart the login is unknown. A random one stands in for
-                // it, so that the status still reports its expiry.
-                : index
-                    .identityOf(id)
-                    .map(UserIdentity::currentLogin)
-                    .orElseGet(() ->
-                        UserIdentity.passwordLogin(
-                            UserIdentity.nameOf(id), passwordGenerator.get())))
-        .map(LoginHistory::annotationsForLostSecret)
-        .ifPresent(annotations::putAll);
+    var login = user.getStatus() == null ? null : user.getStatus().identity();
+    if (login == null) {
+      return annotations;
+    }
+    if (UserIdentity.typeOf(login) == UserType.PASSWORD) {
+      // After an operator restart the login is unknown. A random one stands in for it, so that the
+      // status still reports its expiry.
+      login =
+          index
+              .identityOf(ResourceID.fromResource(user))
+              .map(UserIdentity::currentLogin)
+              .orElseGet(() -> UserIdentity.passwordLogin(claimed.name(), passwordGenerator.get()));
+    }
+    annotations.putAll(LoginHistory.annotationsForLostSecret(login));
     return annotations;
   }
 

@@ -143,18 +143,20 @@ final class UserZnodeIndex {
   }
 
   private void requeueZnodesOf(ResourceID user) {
-    znodesReferencing(user).map(ResourceID::fromResource).forEach(controllers.requeueZnode());
+    controllers.znodes().get().stream()
+        .filter(znode -> references(znode, user))
+        .map(ResourceID::fromResource)
+        .forEach(controllers.requeueZnode());
   }
 
-  /** Returns the ZookeeperZnodes that name the user in their spec or contain it in an ACL. */
-  private Stream<ZookeeperZnode> znodesReferencing(ResourceID user) {
-    var name = UserIdentity.nameOf(user);
-    return controllers.znodes().get().stream()
-        .filter(znode ->
-            UserReferences.all(znode).contains(user)
-                || Optional.ofNullable(subtrees.get(ResourceID.fromResource(znode)))
-                    .filter(subtree -> subtree.aclUsers().containsKey(name))
-                    .isPresent());
+  /** Returns whether the resource names the user in its spec or contains it in an ACL. */
+  private boolean references(ZookeeperZnode znode, ResourceID user) {
+    return UserReferences.all(znode).contains(user)
+        || subtreeOf(znode).aclUsers().containsKey(UserIdentity.nameOf(user));
+  }
+
+  private SubtreeEntry subtreeOf(ZookeeperZnode znode) {
+    return subtrees.getOrDefault(ResourceID.fromResource(znode), SubtreeEntry.NONE);
   }
 
   /**
@@ -258,11 +260,7 @@ final class UserZnodeIndex {
 
   /** Returns whether the path was provisioned, even if the cached status does not show it yet. */
   boolean hasPath(ZookeeperZnode znode) {
-    return ZnodePath.wasProvisioned(znode)
-        || subtrees
-            .getOrDefault(ResourceID.fromResource(znode), SubtreeEntry.NONE)
-            .path()
-            .equals(ZnodePath.of(znode));
+    return ZnodePath.wasProvisioned(znode) || subtreeOf(znode).path().equals(ZnodePath.of(znode));
   }
 
   void requeueUser(String name) {
@@ -341,15 +339,10 @@ final class UserZnodeIndex {
    * they name the user.
    */
   UserAcls aclsOf(ZookeeperUser resource) {
-    var user = ResourceID.fromResource(resource);
-    var cluster = EnsembleLookup.clusterId(resource, resource.getSpec().clusterRef());
     return new UserAcls() {
       @Override
       public Optional<String> findRotationBlocker() {
-        boolean hasNone =
-            controllers.isSynced().getAsBoolean()
-                && subtreesOf(user, cluster)
-                    .allMatch(subtree -> subtree.filter(p -> !p.isProvisioned()).isPresent());
+        boolean hasNone = inAllSubtrees(resource, _ -> false);
         return hasNone
             ? Optional.of(
                 "the credentials are not rotated: no ready ZookeeperZnode refers to this user, so the"
@@ -361,41 +354,31 @@ final class UserZnodeIndex {
 
       @Override
       public boolean allContain(SortedSet<String> logins) {
-        return controllers.isSynced().getAsBoolean()
-            && subtreesOf(user, cluster)
-                .allMatch(subtree ->
-                    subtree
-                        .filter(p -> !p.isProvisioned() || containsLogins(p, user, logins))
-                        .isPresent());
+        return inAllSubtrees(resource, found -> found.logins().containsAll(logins));
       }
     };
   }
 
   /** Returns whether all ACLs that contain the user have exactly the logins of this identity. */
   boolean aclsContainOnly(ZookeeperUser resource, UserIdentity identity) {
+    return inAllSubtrees(resource, identity::equals);
+  }
+
+  /**
+   * Tests the user's identity in each of its provisioned subtrees. Returns false while one of its
+   * ZookeeperZnodes has not been reconciled.
+   */
+  private boolean inAllSubtrees(ZookeeperUser resource, Predicate<UserIdentity> test) {
+    var user = ResourceID.fromResource(resource);
     var cluster = EnsembleLookup.clusterId(resource, resource.getSpec().clusterRef());
     return controllers.isSynced().getAsBoolean()
-        && subtreesOf(ResourceID.fromResource(resource), cluster)
-            .allMatch(subtree ->
-                subtree
-                    .filter(p ->
-                        !p.isProvisioned() || identity.equals(p.aclUsers().get(identity.name())))
-                    .isPresent());
-  }
-
-  private static boolean containsLogins(
-      SubtreeEntry subtree, ResourceID user, SortedSet<String> logins) {
-    var identity = subtree.aclUsers().get(UserIdentity.nameOf(user));
-    return identity != null && identity.logins().containsAll(logins);
-  }
-
-  /** An element is empty for a ZookeeperZnode that has not been reconciled yet. */
-  private Stream<Optional<SubtreeEntry>> subtreesOf(ResourceID user, ResourceID cluster) {
-    return znodesReferencing(user)
-        .filter(znode ->
-            znode.getSpec() != null
-                && EnsembleLookup.refersTo(cluster, znode, znode.getSpec().clusterRef()))
-        .filter(znode -> !znode.isMarkedForDeletion() || znode.hasFinalizer(ZNODE_FINALIZER))
-        .map(znode -> Optional.ofNullable(subtrees.get(ResourceID.fromResource(znode))));
+        && znodesOf(cluster)
+            .filter(znode -> references(znode, user))
+            .filter(znode -> !znode.isMarkedForDeletion() || znode.hasFinalizer(ZNODE_FINALIZER))
+            .map(znode -> subtrees.get(ResourceID.fromResource(znode)))
+            .filter(subtree -> subtree == null || subtree.isProvisioned())
+            .map(subtree ->
+                subtree == null ? null : subtree.aclUsers().get(UserIdentity.nameOf(user)))
+            .allMatch(found -> found != null && test.test(found));
   }
 }

@@ -52,9 +52,10 @@ record ZnodeConfigMaps(KubernetesClient client) {
           .filter(_ -> !isUnmanaged)
           .map(o ->
               new SavedSubtreeState(
-                  SubtreeOwnership.parse(
+                  new SubtreeOwnership(
                       OwnedObjectMetadata.annotation(o, OWNER_ANNOTATION),
-                      OwnedObjectMetadata.annotation(o, FORMER_OWNERS_ANNOTATION)),
+                      SubtreeOwnership.parseExpiries(
+                          OwnedObjectMetadata.annotation(o, FORMER_OWNERS_ANNOTATION))),
                   parseNames(o, GRANTED_ANNOTATION),
                   parseNames(o, FORMER_USERS_ANNOTATION),
                   RootZnodeOrigin.parse(OwnedObjectMetadata.annotation(o, TOP_NODE_ANNOTATION))))
@@ -103,7 +104,7 @@ record ZnodeConfigMaps(KubernetesClient client) {
                 OWNER_ANNOTATION,
                 savedState.ownership().owner(),
                 FORMER_OWNERS_ANNOTATION,
-                savedState.ownership().formatPreviousOwners(),
+                SubtreeOwnership.formatExpiries(savedState.ownership().previousOwners()),
                 TOP_NODE_ANNOTATION,
                 savedState.rootOrigin().map(RootZnodeOrigin::text).orElse("")));
     if (!savedState.formerUsers().isEmpty()) {

@@ -36,10 +36,8 @@ record ZnodeFinalizer(Function<CachedEnsemble, TreeSession> sessionFactory, User
   /** Adds the finalizer if a deletion needs cleanup, and removes it otherwise. */
   static void updateFinalizer(ZookeeperZnode znode, Context<ZookeeperZnode> context) {
     boolean needsCleanup = needsCleanup(znode);
-    if (needsCleanup && !znode.hasFinalizer(UserZnodeIndex.ZNODE_FINALIZER)) {
-      setFinalizer(context, true);
-    } else if (!needsCleanup && znode.hasFinalizer(UserZnodeIndex.ZNODE_FINALIZER)) {
-      setFinalizer(context, false);
+    if (needsCleanup != znode.hasFinalizer(UserZnodeIndex.ZNODE_FINALIZER)) {
+      setFinalizer(context, needsCleanup);
     }
   }
 

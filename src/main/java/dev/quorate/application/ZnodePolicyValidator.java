@@ -18,26 +18,15 @@ final class ZnodePolicyValidator {
    * @param clusterNamespace the namespace of the ensemble
    */
   static Optional<ConditionValue> validate(ZookeeperZnode znode, String clusterNamespace) {
-    return validateAdopt(znode, clusterNamespace).or(() -> validateProtect(znode));
-  }
-
-  /**
-   * Only the ensemble's namespace may adopt data, because unrelated data can have a path that
-   * equals the name of another namespace.
-   */
-  private static Optional<ConditionValue> validateAdopt(
-      ZookeeperZnode znode, String clusterNamespace) {
-    return Boolean.TRUE.equals(znode.getSpec().adopt())
-            && !clusterNamespace.equals(znode.getMetadata().getNamespace())
-        ? Optional.of(
-            ConditionValue.invalidSpec(
-                ("spec.adopt: is allowed only in the ensemble's namespace %s; create the"
-                        + " ZookeeperZnode there, with the ZookeeperUser of this namespace as spec.owner")
-                    .formatted(clusterNamespace)))
-        : Optional.empty();
-  }
-
-  private static Optional<ConditionValue> validateProtect(ZookeeperZnode znode) {
+    // Unrelated data can have a path that equals the name of another namespace.
+    if (Boolean.TRUE.equals(znode.getSpec().adopt())
+        && !clusterNamespace.equals(znode.getMetadata().getNamespace())) {
+      return Optional.of(
+          ConditionValue.invalidSpec(
+              ("spec.adopt: is allowed only in the ensemble's namespace %s; create the"
+                      + " ZookeeperZnode there, with the ZookeeperUser of this namespace as spec.owner")
+                  .formatted(clusterNamespace)));
+    }
     return znode.getSpec().protect() == ZnodeProtection.EVERYTHING
             && UserReferences.owner(znode).isEmpty()
         ? Optional.of(

@@ -24,34 +24,35 @@ final class ZnodeQuotaParser {
     if (spec == null) {
       return new DesiredQuota.None();
     }
-    var violation =
-        validateNodes(spec)
-            .or(() -> validateBytes(spec))
-            .or(() -> validateEnforcement(spec, ensemble));
-    return violation
-        .<DesiredQuota>map(DesiredQuota.Invalid::new)
-        .or(() -> competitors.findQuotaConflict().map(DesiredQuota.Conflicting::new))
-        .orElseGet(() -> new DesiredQuota.Limited(toLimits(spec)));
+    if (spec.nodes() != null && spec.nodes() < 1) {
+      return invalid(
+          ("spec.quota.nodes: %d is too small, because the znode at spec.path also counts; use"
+                  + " an integer of at least 1")
+              .formatted(spec.nodes()));
+    }
+    if (spec.bytes() != null && parseBytes(spec).isEmpty()) {
+      return invalid(
+          ("spec.quota.bytes: \"%s\" is not a valid size; use a quantity of at least 1 byte"
+                  + " without a fraction of a byte, such as 100Mi")
+              .formatted(spec.bytes()));
+    }
+    boolean isHard = spec.enforcement() == QuotaEnforcement.HARD;
+    if (isHard && !"true".equals(ensemble.ensemble().config().get("enforceQuota"))) {
+      return invalid(
+          "spec.quota.enforcement: Hard requires spec.config: {enforceQuota: \"true\"} in the"
+              + " ZookeeperCluster; set that key, or use Soft");
+    }
+    var conflict = competitors.findQuotaConflict();
+    if (conflict.isPresent()) {
+      return new DesiredQuota.Conflicting(conflict.get());
+    }
+    var nodes = spec.nodes() == null ? OptionalLong.empty() : OptionalLong.of(spec.nodes());
+    var bytes = parseBytes(spec).stream().mapToLong(BigDecimal::longValueExact).findFirst();
+    return new DesiredQuota.Limited(new TreeQuota(nodes, bytes, isHard));
   }
 
-  private static Optional<ConditionValue> validateNodes(QuotaSpec spec) {
-    return spec.nodes() != null && spec.nodes() < 1
-        ? Optional.of(
-            ConditionValue.invalidSpec(
-                ("spec.quota.nodes: %d is too small, because the znode at spec.path also counts; use"
-                        + " an integer of at least 1")
-                    .formatted(spec.nodes())))
-        : Optional.empty();
-  }
-
-  private static Optional<ConditionValue> validateBytes(QuotaSpec spec) {
-    return spec.bytes() != null && parseBytes(spec).isEmpty()
-        ? Optional.of(
-            ConditionValue.invalidSpec(
-                ("spec.quota.bytes: \"%s\" is not a valid size; use a quantity of at least 1 byte"
-                        + " without a fraction of a byte, such as 100Mi")
-                    .formatted(spec.bytes())))
-        : Optional.empty();
+  private static DesiredQuota invalid(String message) {
+    return new DesiredQuota.Invalid(ConditionValue.invalidSpec(message));
   }
 
   /**
@@ -62,26 +63,5 @@ final class ZnodeQuotaParser {
     return QuantityParser.parse(spec.bytes() == null ? null : spec.bytes().strip())
         .filter(bytes -> bytes.compareTo(BigDecimal.ONE) >= 0 && bytes.compareTo(MAX_BYTES) <= 0)
         .filter(bytes -> bytes.stripTrailingZeros().scale() <= 0);
-  }
-
-  private static Optional<ConditionValue> validateEnforcement(
-      QuotaSpec spec, CachedEnsemble ensemble) {
-    return spec.enforcement() == QuotaEnforcement.HARD
-            && !"true".equals(ensemble.ensemble().config().get("enforceQuota"))
-        ? Optional.of(
-            ConditionValue.invalidSpec(
-                "spec.quota.enforcement: Hard requires spec.config: {enforceQuota: \"true\"} in the"
-                    + " ZookeeperCluster; set that key, or use Soft"))
-        : Optional.empty();
-  }
-
-  private static TreeQuota toLimits(QuotaSpec spec) {
-    return new TreeQuota(
-        spec.nodes() == null ? OptionalLong.empty() : OptionalLong.of(spec.nodes()),
-        parseBytes(spec)
-            .map(BigDecimal::longValueExact)
-            .map(OptionalLong::of)
-            .orElseGet(OptionalLong::empty),
-        spec.enforcement() == QuotaEnforcement.HARD);
   }
 }

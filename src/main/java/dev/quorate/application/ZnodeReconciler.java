@@ -23,6 +23,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -37,27 +38,14 @@ import java.util.stream.Stream;
     name = "zookeeperznode",
     fieldManager = Labels.MANAGER,
     triggerReconcilerOnAllEvents = true)
-final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
+record ZnodeReconciler(
+    EnsembleLookup ensembles,
+    SubtreeSynchronizer synchronizer,
+    ZnodeFinalizer finalizer,
+    StatusReporter statusReporter,
+    InstantSource clock)
+    implements Reconciler<ZookeeperZnode> {
   private static final String PROTECTED = "Protected";
-
-  private final EnsembleLookup ensembles;
-  private final SubtreeSynchronizer synchronizer;
-  private final ZnodeFinalizer finalizer;
-  private final StatusReporter statusReporter;
-  private final InstantSource clock;
-
-  ZnodeReconciler(
-      EnsembleLookup ensembles,
-      SubtreeSynchronizer synchronizer,
-      ZnodeFinalizer finalizer,
-      StatusReporter statusReporter,
-      InstantSource clock) {
-    this.ensembles = ensembles;
-    this.synchronizer = synchronizer;
-    this.finalizer = finalizer;
-    this.statusReporter = statusReporter;
-    this.clock = clock;
-  }
 
   @Override
   public UpdateControl<ZookeeperZnode> reconcile(
@@ -85,8 +73,7 @@ final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
       case EnsembleLookup.Result.NotFound(ConditionValue condition) ->
           reject(znode, condition, context);
       case EnsembleLookup.Result.OtherInstallation _ ->
-          UpdateControl.<ZookeeperZnode>noUpdate()
-              .rescheduleAfter(ResourceRequeueDelays.STEADY_STATE);
+          requeueAfter(ResourceRequeueDelays.STEADY_STATE);
     };
   }
 
@@ -101,12 +88,11 @@ final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
     }
     if (ZnodeFinalizer.deletesData(znode)
         && CascadingDeletionDetector.isTooRecent(znode, clock.instant())) {
-      return UpdateControl.<ZookeeperZnode>noUpdate().rescheduleAfter(ResourceRequeueDelays.SOON);
+      return requeueAfter(ResourceRequeueDelays.SOON);
     }
     var lookup = ensembles.find(znode, znode.getSpec().clusterRef());
     if (lookup instanceof EnsembleLookup.Result.OtherInstallation) {
-      return UpdateControl.<ZookeeperZnode>noUpdate()
-          .rescheduleAfter(ResourceRequeueDelays.STEADY_STATE);
+      return requeueAfter(ResourceRequeueDelays.STEADY_STATE);
     }
     return finalizer
         .cleanUpAndRelease(znode, lookup, context)
@@ -123,7 +109,7 @@ final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
       var result = synchronizer.synchronize(znode, ensemble);
       if (result.isPremature()) {
         return isRecentlyCreated(znode)
-            ? UpdateControl.<ZookeeperZnode>noUpdate().rescheduleAfter(result.requeueDelay())
+            ? requeueAfter(result.requeueDelay())
             : keepStatusIfCurrent(znode, result.ready(), context);
       }
       if (result.isProvisioned()) {
@@ -135,8 +121,7 @@ final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
         return reject(znode, ConditionValue.invalidSpec("spec.path: " + e.getMessage()), context);
       }
       return wasReady(znode)
-          ? UpdateControl.<ZookeeperZnode>noUpdate()
-              .rescheduleAfter(ResourceRequeueDelays.WHILE_WAITING)
+          ? requeueAfter(ResourceRequeueDelays.WHILE_WAITING)
           : reject(
               znode,
               ConditionValue.ofFalse(
@@ -157,9 +142,15 @@ final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
    * the ensemble.
    */
   private static boolean wasReady(ZookeeperZnode znode) {
-    return znode.getStatus() != null
-        && StatusConditions.isReady(
-            znode.getStatus().conditions(), znode.getMetadata().getGeneration());
+    return StatusConditions.isReady(conditionsOf(znode), znode.getMetadata().getGeneration());
+  }
+
+  private static List<Condition> conditionsOf(ZookeeperZnode znode) {
+    return znode.getStatus() == null ? null : znode.getStatus().conditions();
+  }
+
+  private static UpdateControl<ZookeeperZnode> requeueAfter(Duration delay) {
+    return UpdateControl.<ZookeeperZnode>noUpdate().rescheduleAfter(delay);
   }
 
   /** Reports that the resource is not ready. A path that was provisioned stays provisioned. */
@@ -175,16 +166,14 @@ final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
   private UpdateControl<ZookeeperZnode> keepStatusIfCurrent(
       ZookeeperZnode znode, ConditionValue condition, Context<ZookeeperZnode> context) {
     return StatusConditions.hasObservedGeneration(
-            znode.getStatus() == null ? null : znode.getStatus().conditions(),
-            znode.getMetadata().getGeneration())
-        ? UpdateControl.<ZookeeperZnode>noUpdate()
-            .rescheduleAfter(ResourceRequeueDelays.WHILE_WAITING)
+            conditionsOf(znode), znode.getMetadata().getGeneration())
+        ? requeueAfter(ResourceRequeueDelays.WHILE_WAITING)
         : reject(znode, condition, context);
   }
 
   private UpdateControl<ZookeeperZnode> report(
       ZookeeperZnode znode, Result result, Context<ZookeeperZnode> context) {
-    var previous = znode.getStatus() == null ? null : znode.getStatus().conditions();
+    var previous = conditionsOf(znode);
     long generation = znode.getMetadata().getGeneration();
     var conditions = new StatusConditions(previous, generation, clock.instant());
     var ready =
@@ -205,7 +194,7 @@ final class ZnodeReconciler implements Reconciler<ZookeeperZnode> {
     statusReporter.updateStatus(znode, new ZookeeperZnode(), status, context);
     statusReporter.publishEventIfChanged(znode, previous, result.ready());
     statusReporter.events().publish(znode, result.events());
-    return UpdateControl.<ZookeeperZnode>noUpdate().rescheduleAfter(result.requeueDelay());
+    return requeueAfter(result.requeueDelay());
   }
 
   /** Keeps the previous condition until the first walk after an operator restart has finished. */

@@ -107,10 +107,6 @@ record ZnodeSpecResolver(
         || !savedState.granted().contains(UserIdentity.nameOf(user));
   }
 
-  private boolean isCrossNamespace() {
-    return !ensemble.ensemble().names().namespace().equals(znode.getMetadata().getNamespace());
-  }
-
   /** Users keep the permissions that they got while their namespace was admitted. */
   private Optional<ConditionValue> findDeniedUser() {
     var owner = UserReferences.owner(znode);
@@ -261,7 +257,7 @@ record ZnodeSpecResolver(
         rule,
         quota,
         Boolean.TRUE.equals(znode.getSpec().adopt()),
-        isCrossNamespace(),
+        competitors.isTenant(znode),
         competitors.neighbors(),
         topology.data().history().orElse("")
             + (topology.data().restoring() ? " is being restored" : ""));
@@ -282,14 +278,11 @@ record ZnodeSpecResolver(
   }
 
   private static Set<Permission> toPermissions(List<ZnodePermission> requested) {
-    var permissions = EnumSet.noneOf(Permission.class);
-    if (requested == null || requested.isEmpty()) {
-      permissions.add(Permission.READ);
-    } else {
-      requested.stream()
-          .filter(Objects::nonNull)
-          .forEach(permission -> permissions.add(Permission.valueOf(permission.name())));
-    }
-    return permissions;
+    return requested == null || requested.isEmpty()
+        ? Set.of(Permission.READ)
+        : requested.stream()
+            .filter(Objects::nonNull)
+            .map(permission -> Permission.valueOf(permission.name()))
+            .collect(Collectors.toSet());
   }
 }

@@ -40,34 +40,21 @@ public record SaslCredentials(
   }
 
   public Map<String, String> toSecretData() {
-    return SecretData.encode(
-        password
-            .map(text -> {
-              var options = Map.of(ResourceKeys.USERNAME, login, ResourceKeys.PASSWORD, text);
-              var entries = new TreeMap<>(options);
-              entries.put(JAAS_KEY, Jaas.section("Client", Jaas.DIGEST_MODULE, options));
-              return entries;
-            })
-            .orElseGet(() ->
-                new TreeMap<>(
-                    Map.of(
-                        ResourceKeys.USERNAME,
-                        login,
-                        JAAS_KEY,
-                        Jaas.section(
-                            "Client",
-                            Jaas.KERBEROS_MODULE,
-                            Map.of(
-                                "principal",
-                                login,
-                                "keyTab",
-                                KEYTAB_PATH,
-                                "useKeyTab",
-                                "true",
-                                "storeKey",
-                                "true",
-                                "doNotPrompt",
-                                "true"))))));
+    var entries = new TreeMap<>(Map.of(ResourceKeys.USERNAME, login));
+    if (password.isPresent()) {
+      entries.put(ResourceKeys.PASSWORD, password.get());
+      entries.put(JAAS_KEY, Jaas.section("Client", Jaas.DIGEST_MODULE, entries));
+    } else {
+      var options =
+          Map.of(
+              "principal", login,
+              "keyTab", KEYTAB_PATH,
+              "useKeyTab", "true",
+              "storeKey", "true",
+              "doNotPrompt", "true");
+      entries.put(JAAS_KEY, Jaas.section("Client", Jaas.KERBEROS_MODULE, options));
+    }
+    return SecretData.encode(entries);
   }
 
   @Override

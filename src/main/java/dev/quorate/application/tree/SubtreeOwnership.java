@@ -44,11 +44,6 @@ public record SubtreeOwnership(String owner, SortedMap<String, Instant> previous
     return new SubtreeOwnership(owner, Collections.emptySortedMap());
   }
 
-  /** Parses the owner and the output of {@link #formatPreviousOwners}. */
-  public static SubtreeOwnership parse(String owner, String text) {
-    return new SubtreeOwnership(owner, parseExpiries(text));
-  }
-
   static boolean isUser(String owner) {
     return !owner.isEmpty() && !owner.equals(EVERYBODY) && !owner.equals(OTHERS);
   }
@@ -117,11 +112,6 @@ public record SubtreeOwnership(String owner, SortedMap<String, Instant> previous
     var remaining = new TreeMap<>(previousOwners);
     remaining.keySet().removeAll(expiredOwners(now));
     return new SubtreeOwnership(owner, remaining);
-  }
-
-  /** Formats the previous owners for an annotation that {@link #parseExpiries} parses. */
-  public String formatPreviousOwners() {
-    return formatExpiries(previousOwners);
   }
 
   /** Formats names and their expiry times as one line. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Creates or adopts the root znode of a ZookeeperZnode's subtree, and maintains its ACL, its quota
@@ -116,22 +117,12 @@ public record SubtreeProvisioner(
     }
   }
 
-  /** Provisions a subtree for the first time. */
-  public Result provision(DesiredSubtree tree) throws RequestFailedException {
-    return provision(tree, Optional.empty());
-  }
-
   /**
-   * Maintains a subtree that was provisioned earlier.
+   * Provisions or maintains a subtree.
    *
-   * @param knownOrigin the saved origin of the root znode
+   * @param knownOrigin the saved origin of the root znode; empty for a new subtree
    */
-  public Result provision(DesiredSubtree tree, RootZnodeOrigin knownOrigin)
-      throws RequestFailedException {
-    return provision(tree, Optional.of(knownOrigin));
-  }
-
-  private Result provision(DesiredSubtree tree, Optional<RootZnodeOrigin> knownOrigin)
+  public Result provision(DesiredSubtree tree, Optional<RootZnodeOrigin> knownOrigin)
       throws RequestFailedException {
     if (tree.isCrossNamespace() && hasUnmanagedRoot(session, tree.path())) {
       return rejected(
@@ -187,9 +178,7 @@ public record SubtreeProvisioner(
         return updateAcls(tree, current.unused() ? RootZnodeOrigin.MADE : RootZnodeOrigin.FOUND);
       }
     }
-    if (!tree.isCrossNamespace()
-        && !tree.adopt()
-        && !aclContainsOwner(current, tree, userIdentities)) {
+    if (!tree.isCrossNamespace() && !tree.adopt() && !aclContainsOwner(current, tree)) {
       return rejected(
           Reason.PATH_TAKEN,
           ("znode %s already exists and contains data; set spec.adopt to true to manage it, or"
@@ -210,7 +199,7 @@ public record SubtreeProvisioner(
       return SubtreeOwnership.of(
           isOpen && !tree.adopt() ? SubtreeOwnership.EVERYBODY : SubtreeOwnership.OTHERS);
     }
-    if (tree.adopt() || aclContainsOwner(current, tree, userIdentities)) {
+    if (tree.adopt() || aclContainsOwner(current, tree)) {
       return desired;
     }
     var previousOwners =
@@ -223,14 +212,10 @@ public record SubtreeProvisioner(
   }
 
   /** A deleted resource may have left the subtree to the same owner. */
-  private static boolean aclContainsOwner(
-      ZnodeWithAcl current, DesiredSubtree tree, UserIdentities userIdentities) {
+  private boolean aclContainsOwner(ZnodeWithAcl current, DesiredSubtree tree) {
     return current.acl().stream()
-        .anyMatch(entry ->
-            userIdentities
-                .findUserName(entry)
-                .filter(tree.ownership().owner()::equals)
-                .isPresent());
+        .flatMap(entry -> userIdentities.findUserName(entry).stream())
+        .anyMatch(tree.ownership().owner()::equals);
   }
 
   /**
@@ -305,7 +290,8 @@ public record SubtreeProvisioner(
         .anyMatch(e -> e.isForAnyone() && e.permissions().contains(Permission.CREATE));
   }
 
-  private boolean updateAcl(String path, AclUpdate update) throws RequestFailedException {
+  private boolean updateAcl(String path, UnaryOperator<List<AclEntry>> update)
+      throws RequestFailedException {
     var node = session.readAcl(path);
     if (node.isEmpty()) {
       return false;
@@ -315,10 +301,6 @@ public record SubtreeProvisioner(
     return !desired.isEmpty()
         && !AclPolicy.isEquivalent(desired, node.get().acl())
         && session.setAcl(path, node.get(), desired);
-  }
-
-  private interface AclUpdate {
-    List<AclEntry> apply(List<AclEntry> current);
   }
 
   /** Sets or removes the quota. Returns a condition if the desired quota cannot be applied. */

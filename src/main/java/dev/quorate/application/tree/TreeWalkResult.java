@@ -184,22 +184,20 @@ public record TreeWalkResult(
   }
 
   private ConditionValue openZnodesCondition() {
-    if (worldWritable.count() > 0) {
+    boolean isWritable = worldWritable.count() > 0;
+    var open = isWritable ? worldWritable : worldReadable;
+    if (open.count() > 0) {
       return ConditionValue.ofFalse(
           Reason.OPEN_NODES,
-          "%s writable by any client (world:anyone), for example %s; set spec.protect to Everything"
-              .formatted(worldWritable.describeCount(), worldWritable.example()));
+          "%s %s by any client (world:anyone), for example %s; set spec.protect to Everything"
+              .formatted(
+                  open.describeCount(), isWritable ? "writable" : "readable", open.example()));
     }
-    return worldReadable.count() == 0
-        ? ConditionValue.ofTrue(
-            Reason.AS_EXPECTED,
-            (descendants == 0
-                    ? "at the last check, the path had no children, and its ACL granted nothing to world:anyone"
-                    : "at the last check, no ACL granted access to world:anyone")
-                + "; znodes that clients have created since then may be open")
-        : ConditionValue.ofFalse(
-            Reason.OPEN_NODES,
-            "%s readable by any client (world:anyone), for example %s; set spec.protect to Everything"
-                .formatted(worldReadable.describeCount(), worldReadable.example()));
+    return ConditionValue.ofTrue(
+        Reason.AS_EXPECTED,
+        (descendants == 0
+                ? "at the last check, the path had no children, and its ACL granted nothing to world:anyone"
+                : "at the last check, no ACL granted access to world:anyone")
+            + "; znodes that clients have created since then may be open");
   }
 }
