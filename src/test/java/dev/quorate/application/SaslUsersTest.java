@@ -115,9 +115,7 @@ class SaslUsersTest {
 
   @Test
   void emptiedSecretOfTheMembersIsRebuiltWithThePublishedPassword() {
-    fixture.user("shop", "orders", "Sasl");
-    awaitReadyText("shop", "orders", "True UserReady");
-    fixture.cacheEnsemblesWithSasl();
+    createOrders();
 
     // A real deletion would let the operator recreate the Secret with an owner that does not exist
     // here, so it would be garbage collected.
