@@ -86,7 +86,7 @@ record ClientCertificateIssuer(String name, Supplier<String> passwordGenerator) 
     var next = new TreeMap<>(SecretData.encode(pemFiles));
     next.putAll(
         canReuseKeyStores(pemFiles, previous)
-            ? keyStoreEntries(data)
+            ? select(data, KEY_STORE_ENTRIES)
             : keyStoreEntries(pemFiles, data));
     next.putAll(caMaterial.trustData());
     return next;
@@ -100,9 +100,10 @@ record ClientCertificateIssuer(String name, Supplier<String> passwordGenerator) 
             .allMatch(entry -> entry.getValue().equals(previous.get(entry.getKey())));
   }
 
-  private static Map<String, String> keyStoreEntries(Map<String, String> data) {
+  /** Returns the entries of a Secret's data that have the given keys. */
+  static Map<String, String> select(Map<String, String> data, Set<String> keys) {
     var entries = new TreeMap<>(data);
-    entries.keySet().retainAll(KEY_STORE_ENTRIES);
+    entries.keySet().retainAll(keys);
     return entries;
   }
 

@@ -238,16 +238,13 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
   }
 
   private static Map<String, String> entriesOf(UserType type, CurrentSecret secret) {
-    var entries = new TreeMap<>(secret.data());
-    entries
-        .keySet()
-        .retainAll(
-            switch (type) {
-              case CERTIFICATE -> ClientCertificateIssuer.SECRET_KEYS;
-              case PASSWORD -> PASSWORD_KEYS;
-              case SASL -> SaslCredentials.SECRET_KEYS;
-            });
-    return entries;
+    return ClientCertificateIssuer.select(
+        secret.data(),
+        switch (type) {
+          case CERTIFICATE -> ClientCertificateIssuer.SECRET_KEYS;
+          case PASSWORD -> PASSWORD_KEYS;
+          case SASL -> SaslCredentials.SECRET_KEYS;
+        });
   }
 
   private Map<String, String> certificateEntries(

@@ -147,9 +147,8 @@ record UserReconciler(
   private static Optional<ConditionValue> validateSpec(ZookeeperUser user) {
     var spec = user.getSpec();
     if (spec == null || (spec.unreadable() == null && spec.type() == null)) {
-      return Optional.of(
-          ConditionValue.invalidSpec(
-              "spec.type: is required; set it to Certificate, Sasl, or Password for plaintext connections"));
+      return invalidType(
+          "is required; set it to Certificate, Sasl, or Password for plaintext connections");
     }
     if (spec.unreadable() == null
         && spec.type() != UserType.SASL
@@ -195,41 +194,36 @@ record UserReconciler(
   private static Optional<ConditionValue> checkTlsCompatibility(
       ZookeeperUser user, CachedEnsemble cached) {
     var ensemble = cached.ensemble();
-    var cluster =
-        EnsembleLookup.format(EnsembleLookup.clusterId(user, user.getSpec().clusterRef()));
-    if (user.getSpec().type() == UserType.SASL) {
-      return Optional.empty();
-    }
-    if (user.getSpec().type() == UserType.PASSWORD
+    var cluster = ensemble.names().qualifiedName();
+    var type = user.getSpec().type();
+    if (type == UserType.PASSWORD
         && ensemble.auth().sasl().filter(AuthSettings.Sasl::required).isPresent()) {
-      return Optional.of(
-          ConditionValue.invalidSpec(
-              "spec.type: ZookeeperCluster %s requires SASL or a client certificate; set spec.type to Sasl"
-                  .formatted(cluster)));
+      return invalidType(
+          "ZookeeperCluster %s requires SASL or a client certificate; set spec.type to Sasl"
+              .formatted(cluster));
     }
-    if (user.getSpec().type() == UserType.PASSWORD) {
-      return ensemble.tls().filter(tlsSettings -> tlsSettings.required()).isPresent()
-          ? Optional.of(
-              ConditionValue.invalidSpec(
-                  ("spec.type: ZookeeperCluster %s requires a client certificate (mTLS); set spec.type"
-                          + " to Certificate")
-                      .formatted(cluster)))
-          : Optional.empty();
+    if (type == UserType.PASSWORD && ensemble.tls().filter(tls -> tls.required()).isPresent()) {
+      return invalidType(
+          "ZookeeperCluster %s requires a client certificate (mTLS); set spec.type to Certificate"
+              .formatted(cluster));
     }
-    if (ensemble.tls().isEmpty()) {
-      return Optional.of(
-          ConditionValue.invalidSpec(
-              ("spec.type: Certificate requires TLS, which is not enabled in ZookeeperCluster %s;"
-                      + " set spec.tls there, or set spec.type to Password")
-                  .formatted(cluster)));
+    if (type == UserType.CERTIFICATE && ensemble.tls().isEmpty()) {
+      return invalidType(
+          ("Certificate requires TLS, which is not enabled in ZookeeperCluster %s;"
+                  + " set spec.tls there, or set spec.type to Password")
+              .formatted(cluster));
     }
-    return cached.acceptsTlsClients()
+    return type != UserType.CERTIFICATE || cached.acceptsTlsClients()
         ? Optional.empty()
         : Optional.of(
             ConditionValue.ofFalse(
                 Reason.WAITING_FOR_CLUSTER,
                 "waiting for the members of ZookeeperCluster %s to finish enabling TLS"
                     .formatted(cluster)));
+  }
+
+  private static Optional<ConditionValue> invalidType(String problem) {
+    return Optional.of(ConditionValue.invalidSpec("spec.type: " + problem));
   }
 
   private UpdateControl<ZookeeperUser> report(

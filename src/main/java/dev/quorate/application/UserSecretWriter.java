@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -407,11 +408,8 @@ final class UserSecretWriter {
     try {
       return readCaMaterial(ensemble).trustData();
     } catch (GeneralSecurityException _) {
-      var kept = new TreeMap<>(data(existing));
-      kept.keySet()
-          .retainAll(
-              List.of(ResourceKeys.TLS_CA, ResourceKeys.MEMBERS_CA, ResourceKeys.TRUST_STORE));
-      return kept;
+      var keys = Set.of(ResourceKeys.TLS_CA, ResourceKeys.MEMBERS_CA, ResourceKeys.TRUST_STORE);
+      return ClientCertificateIssuer.select(data(existing), keys);
     }
   }
 

@@ -57,7 +57,7 @@ final class ZnodePath {
   }
 
   static boolean overlaps(String first, String second) {
-    return first.equals(second) || isBelow(first, second) || isBelow(second, first);
+    return isWithin(first, second) || isBelow(second, first);
   }
 
   /**
