@@ -12,19 +12,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 
 /**
  * Converts the snapshots and transaction logs of a stopped server, from ZooKeeper 3.4 on, into a
  * backup file. It only reads the server's files.
  */
 public final class DataImport {
-  private static final Set<String> SUPPORTED_SCHEMES = Set.of("world", "digest", "ip", "x509");
-  private static final String SASL_ADVICE =
-      "Enable spec.sasl and create the same logins, or change";
-  private static final String OTHER_ADVICE =
-      "Quorate cannot authenticate clients with this scheme. After the restore, change";
+  /** The length of a SHA-1 hash in Base64. */
+  private static final int SHA1_LENGTH = 28;
 
   private DataImport() {}
 
@@ -127,16 +125,32 @@ public final class DataImport {
   private static List<String> describeUnsupportedSchemes(ReplayedDataTree tree) {
     Map<String, String> examples = new TreeMap<>();
     tree.forEachApplicationZnode((path, node) ->
-        tree.getACL(node).forEach(acl -> examples.putIfAbsent(acl.getId().getScheme(), path)));
-    examples.keySet().removeAll(SUPPORTED_SCHEMES);
+        tree.getACL(node).stream()
+            .map(ACL::getId)
+            .filter(id -> !worksByDefault(id))
+            .forEach(id -> examples.putIfAbsent(id.getScheme(), path)));
     return examples.entrySet().stream()
         .map(example ->
             ("Some ACLs use the scheme %s, for example that of %s. %s the ACLs with kubectl zk"
                     + " shell NAME --superuser. Otherwise the clients lose these permissions.")
-                .formatted(
-                    example.getKey(),
-                    example.getValue(),
-                    example.getKey().equals("sasl") ? SASL_ADVICE : OTHER_ADVICE))
+                .formatted(example.getKey(), example.getValue(), adviceFor(example.getKey())))
         .toList();
+  }
+
+  private static boolean worksByDefault(Id id) {
+    return switch (id.getScheme()) {
+      case "world", "ip" -> true;
+      case "digest" -> id.getId().substring(id.getId().indexOf(':') + 1).length() <= SHA1_LENGTH;
+      default -> false;
+    };
+  }
+
+  private static String adviceFor(String scheme) {
+    return switch (scheme) {
+      case "sasl" -> "Enable spec.sasl and create the same logins, or change";
+      case "x509" -> "Add the clients' CA to spec.tls.trustedCAs, or change";
+      case "digest" -> "Their hashes are not SHA-1, which members use. After the restore, change";
+      default -> "Quorate cannot authenticate clients with this scheme. After the restore, change";
+    };
   }
 }

@@ -19,6 +19,8 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
@@ -31,6 +33,7 @@ import org.apache.zookeeper.txn.SetDataTxn;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the input that an import accepts, and the data that results from it. */
@@ -262,5 +265,21 @@ class DataImportTest {
     var restored = backup().startNewHistory(1L << 32).tree();
     assertThat(restored.getTtls()).containsExactly("/ttl");
     assertThat(restored.getContainers()).containsExactly("/container");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "x509, CN=kafka, spec.tls.trustedCAs",
+    "digest, u:/Y8xRBngpX5duYn15uUqIRaIaCviy5TEwSk419hCwuA=, SHA-1"
+  })
+  void warnsAboutAclsThatLockClientsOutOfANewEnsemble(String scheme, String id, String advice)
+      throws Exception {
+    var acl = List.of(new ACL(ZooDefs.Perms.ALL, new Id(scheme, id)));
+    SourceDirectory.emptyIn(input)
+        .writeLog(
+            SourceDirectory.txn(
+                1, ZooDefs.OpCode.create, new CreateTxn("/app", new byte[0], acl, false, 1)));
+
+    assertThat(importFrom(input).warnings()).singleElement().asString().contains("/app", advice);
   }
 }
