@@ -138,6 +138,22 @@ public final class PravegaCarryOver {
     return blockers;
   }
 
+  /** Rejects the spec of a new ensemble that would start without the protection it asks for. */
+  public static void requireNoSecuritySettings(JsonNode source, Target target) {
+    var carryOver = new PravegaCarryOver(source, new ArrayList<>());
+    var pod = new PravegaPodCarryOver(carryOver.fields, target, carryOver.notes);
+    var settings = ServerSettings.of(carryOver.zooCfg(), pod.jvmOptions());
+    var keys = new ArrayList<>(settings.securityKeys());
+    keys.addAll(settings.enabledKeys(TakeoverBlockers.REQUIRES_LOGIN));
+    if (!keys.isEmpty()) {
+      throw new InvalidFieldException(
+          "spec",
+          "has SASL or TLS settings that members would ignore (%s)"
+              .formatted(String.join(", ", keys)),
+          "remove them, and set sasl or tls in the annotation zookeeper.quorate.dev/spec");
+    }
+  }
+
   /** Converts only the fields that do not show in the StatefulSet of pravega's operator. */
   public static Map<String, Object> ofServices(JsonNode source, List<String> notes) {
     var carryOver = new PravegaCarryOver(source, notes);

@@ -98,6 +98,10 @@ public record ServerSettings(SortedMap<String, String> config, List<String> jvmO
     return !find(key).orElse("no").matches("(?i)no|false|-1|0");
   }
 
+  List<String> enabledKeys(String regex) {
+    return config.keySet().stream().filter(key -> key.matches(regex) && isEnabled(key)).toList();
+  }
+
   /** Returns a system property without the prefix {@code zookeeper.}. The last one counts. */
   public Optional<String> findProperty(String name) {
     String prefix = "-D" + name + "=";
@@ -110,8 +114,7 @@ public record ServerSettings(SortedMap<String, String> config, List<String> jvmO
   /** Returns the names of the settings that enable SASL or TLS. */
   public List<String> securityKeys() {
     return Stream.concat(
-            config.keySet().stream()
-                .filter(key -> key.matches(SECURITY_SWITCHES) && isEnabled(key)),
+            enabledKeys(SECURITY_SWITCHES).stream(),
             findProperty(JAAS).map(_ -> "-D" + JAAS).stream())
         .toList();
   }

@@ -10,8 +10,11 @@ import java.util.List;
  * controller.
  */
 public final class TakeoverBlockers {
-  private static final String BUILT_IN_PROVIDERS =
-      "x509|org\\.apache\\.zookeeper\\.server\\.auth\\.(SASL|X509|Digest|IP)AuthenticationProvider";
+  static final String REQUIRES_LOGIN = "sessionRequireClientSASLAuth|enforce\\.auth\\.enabled";
+
+  /** The providers and the digest algorithm that members have too. */
+  private static final String BUILT_IN_VALUES =
+      "(?i:SHA-?1?)|x509|org\\.apache\\.zookeeper\\.server\\.auth\\.(SASL|X509|Digest|IP)AuthenticationProvider";
 
   /**
    * A feature that members cannot take over.
@@ -24,13 +27,21 @@ public final class TakeoverBlockers {
       List.of(
           new Feature(
               "rejects clients without a login",
-              "sessionRequireClientSASLAuth|enforce\\.auth\\.enabled",
+              REQUIRES_LOGIN,
               "The operator must read from the old servers without a login. Disable the setting on the source, which keeps its ACLs"
                   + " in force, and set spec.sasl.clients or spec.tls.clients to Required after the adoption."),
           new Feature(
               "uses a custom authentication provider or TLS context",
               "authProvider\\..*|ssl\\.authProvider|ssl\\.(quorum\\.)?context\\.supplier\\.class",
               "Move its clients and ACLs to SASL, certificates or the digest scheme, and remove the setting."),
+          new Feature(
+              "hashes digest passwords with a different algorithm than SHA-1",
+              "DigestAuthenticationProvider\\.digestAlg",
+              "Clients would get NoAuth. Add an entry with the SHA-1 hash to each digest ACL, and then remove the setting."),
+          new Feature(
+              "checks whether certificates are revoked",
+              "ssl\\.(quorum\\.)?(crl|ocsp)",
+              "Members would accept revoked certificates. Replace the CA if any has not expired, and remove the setting."),
           new Feature(
               "has a superuser",
               "DigestAuthenticationProvider\\.superDigest|(X509AuthenticationProvider\\.)?superUser(\\..*)?|letAnySaslUserDoX"
@@ -60,14 +71,13 @@ public final class TakeoverBlockers {
 
   /** Returns a message with the settings and the remedy for each feature that is in use. */
   public static List<String> inSettings(ServerSettings settings) {
-    var enabled =
-        settings.config().keySet().stream()
-            .filter(settings::isEnabled)
-            .filter(key -> !settings.config().get(key).matches(BUILT_IN_PROVIDERS))
-            .toList();
+
     List<String> blockers = new ArrayList<>();
     for (var feature : FEATURES) {
-      var keys = enabled.stream().filter(key -> key.matches(feature.keys())).toList();
+      var keys =
+          settings.enabledKeys(feature.keys()).stream()
+              .filter(key -> !settings.config().get(key).matches(BUILT_IN_VALUES))
+              .toList();
       if (!keys.isEmpty()) {
         blockers.add(
             "The source %s (%s), which the members cannot take over. %s"

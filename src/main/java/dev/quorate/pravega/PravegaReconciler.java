@@ -184,6 +184,9 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
       return Optional.of(NAME_CONFLICT);
     }
     var target = target(resource, existing);
+    if (existing.isEmpty() && statefulSet.isEmpty()) {
+      PravegaCarryOver.requireNoSecuritySettings(resource.getSpec(), target);
+    }
     var desired = convert(resource, target, status);
     var blocker =
         switch (validate(desired)) {

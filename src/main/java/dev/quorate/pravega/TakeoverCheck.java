@@ -115,7 +115,7 @@ record TakeoverCheck(KubernetesClient client, ZooKeeperSessions sessions) {
   static Optional<ConditionValue> checkHeap(DataSize size, long heapMebibytes) {
     return size.heapBytes() * MIN_HEAP_FACTOR > heapMebibytes * (double) MEBIBYTE
         ? held(
-            "the data does not fit into the members' heap of %d MiB; set the variable ZK_SERVER_HEAP in spec.pod.env (for Solr: zookeeperPodPolicy.env) to at least %d"
+            "the data does not fit into the members' heap of %d MiB; remove any -Xmx option, and set the variable ZK_SERVER_HEAP in spec.pod.env (for Solr: zookeeperPodPolicy.env) to at least %d"
                 .formatted(
                     heapMebibytes, Math.ceilDiv(size.recommendedHeapBytes(), 256 * MEBIBYTE) * 256))
         : Optional.empty();

@@ -1,7 +1,9 @@
 package dev.quorate.pravega;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.ValidationTables;
@@ -72,6 +74,10 @@ class PravegaReconcilerTest extends ApiServerTestBase {
   }
 
   private void reconcile() {
+    create(Optional.of(orphan));
+  }
+
+  private void create(Optional<ZookeeperCluster> existing) {
     var marked = new PravegaStatus(null, Instant.EPOCH);
     PravegaOperatorCheck.findBlocker(marked, false);
     var later = Instant.EPOCH.plus(PravegaOperatorCheck.QUIET_PERIOD);
@@ -82,9 +88,19 @@ class PravegaReconcilerTest extends ApiServerTestBase {
                 ValidationTables.fromClasspath(),
                 null,
                 () -> later))
-        .create(
-            cached,
-            Optional.of(orphan),
-            new PravegaStatus(marked.findUpdate().orElseThrow(), later));
+        .create(cached, existing, new PravegaStatus(marked.findUpdate().orElseThrow(), later));
+  }
+
+  @Test
+  void newEnsembleIsNotCreatedWithoutTheProtectionThatItAsksFor() {
+    client.resource(orphan).delete();
+    cached.setSpec(
+        Yaml.parse(
+            JsonNode.class,
+            "{config: {additionalConfig: {sessionRequireClientSASLAuth: 'true'}}}"));
+
+    assertThatThrownBy(() -> create(Optional.empty()))
+        .hasMessageContaining("sessionRequireClientSASLAuth");
+    assertThat(client.resource(orphan).get()).isNull();
   }
 }

@@ -15,7 +15,7 @@ class TakeoverCheckTest {
     String message = TakeoverCheck.checkHeap(size, 614).orElseThrow().message();
     int recommended = Integer.parseInt(message.substring(message.lastIndexOf(' ') + 1));
 
-    assertThat(message).contains("614 MiB", "ZK_SERVER_HEAP");
+    assertThat(message).contains("614 MiB", "ZK_SERVER_HEAP", "-Xmx");
     assertThat(TakeoverCheck.checkHeap(size, recommended)).isEmpty();
   }
 }
