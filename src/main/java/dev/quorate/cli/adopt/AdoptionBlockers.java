@@ -3,6 +3,7 @@ package dev.quorate.cli.adopt;
 import dev.quorate.carryover.TakeoverBlockers;
 import dev.quorate.cli.adopt.manifest.AdoptionMode;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
+import dev.quorate.cli.adopt.source.SourceHost;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.adopt.source.SourcePreparation;
 import dev.quorate.ensemble.state.Probed;
@@ -157,18 +158,28 @@ final class AdoptionBlockers {
                     .formatted(ServerIdMapping.MAX_FIRST_VOTER_ID));
           }
         });
-    source.servers().stream()
-        .filter(server ->
-            server.host().matches("[^.:]*|0\\.0\\.0\\.0") || isNamespaceLocal(source, server))
-        .forEach(server ->
-            blockers.add(
-                ("The new members cannot resolve server.%s by the host name %s. Configure every"
-                        + " source server with its fully qualified domain name (FQDN) first.")
-                    .formatted(server.id(), server.host())));
+    source.servers().forEach(server -> checkHost(source, server, blockers));
     source
         .objects()
         .flatMap(objects -> SourceObjects.findScaleDownProblem(objects.statefulSet()))
         .ifPresent(blockers::add);
+  }
+
+  private static void checkHost(SourceEnsemble source, ServerLine server, List<String> blockers) {
+    if (server.host().matches("[^.:]*|0\\.0\\.0\\.0") || isNamespaceLocal(source, server)) {
+      blockers.add(
+          ("The new members cannot resolve server.%s by the host name %s. Configure every"
+                  + " source server with its fully qualified domain name (FQDN) first.")
+              .formatted(server.id(), server.host()));
+    } else if (source.objects().isPresent()
+        && SourceHost.parse(server.host())
+            .filter(host -> host.belongsTo(source.namespace(), source.name()))
+            .isEmpty()) {
+      blockers.add(
+          ("%s is not the DNS name of a pod, so the cutover could not stop or redirect that server. Migrate the source"
+                  + " like virtual machines, with --servers.")
+              .formatted(server.host()));
+    }
   }
 
   /** The operator runs in a different namespace, where such a name does not resolve. */

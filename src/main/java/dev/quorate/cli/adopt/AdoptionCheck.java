@@ -3,6 +3,7 @@ package dev.quorate.cli.adopt;
 import dev.quorate.cli.adopt.manifest.AdoptionManifest;
 import dev.quorate.cli.adopt.manifest.AdoptionMode;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
+import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.SourcePreparation;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.ValidationTables;
@@ -74,6 +75,8 @@ public record AdoptionCheck(
                 + SourcePreparation.ROLLBACK_STEPS
                 + ".");
       }
+      SourceNameRedirector.findPortProblem(SourceEnsembleReader.clientPort(source.settings()))
+          .ifPresent(warnings::add);
       var selectors = new SelectorReview(source, mode, manifest.memberLabels(mode), json);
       blockers.addAll(selectors.blockers());
       warnings.addAll(selectors.warnings());
@@ -83,9 +86,10 @@ public record AdoptionCheck(
     }
     if (!policies.isEmpty()) {
       blockers.add(
-          ("NetworkPolicies block connections that the members or the operator need. Add the policies that adopt check prints. They"
-                  + " assume that the operator runs in namespace %s; if it does not, change that and apply the manifest yourself.")
-              .formatted(OperatorDefaults.builtIn().namespace()));
+          ("NetworkPolicies block connections that the members, their clients or the operator need. Add the policies that adopt check prints. They"
+                  + " assume that the operator runs in namespace %s; if it does not, change that and apply the manifest yourself."
+                  + " After the migration, keep all except %s-migration-source.")
+              .formatted(OperatorDefaults.builtIn().namespace(), mode.name()));
     }
     return new AdoptionCheck(source, mode, manifest, blockers, policies, warnings);
   }

@@ -2,6 +2,7 @@ package dev.quorate.cli.adopt;
 
 import dev.quorate.cli.adopt.manifest.AdoptionMode;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
+import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.StatefulSetSettings;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.model.Labels;
@@ -18,10 +19,10 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicySpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +40,9 @@ final class NetworkPolicyReview {
   private final PodTraffic members;
   private final PodTraffic operator;
   private final boolean membersUseTls;
-  private final OptionalInt sourceTlsPort;
+
+  /** The members' ports that replace each client port of the source. */
+  private final Map<Integer, List<Integer>> clientPorts = new TreeMap<>();
 
   NetworkPolicyReview(SourceEnsemble source, AdoptionMode mode, Map<String, String> memberLabels) {
     var objects = source.objects().orElseThrow();
@@ -47,7 +50,14 @@ final class NetworkPolicyReview {
     var policies = objects.neighborsOfType(NetworkPolicy.class).toList();
     cluster = mode.name();
     membersUseTls = source.credentials().needsTls();
-    sourceTlsPort = source.settings().tlsClientPort();
+    clientPorts.put(
+        SourceEnsembleReader.clientPort(source.settings()), List.of(ServerLine.CLIENT_PORT));
+    // A Service that names its target port sends TLS clients to the members' own TLS port.
+    source
+        .settings()
+        .tlsClientPort()
+        .ifPresent(port ->
+            clientPorts.put(port, Stream.of(port, ServerLine.TLS_CLIENT_PORT).distinct().toList()));
     servers =
         new PodTraffic(
             source.namespace(),
@@ -76,9 +86,11 @@ final class NetworkPolicyReview {
 
   /** Returns the policies that must be added first; empty if nothing is blocked. */
   List<NetworkPolicy> policiesToAdd() {
-    return Stream.of(
-            propose("source", servers, List.of(members)),
-            propose("members", members, List.of(servers, members)))
+    return Stream.concat(
+            Stream.of(
+                propose("migration-source", servers, List.of(members)),
+                propose("migration-members", members, List.of(servers, members))),
+            servers.policies().stream().map(this::proposeForClients))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -117,14 +129,36 @@ final class NetworkPolicyReview {
     return toPolicy(suffix, pods, spec);
   }
 
+  /** An egress rule may select the source by a label or a namespace that members do not have. */
+  private Optional<NetworkPolicy> proposeForClients(NetworkPolicy policy) {
+    var selector =
+        Objects.requireNonNullElseGet(policy.getSpec().getPodSelector(), LabelSelector::new);
+    if (policy.getSpec().getEgress().isEmpty() || selector.equals(servers.selector())) {
+      return Optional.empty();
+    }
+    var clients =
+        new PodTraffic(
+            policy.getMetadata().getNamespace(),
+            selector.getMatchLabels(),
+            selector,
+            Map.of(),
+            servers.policies());
+    var spec = new NetworkPolicySpec();
+    spec.setPodSelector(selector);
+    clientPorts.forEach((sourcePort, memberPorts) -> {
+      if (clients.mayConnectTo(servers, sourcePort)
+          && !memberPorts.stream().allMatch(port -> clients.mayConnectTo(members, port))) {
+        spec.getEgress()
+            .add(new NetworkPolicyEgressRule(ports(memberPorts), List.of(members.asPeer())));
+      }
+    });
+    return toPolicy("clients-" + policy.getMetadata().getName(), clients, spec);
+  }
+
   /** The members also need what only the source's own policies allow: clients and DNS. */
   private void addRulesOfSource(NetworkPolicySpec spec) {
-    admitClients(spec, ServerLine.CLIENT_PORT, ServerLine.CLIENT_PORT);
-    // A Service that names its target port sends TLS clients to the members' own TLS port.
-    sourceTlsPort.ifPresent(port ->
-        IntStream.of(port, ServerLine.TLS_CLIENT_PORT)
-            .distinct()
-            .forEach(memberPort -> admitClients(spec, port, memberPort)));
+    clientPorts.forEach((sourcePort, memberPorts) ->
+        memberPorts.forEach(port -> admitClients(spec, sourcePort, port)));
     if (!members.mayUsePort(DNS_PORT)) {
       spec.getEgress()
           .add(
@@ -159,7 +193,7 @@ final class NetworkPolicyReview {
     return Optional.of(
             new NetworkPolicyBuilder()
                 .withNewMetadata()
-                .withName(cluster + "-migration-" + suffix)
+                .withName(cluster + "-" + suffix)
                 .withNamespace(pods.namespace())
                 .endMetadata()
                 .withSpec(spec)

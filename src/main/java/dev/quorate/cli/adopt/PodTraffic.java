@@ -82,7 +82,9 @@ record PodTraffic(
         .map(NetworkPolicy::getSpec)
         .filter(spec -> spec.getPolicyTypes().contains(type))
         .filter(spec ->
-            spec.getPodSelector() == null || LabelSelectors.matches(spec.getPodSelector(), labels));
+            spec.getPodSelector() == null
+                || spec.getPodSelector().equals(selector)
+                || LabelSelectors.matches(spec.getPodSelector(), labels));
   }
 
   private boolean includesPort(List<NetworkPolicyPort> allowed, int port) {

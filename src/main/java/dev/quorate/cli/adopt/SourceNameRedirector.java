@@ -3,6 +3,7 @@ package dev.quorate.cli.adopt;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.cli.adopt.manifest.AdoptionMode;
 import dev.quorate.cli.adopt.source.SourceEnsembleReader;
+import dev.quorate.cli.adopt.source.SourceHost;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.ensemble.validation.OriginMapper;
@@ -25,7 +26,6 @@ import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -130,16 +130,11 @@ public final class SourceNameRedirector {
         .anyMatch(Readiness::isPodReady);
   }
 
-  private List<String> sourceHosts(ZookeeperCluster cluster) {
-    String pod =
-        Pattern.quote(statefulSet.getMetadata().getName())
-            + "-\\d+\\.[^.]+\\."
-            + Pattern.quote(namespace)
-            + "(\\.svc(\\..+)?)?";
+  private List<SourceHost> sourceHosts(ZookeeperCluster cluster) {
     return OriginMapper.toOrigin(cluster == null ? null : cluster.getSpec()).migration().stream()
         .flatMap(migration -> migration.servers().stream())
-        .map(ServerLine::host)
-        .filter(host -> host.matches(pod))
+        .flatMap(server -> SourceHost.parse(server.host()).stream())
+        .filter(host -> host.belongsTo(namespace, statefulSet.getMetadata().getName()))
         .toList();
   }
 
@@ -190,6 +185,16 @@ public final class SourceNameRedirector {
     return "Service %s routes to the members of %s".formatted(name, to.qualifiedName());
   }
 
+  /** Returns why clients could not use the redirected DNS names of a source's pods. */
+  public static Optional<String> findPortProblem(int sourcePort) {
+    return sourcePort == ServerLine.CLIENT_PORT
+        ? Optional.empty()
+        : Optional.of(
+            ("Members do not listen on port %d, so clients that use the names of the source's pods or of a headless Service would lose"
+                    + " their connection. Add the new client Service to their connect strings, and then run adopt cutover with --services-only.")
+                .formatted(sourcePort));
+  }
+
   /** An alias is only a DNS name, so it has no address and cannot translate ports. */
   static boolean canBecomeAlias(Service service) {
     return "ClusterIP".equals(service.getSpec().getType())
@@ -202,13 +207,11 @@ public final class SourceNameRedirector {
    * Redirects the DNS names of the pods that were scaled away. A pod that is still desired keeps
    * its name, because a second address would mislead the other servers.
    */
-  private Optional<String> redirectStoppedPods(List<String> hosts, String address) {
+  private Optional<String> redirectStoppedPods(List<SourceHost> hosts, String address) {
     var stopped =
         hosts.stream()
-            .map(host -> host.substring(0, host.indexOf('.')))
-            .filter(pod ->
-                Integer.parseInt(pod.substring(pod.lastIndexOf('-') + 1))
-                    >= statefulSet.getSpec().getReplicas())
+            .filter(host -> host.ordinal() >= statefulSet.getSpec().getReplicas())
+            .map(SourceHost::pod)
             .toList();
     var slice = newEndpointSlice(statefulSet);
     slice.setAddressType(address.contains(":") ? "IPv6" : "IPv4");

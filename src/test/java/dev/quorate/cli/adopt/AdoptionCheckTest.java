@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the blockers and warnings of {@code adopt check}. */
 class AdoptionCheckTest {
@@ -158,6 +159,8 @@ class AdoptionCheckTest {
           -Djava.security.auth.login.config=/conf/jaas.conf      |                                           | JAAS file cannot be read
           -Dzookeeper.quorum.auth.enableSasl=true                | quorum.auth.learnerRequireSasl=true       | different mechanism than DIGEST-MD5
           -Dzookeeper.DigestAuthenticationProvider.superDigest=x |                                           | has a superuser
+          -server                                                | DigestAuthenticationProvider.digestAlg=SHA-256 | would get NoAuth
+          -server                                                | ssl.crl=true                              | revoked
           -server                                                | secureClientPort=2281                     | ssl.keyStore.location
           -Dzookeeper.client.portUnification=true                |                                           | ssl.keyStore.location
           -server                                                | sslQuorum true                            | ssl.quorum.keyStore.location
@@ -331,5 +334,56 @@ class AdoptionCheckTest {
   void manifestOfAMigrationLeavesItsDirectionToTheCommands() {
     assertThat(Sources.of(PULSAR).prepared().checkMigrationTo("new").manifest().yaml())
         .doesNotContain("until");
+  }
+
+  /** Members lack this label, also after an adoption in place. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{}",
+        "{matchLabels: {app: kafka}}",
+        "{matchExpressions: [{key: app, operator: In, values: [kafka]}]}"
+      })
+  void clientsThatMayReachOnlyTheOldPodsGetAPolicy(String clients) {
+    var source =
+        Sources.of(BITNAMI)
+            .with(
+                "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: kafka, namespace: ns}, spec: {podSelector: %s, policyTypes: [Egress], egress: [{ports: [{port: 2181}], to: [{podSelector: {matchLabels: {app.kubernetes.io/component: zookeeper}}}]}]}}"
+                    .formatted(clients));
+    assertThat(source.checkMigrationTo("other/new").policiesToAdd()).contains("new-clients-kafka");
+    var check = source.check();
+    assertThat(check.blockers()).singleElement().asString().contains("keep all except");
+
+    source.with(check.policiesToAdd());
+
+    assertThat(source.check().blockers()).isEmpty();
+  }
+
+  /** The commands find the source's StatefulSet by these host names. */
+  @Test
+  void migrationRequiresTheDnsNamesOfThePods() {
+    var source = Sources.of(PULSAR).prepared();
+
+    assertThat(
+            source
+                .hosts("zk-%d.zk-headless.ns.svc.cluster.local.")
+                .checkMigrationTo("new")
+                .blockers())
+        .isEmpty();
+    assertThat(source.hosts("zk%d.example.com").checkMigrationTo("new").blockers())
+        .first()
+        .asString()
+        .contains("--servers");
+  }
+
+  @Test
+  void podNamesWithADifferentPortAreAWarning() {
+    assertThat(
+            Sources.of(PULSAR)
+                .prepared()
+                .process("-server", "clientPort=2182")
+                .checkMigrationTo("new")
+                .warnings())
+        .anyMatch(warning -> warning.contains("port 2182"));
   }
 }

@@ -45,6 +45,7 @@ public final class Sources {
   private AclSample acls = new AclSample(List.of(), List.of());
   private DataSize data = new DataSize(10, 0, 0);
   private String version = "3.9.5";
+  private String hosts = "zk-%d.zk-headless.ns%s";
   private boolean prepared;
   private boolean hasUnsupportedServerLine;
   private final Map<String, byte[]> files = new TreeMap<>();
@@ -191,6 +192,12 @@ public final class Sources {
     return this;
   }
 
+  /** Sets the format of the host names in the server list. */
+  public Sources hosts(String format) {
+    hosts = format;
+    return this;
+  }
+
   public Sources prepared() {
     prepared = true;
     return this;
@@ -271,8 +278,8 @@ public final class Sources {
     return SourceMembership.parse(
             IntStream.range(0, replicas)
                     .mapToObj(n ->
-                        "server.%d=zk-%d.zk-headless.ns%s:2888:3888\n"
-                            .formatted(firstId + n, n, domain))
+                        "server.%d=%s:2888:3888\n"
+                            .formatted(firstId + n, hosts.formatted(n, domain)))
                     .collect(Collectors.joining())
                 + (kind == SourceKind.WEIGHTED && !prepared ? "group.1=1:2:3\nweight.1=10\n" : "")
                 + (prepared ? "version=100000000" : "version=0"))
