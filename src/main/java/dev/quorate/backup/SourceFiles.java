@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -48,15 +47,13 @@ record SourceFiles(List<Path> snapshots, List<Path> logs, List<Path> ignored) {
           "there are no snapshot.* or log.* files in " + join(paths),
           "Specify the dataDir of the server, and its dataLogDir if it has one. Unpack an archive first.");
     }
-    requireReadable(snapshots);
-    requireReadable(logs);
+    var used = Stream.concat(snapshots.stream(), logs.stream()).toList();
+    requireReadable(used);
     requireOneDirectory(snapshots, "snapshots");
     requireOneDirectory(logs, "transaction logs");
-    requireOneServerId(Stream.concat(snapshots.stream(), logs.stream()).toList());
-    var ignored = new ArrayList<>(files);
-    ignored.removeAll(Set.copyOf(snapshots));
-    ignored.removeAll(Set.copyOf(logs));
-    return new SourceFiles(snapshots, logs, ignored);
+    requireOneServerId(used);
+    used.forEach(files::remove);
+    return new SourceFiles(snapshots, logs, List.copyOf(files));
   }
 
   private static List<Path> select(Collection<Path> files, Pattern name) {

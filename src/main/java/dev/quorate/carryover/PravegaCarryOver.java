@@ -109,9 +109,7 @@ public final class PravegaCarryOver {
    */
   public static Map<String, Object> of(
       JsonNode source, Target target, ConfigKeys keys, List<String> notes) {
-    var carryOver = new PravegaCarryOver(source, notes);
-    carryOver.addAll(target, keys);
-    return carryOver.spec;
+    return new PravegaCarryOver(source, notes).convert(target, keys);
   }
 
   /**
@@ -129,12 +127,12 @@ public final class PravegaCarryOver {
                   + " (docs/how-to/migrate.md#adopt-with-sasl-or-tls), or remove these settings if no client needs them.")
               .formatted(String.join(", ", settings.securityKeys())));
     }
-    pod.unreadableJvmVariables()
-        .forEach(name ->
-            blockers.add(
-                ("The variable %s in spec.pod.env has valueFrom, so the operator cannot tell which settings it contains. Write its"
-                        + " value into the resource.")
-                    .formatted(name)));
+    for (String name : pod.unreadableJvmVariables()) {
+      blockers.add(
+          ("The variable %s in spec.pod.env has valueFrom, so the operator cannot tell which settings it contains. Write its"
+                  + " value into the resource.")
+              .formatted(name));
+    }
     return blockers;
   }
 
@@ -161,7 +159,7 @@ public final class PravegaCarryOver {
     return carryOver.spec;
   }
 
-  private void addAll(Target target, ConfigKeys keys) {
+  private Map<String, Object> convert(Target target, ConfigKeys keys) {
     checkAddresses(target.names());
     spec.put("replicas", replicas());
     spec.put("storage", storage());
@@ -193,17 +191,16 @@ public final class PravegaCarryOver {
         .take("probes", JsonNode.class)
         .filter(PravegaCarryOver::differsFromDefaultProbes)
         .ifPresent(_ -> notes.add("spec.probes" + NO_EQUIVALENT));
-    fields
-        .take("maxUnavailableReplicas", Integer.class)
-        .filter(count -> count != 1)
-        .ifPresent(_ ->
-            notes.add("spec.maxUnavailableReplicas: the operator derives the PDB from the quorum"));
+    if (fields.take("maxUnavailableReplicas", Integer.class).orElse(1) != 1) {
+      notes.add("spec.maxUnavailableReplicas: the operator derives the PDB from the quorum");
+    }
     // This is a request, which the controller handles.
     fields.take("triggerRollingRestart", Boolean.class);
     var remaining = fields.remainingPaths();
     if (!remaining.isEmpty()) {
       notes.add(String.join(", ", remaining) + NO_EQUIVALENT);
     }
+    return spec;
   }
 
   private static boolean differsFromDefaultProbes(JsonNode probes) {
@@ -224,16 +221,14 @@ public final class PravegaCarryOver {
               .formatted(ZookeeperCluster.LONGEST_PRAVEGA_NAME),
           "use a shorter name; Solr's operator appends 20 characters to the name of a SolrCloud");
     }
-    fields
-        .take("kubernetesClusterDomain", String.class)
-        .filter(domain ->
-            !domain.strip().replaceFirst("\\.$", "").equalsIgnoreCase(names.clusterDomain()))
-        .ifPresent(domain -> {
-          throw new InvalidFieldException(
-              "spec.kubernetesClusterDomain",
-              "is %s, but the operator uses %s".formatted(domain, names.clusterDomain()),
-              "change this field, or the Helm value operator.clusterDomain");
-        });
+    String domain =
+        fields.take("kubernetesClusterDomain", String.class).orElse(names.clusterDomain());
+    if (!domain.strip().replaceFirst("\\.$", "").equalsIgnoreCase(names.clusterDomain())) {
+      throw new InvalidFieldException(
+          "spec.kubernetesClusterDomain",
+          "is %s, but the operator uses %s".formatted(domain, names.clusterDomain()),
+          "change this field, or the Helm value operator.clusterDomain");
+    }
     for (var port : fields.takeList("ports", ContainerPort.class)) {
       String name = Objects.toString(port.getName(), "");
       var fixed = FIXED_PORTS.get(name);
@@ -265,10 +260,7 @@ public final class PravegaCarryOver {
   }
 
   private Map<String, Object> storage() {
-    if (fields
-        .take("storageType", String.class)
-        .filter("ephemeral"::equalsIgnoreCase)
-        .isPresent()) {
+    if (fields.take("storageType", String.class).orElse("").equalsIgnoreCase("ephemeral")) {
       return Map.of("type", "Ephemeral", "acknowledgeDataLoss", true);
     }
     Map<String, Object> volume = new LinkedHashMap<>();

@@ -21,7 +21,6 @@ import dev.quorate.runtime.write.ApiRejection;
 import dev.quorate.runtime.write.EventPublisher;
 import dev.quorate.runtime.write.ObjectWriter;
 import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
-import dev.quorate.zookeeper.Login;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -90,10 +89,7 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
   public PravegaReconciler(Dependencies dependencies) {
     this.dependencies = dependencies;
     this.client = dependencies.client();
-    this.takeoverCheck =
-        new TakeoverCheck(
-            client,
-            servers -> dependencies.admin().openTreeSession(servers, new Login.Anonymous()));
+    this.takeoverCheck = new TakeoverCheck(client, dependencies.admin());
   }
 
   @Override

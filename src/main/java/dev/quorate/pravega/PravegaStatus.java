@@ -10,6 +10,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ShellLine;
@@ -24,7 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Builds the next status of a pravega resource. It uses only fields that pravega's CRD declares,
@@ -144,20 +144,14 @@ final class PravegaStatus {
 
   /** Copies the Ready condition, unless it describes an earlier spec. */
   void copyReady(ZookeeperCluster owned) {
-    findCurrentReady(owned)
-        .ifPresentOrElse(
-            ready ->
-                set(
-                    READY,
-                    "True".equals(ready.status()),
-                    ready.reason(),
-                    Objects.toString(ready.message(), "") + restartHint(owned, ready.reason())),
-            () ->
-                set(
-                    READY,
-                    false,
-                    Reason.WAITING_FOR_CLUSTER.text(),
-                    "the operator has not reconciled the current spec yet"));
+    var ready = findCurrentReady(owned).orElse(null);
+    if (ready == null) {
+      String message = "the operator has not reconciled the current spec yet";
+      set(READY, false, Reason.WAITING_FOR_CLUSTER.text(), message);
+    } else {
+      String message = Objects.toString(ready.message(), "") + restartHint(owned, ready.reason());
+      set(READY, Conditions.isTrue(ready), ready.reason(), message);
+    }
   }
 
   /** The field has already been reset, so the request exists only on the owned resource. */
@@ -173,13 +167,9 @@ final class PravegaStatus {
   }
 
   static Optional<dev.quorate.api.Condition> findCurrentReady(ZookeeperCluster owned) {
-    return Stream.ofNullable(owned.getStatus())
-        .filter(reported ->
-            owned.getMetadata().getGeneration().equals(reported.observedGeneration())
-                && reported.conditions() != null)
-        .flatMap(reported -> reported.conditions().stream())
-        .filter(condition -> READY.equals(condition.type()))
-        .findFirst();
+    return Optional.ofNullable(owned.getStatus())
+        .filter(status -> owned.getMetadata().getGeneration().equals(status.observedGeneration()))
+        .flatMap(status -> Conditions.find(status.conditions(), READY));
   }
 
   /** The hook of pravega's chart fails unless the current version is the requested image tag. */

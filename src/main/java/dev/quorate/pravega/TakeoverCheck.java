@@ -13,21 +13,21 @@ import dev.quorate.model.PravegaOperator;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ShellLine;
+import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
+import dev.quorate.zookeeper.Login;
 import dev.quorate.zookeeper.RequestFailedException;
-import dev.quorate.zookeeper.TreeSession;
 import dev.quorate.zookeeper.TreeSurvey;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
  * Checks, before anything is changed, that the members of pravega's operator and their clients will
  * survive the takeover.
  */
-record TakeoverCheck(KubernetesClient client, ZooKeeperSessions sessions) {
+record TakeoverCheck(KubernetesClient client, CuratorZooKeeperAdmin admin) {
   /**
    * Annotation on a pravega resource: {@code "true"} confirms that its clients have the credentials
    * that the ACLs require.
@@ -37,23 +37,14 @@ record TakeoverCheck(KubernetesClient client, ZooKeeperSessions sessions) {
   /** Below this, a server that starts or receives a snapshot may run out of memory. */
   private static final double MIN_HEAP_FACTOR = 1.5;
 
-  /** Opens an anonymous session with any of the servers. */
-  @FunctionalInterface
-  interface ZooKeeperSessions {
-    TreeSession open(List<String> servers);
-  }
-
   Optional<ConditionValue> findBlocker(
       PravegaCluster resource,
       PravegaCarryOver.Target target,
       StatefulSet statefulSet,
       Ensemble ensemble) {
     var spec = statefulSet.getSpec();
-    if (!spec.getTemplate()
-        .getMetadata()
-        .getLabels()
-        .entrySet()
-        .contains(PravegaOperator.POD_LABEL)) {
+    var podLabels = spec.getTemplate().getMetadata().getLabels();
+    if (!podLabels.entrySet().contains(PravegaOperator.POD_LABEL)) {
       return Optional.of(
           ConditionValue.ofFalse(
               Reason.NAME_CONFLICT,
@@ -84,7 +75,7 @@ record TakeoverCheck(KubernetesClient client, ZooKeeperSessions sessions) {
     if (servers.isEmpty()) {
       return waiting("no pod is ready");
     }
-    try (var session = sessions.open(servers)) {
+    try (var session = admin.openTreeSession(servers, new Login.Anonymous())) {
       var survey = TreeSurvey.of(session);
       return checkAcls(survey, resource)
           .or(() -> checkHeap(survey.size(), ensemble.jvm().heapMebibytes()));

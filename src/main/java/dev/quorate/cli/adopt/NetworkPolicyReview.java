@@ -16,7 +16,6 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyEgressRule;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicySpec;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -182,14 +181,14 @@ final class NetworkPolicyReview {
   }
 
   private Optional<NetworkPolicy> toPolicy(String suffix, PodTraffic pods, NetworkPolicySpec spec) {
-    List<String> types = new ArrayList<>();
+    var types = spec.getPolicyTypes();
     if (!spec.getIngress().isEmpty()) {
       types.add("Ingress");
     }
     if (!spec.getEgress().isEmpty()) {
       types.add("Egress");
     }
-    spec.setPolicyTypes(types);
+
     return Optional.of(
             new NetworkPolicyBuilder()
                 .withNewMetadata()

@@ -3,12 +3,14 @@ package dev.quorate.cli.adopt;
 import dev.quorate.ensemble.validation.context.LabelSelectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyEgressRule;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicySpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -60,20 +62,19 @@ record PodTraffic(
   }
 
   boolean mayConnectTo(PodTraffic peer, int port) {
-    return policiesOfType(EGRESS).findAny().isEmpty()
-        || policiesOfType(EGRESS)
-            .flatMap(policy -> policy.getEgress().stream())
-            .anyMatch(rule ->
-                peer.includesPort(rule.getPorts(), port)
-                    && includes(rule.getTo().stream().map(this::withNamespace).toList(), peer));
+    return allowsEgress(rule ->
+        peer.includesPort(rule.getPorts(), port)
+            && includes(rule.getTo().stream().map(this::withNamespace).toList(), peer));
   }
 
   /** Returns whether these pods may connect to this port of any destination. */
   boolean mayUsePort(int port) {
+    return allowsEgress(rule -> includesPort(rule.getPorts(), port));
+  }
+
+  private boolean allowsEgress(Predicate<NetworkPolicyEgressRule> matches) {
     return policiesOfType(EGRESS).findAny().isEmpty()
-        || policiesOfType(EGRESS)
-            .flatMap(policy -> policy.getEgress().stream())
-            .anyMatch(rule -> includesPort(rule.getPorts(), port));
+        || policiesOfType(EGRESS).flatMap(policy -> policy.getEgress().stream()).anyMatch(matches);
   }
 
   private Stream<NetworkPolicySpec> policiesOfType(String type) {

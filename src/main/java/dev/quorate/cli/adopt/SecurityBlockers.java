@@ -64,14 +64,13 @@ final class SecurityBlockers {
   /** The first restarted member could not pull the default image. */
   static Optional<String> findMissingImage(SourceEnsemble source, AdoptionManifest manifest) {
     var spec = manifest.resource().getSpec();
-    return source
-        .credentials()
-        .kerberos()
-        .filter(_ -> spec.image() == null)
-        .map(_ ->
-            ("Kerberos needs ZooKeeper %s, which may have no official image. Name an image of that version with --image, or"
-                    + " in spec.image if you have applied the manifest (docs/how-to/upgrade-zookeeper.md#build-a-member-image).")
-                .formatted(spec.version()));
+    if (source.credentials().kerberos().isEmpty() || spec.image() != null) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("Kerberos needs ZooKeeper %s, which may have no official image. Name an image of that version with --image, or"
+                + " in spec.image if you have applied the manifest (docs/how-to/upgrade-zookeeper.md#build-a-member-image).")
+            .formatted(spec.version()));
   }
 
   /** Applies the operator's checks to the Secrets that {@code adopt start} would create. */

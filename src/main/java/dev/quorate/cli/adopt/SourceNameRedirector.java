@@ -6,13 +6,13 @@ import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.SourceHost;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.text.CommandHints;
 import dev.quorate.ensemble.validation.OriginMapper;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ServiceClientPort;
-import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -68,43 +68,36 @@ public final class SourceNameRedirector {
   }
 
   private List<String> redirect(String to, boolean includesPodNames) {
-    var resourceNames = AdoptionMode.parseTarget(to, namespace);
+    var target = AdoptionMode.parseTarget(to, namespace);
     var cluster =
         client
             .resources(ZookeeperCluster.class)
-            .inNamespace(resourceNames.namespace())
-            .withName(resourceNames.cluster())
+            .inNamespace(target.namespace())
+            .withName(target.cluster())
             .get();
     var hosts = sourceHosts(cluster);
     if (hosts.isEmpty()) {
       throw new CommandException(
           ("There is no ZookeeperCluster %s whose spec.migrateFrom lists pods of"
                   + " %s. First apply the manifest from kubectl zk adopt check.")
-              .formatted(resourceNames.qualifiedName(), statefulSet.getMetadata().getName()));
+              .formatted(target.qualifiedName(), statefulSet.getMetadata().getName()));
     }
     var clientService =
-        client
-            .services()
-            .inNamespace(resourceNames.namespace())
-            .withName(resourceNames.clientService())
-            .get();
+        client.services().inNamespace(target.namespace()).withName(target.clientService()).get();
     // Once clients have been redirected, a leader election must not leave a name without an
     // address, so readiness is no longer required.
     boolean alreadyRedirected = isRedirected(client, statefulSet);
-    if (clientService == null || !(alreadyRedirected || isAnyVoterReady(resourceNames))) {
+    if (clientService == null || !(alreadyRedirected || isAnyVoterReady(target))) {
       throw new CommandException(
           "Nothing was redirected because no member of %s is ready yet. Wait for a ready member: %s"
               .formatted(
-                  resourceNames.qualifiedName(),
-                  ShellLine.format(
-                      "kubectl zk status %s -n %s",
-                      resourceNames.cluster(), resourceNames.namespace())));
+                  target.qualifiedName(),
+                  new CommandHints(target.namespace(), target.cluster()).command("status")));
     }
     List<String> messages = new ArrayList<>();
     clientServices()
         .toList()
-        .forEach(service ->
-            messages.add(redirect(service, resourceNames, clientHost(cluster, resourceNames))));
+        .forEach(service -> messages.add(redirect(service, target, clientHost(cluster, target))));
     if (includesPodNames) {
       redirectStoppedPods(hosts, clientService.getSpec().getClusterIP()).ifPresent(messages::add);
     }
@@ -119,11 +112,11 @@ public final class SourceNameRedirector {
         .replaceFirst(":\\d+$", "");
   }
 
-  private boolean isAnyVoterReady(ResourceNames resourceNames) {
+  private boolean isAnyVoterReady(ResourceNames target) {
     return client
         .pods()
-        .inNamespace(resourceNames.namespace())
-        .withLabels(Labels.roleSelector(resourceNames.cluster(), Role.VOTER))
+        .inNamespace(target.namespace())
+        .withLabels(Labels.roleSelector(target.cluster(), Role.VOTER))
         .list()
         .getItems()
         .stream()
@@ -229,10 +222,13 @@ public final class SourceNameRedirector {
   /** Returns whether the names of a StatefulSet have been redirected, and that was not undone. */
   public static boolean isRedirected(KubernetesClient client, StatefulSet statefulSet) {
     return client.resource(newEndpointSlice(statefulSet)).get() != null
-        || new SourceNameRedirector(client, statefulSet)
-            .clientServices()
-            .anyMatch(service ->
-                service.getMetadata().getAnnotations().containsKey(ORIGINAL_SPEC_ANNOTATION));
+        || new SourceNameRedirector(client, statefulSet).redirectedServices().findAny().isPresent();
+  }
+
+  private Stream<Service> redirectedServices() {
+    return clientServices()
+        .filter(service ->
+            service.getMetadata().getAnnotations().containsKey(ORIGINAL_SPEC_ANNOTATION));
   }
 
   private static EndpointSlice newEndpointSlice(StatefulSet statefulSet) {
@@ -259,11 +255,7 @@ public final class SourceNameRedirector {
     }
     Optional.ofNullable(client.resource(newEndpointSlice(statefulSet)).get())
         .ifPresent(slice -> client.resource(slice).delete());
-    return clientServices()
-        .filter(
-            service -> service.getMetadata().getAnnotations().containsKey(ORIGINAL_SPEC_ANNOTATION))
-        .map(this::undoRedirect)
-        .toList();
+    return redirectedServices().map(this::undoRedirect).toList();
   }
 
   private String undoRedirect(Service service) {

@@ -160,35 +160,32 @@ record SourcePodCarryOver(
   }
 
   private void listOtherFields(Map<String, Object> fields) {
+    var common = common();
     var server = StatefulSetSettings.serverContainer(objects.statefulSet());
     String remedy = "add those that you need to spec.pod.template";
     List<Container> others = new ArrayList<>(spec().getInitContainers());
     others.addAll(spec().getContainers());
-    common()
-        .note(
-            "containers",
-            others.stream().filter(c -> !c.equals(server)).map(Container::getName),
-            remedy);
-    common()
-        .note(
-            "volumes",
-            spec().getVolumes().stream()
-                .filter(volume -> volume.getEmptyDir() == null)
-                .map(Volume::getName),
-            remedy);
-    common()
-        .note(
-            "environment variables",
-            server.getEnv().stream().map(EnvVar::getName).filter(SETTING_VARIABLE.negate()),
-            remedy);
-    common()
-        .note(
-            "pod fields",
-            fields.keySet().stream()
-                .filter(key ->
-                    !PodCarryOver.FIELDS.contains(key)
-                        && !HANDLED.contains(key)
-                        && !fields.get(key).equals(KUBERNETES_DEFAULTS.get(key))),
-            remedy);
+    common.note(
+        "containers",
+        others.stream().filter(c -> !c.equals(server)).map(Container::getName),
+        remedy);
+    common.note(
+        "volumes",
+        spec().getVolumes().stream()
+            .filter(volume -> volume.getEmptyDir() == null)
+            .map(Volume::getName),
+        remedy);
+    common.note(
+        "environment variables",
+        server.getEnv().stream().map(EnvVar::getName).filter(SETTING_VARIABLE.negate()),
+        remedy);
+    common.note(
+        "pod fields",
+        fields.keySet().stream()
+            .filter(key ->
+                !PodCarryOver.FIELDS.contains(key)
+                    && !HANDLED.contains(key)
+                    && !fields.get(key).equals(KUBERNETES_DEFAULTS.get(key))),
+        remedy);
   }
 }

@@ -5,7 +5,6 @@ import dev.quorate.ensemble.state.Probed;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -65,23 +64,19 @@ final class SourceCredentialsReader {
   private static List<String> tryLogins(
       SortedMap<String, String> passwords, BiFunction<String, String, Probed<Boolean>> tryLogin) {
     List<String> problems = new ArrayList<>();
-    passwords.forEach((login, password) ->
-        describeFailure(login, tryLogin.apply(login, password)).ifPresent(problems::add));
+    for (String login : passwords.keySet()) {
+      var accepted = tryLogin.apply(login, passwords.get(login));
+      if (accepted instanceof Probed.Unknown<?>(String reason)) {
+        problems.add(
+            "The login \"%s\" could not be tried at the source: %s. Run the command again when all servers are serving."
+                .formatted(login, reason));
+      } else if (accepted.equals(Probed.known(false))) {
+        problems.add(
+            ("The source rejects the login \"%s\" with the password in its JAAS file. Either the file has changed since the servers"
+                    + " started, or they run in FIPS mode. Restore the password that clients use, or restart the servers.")
+                .formatted(login));
+      }
+    }
     return problems;
-  }
-
-  private static Optional<String> describeFailure(String login, Probed<Boolean> result) {
-    return switch (result) {
-      case Probed.Unknown<Boolean>(String reason) ->
-          Optional.of(
-              "The login \"%s\" could not be tried at the source: %s. Run the command again when all servers are serving."
-                  .formatted(login, reason));
-      case Probed.Known<Boolean>(var accepted) ->
-          Optional.of(
-                  ("The source rejects the login \"%s\" with the password in its JAAS file. Either the file has changed since the servers"
-                          + " started, or they run in FIPS mode. Restore the password that clients use, or restart the servers.")
-                      .formatted(login))
-              .filter(_ -> !accepted);
-    };
   }
 }

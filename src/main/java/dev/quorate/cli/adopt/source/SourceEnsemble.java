@@ -70,12 +70,7 @@ public record SourceEnsemble(
   /** Without the server list, it is unknown whether dynamic reconfiguration is enabled. */
   public boolean needsPreparation() {
     return membership().ifKnown().isPresent()
-        ? !isPrepared() || isHierarchical()
+        ? !servingMembers().allMatch(SourceServer::isPrepared) || isHierarchical()
         : !servingMembers().allMatch(SourceServer::answersConfAndMntr);
-  }
-
-  /** Returns whether all servers can accept new members, and report what the operator needs. */
-  public boolean isPrepared() {
-    return servingMembers().allMatch(SourceServer::isPrepared);
   }
 }

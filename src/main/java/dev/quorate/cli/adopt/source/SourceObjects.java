@@ -120,14 +120,9 @@ public record SourceObjects(
   /** Returns whether a Service routes clients to all pods of the StatefulSet. */
   public static boolean isClientService(Service service, StatefulSet statefulSet) {
     var selector = service.getSpec().getSelector();
+    var podLabels = statefulSet.getSpec().getTemplate().getMetadata().getLabels();
     return !selector.isEmpty()
-        && statefulSet
-            .getSpec()
-            .getTemplate()
-            .getMetadata()
-            .getLabels()
-            .entrySet()
-            .containsAll(selector.entrySet())
+        && podLabels.entrySet().containsAll(selector.entrySet())
         && ServiceClientPort.find(service).isPresent();
   }
 
