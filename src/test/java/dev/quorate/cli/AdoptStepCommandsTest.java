@@ -14,6 +14,7 @@ import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.SourceKind;
 import dev.quorate.testing.Yaml;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -26,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -287,6 +289,79 @@ class AdoptStepCommandsTest {
     servers.answerAs("zk-2", "follower");
     cutover();
     assertThat(source().getSpec().getReplicas()).isEqualTo(2);
+  }
+
+  @Test
+  void rollbackDoesNotRouteClientsToASourceThatIsNotServing() {
+    requestFirstStop(3);
+    cutover();
+    scaleSource(1);
+    servers.answerAs("old-0", "out-of-quorum");
+    var redirected = service();
+
+    var output = cli.run("adopt", "rollback", "zk", "--timeout", "0s");
+
+    assertThat(service()).isEqualTo(redirected);
+    assertThat(cluster().getSpec().migrateFrom().until()).isEqualTo(MigrationGoal.MOVED);
+    assertThat(output.err()).contains("Nothing was changed", "adopt cutover zk");
+
+    servers.answerAs("old-0", "follower");
+    cli.run("adopt", "rollback", "zk", "--timeout", "0s");
+    assertThat(service().getSpec().getSelector()).containsOnlyKeys("app");
+  }
+
+  @Test
+  void rollbackAfterTheClusterWasDeletedNamesTheCommandThatRestoresTheServices() {
+    requestFirstStop(3);
+    cutover();
+    client.resource(cluster()).delete();
+
+    assertThat(cli.run("adopt", "rollback", "old").err())
+        .contains("adopt redirect old -n default --undo");
+    cli.run("adopt", "redirect", "old", "--undo");
+    assertThat(service().getSpec().getSelector()).containsOnlyKeys("app");
+  }
+
+  @Test
+  void cutoverDoesNotRedirectPodNamesToADifferentPort() {
+    client
+        .resource(source())
+        .accept(set ->
+            set.getSpec()
+                .getTemplate()
+                .getSpec()
+                .getContainers()
+                .getFirst()
+                .setEnv(List.of(new EnvVar("ZOO_PORT_NUMBER", "2182", null))));
+    requestFirstStop(3);
+
+    var output = cli.run("adopt", "cutover", "zk", "--timeout", "0s");
+
+    assertThat(source().getSpec().getReplicas()).isEqualTo(3);
+    assertThat(output.err()).contains("port 2182", "--services-only");
+    cutover();
+    assertThat(source().getSpec().getReplicas()).isEqualTo(2);
+  }
+
+  @Test
+  void sourceWithAbsoluteHostNamesIsNotTakenForAnExternalOne() {
+    client.resource(cluster()).delete();
+    client
+        .resource(
+            OBJECTS
+                .substring(0, OBJECTS.indexOf("---"))
+                .replace(".default:", ".default.svc.cluster.local.:"))
+        .inNamespace("default")
+        .create();
+    var cluster = cluster();
+    cluster.setStatus(
+        Yaml.parse(
+            ZookeeperClusterStatus.class,
+            "{endpoint: 'zk-client.default.svc.cluster.local:2181'}"));
+    client.resource(cluster).updateStatus();
+
+    assertThat(cli.run("adopt", "rollback", "zk", "--dry-run").out())
+        .contains("Route the source's Services to its own pods");
   }
 
   /** The user may have applied the manifest without the check, or changed the source later. */

@@ -80,6 +80,11 @@ public final class SourcePreparation {
         : Optional.empty();
   }
 
+  /** Returns whether the preparation removes the group.N and weight.N lines from zoo.cfg. */
+  public static boolean removesHierarchy(StatefulSetSettings source) {
+    return source.findMountedConfig().isEmpty() && new SourcePreparation(source).extendScript();
+  }
+
   /** Returns whether a command has changed the template, and has not restarted all pods yet. */
   public static boolean isInProgress(StatefulSet statefulSet) {
     return statefulSet.getMetadata().getAnnotations().containsKey(SAVED_STRATEGY);

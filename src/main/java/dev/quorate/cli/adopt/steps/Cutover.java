@@ -6,6 +6,7 @@ import static dev.quorate.cli.adopt.steps.SourceServers.podName;
 import static dev.quorate.cli.adopt.steps.SourceServers.replicas;
 
 import dev.quorate.api.MigrationGoal;
+import dev.quorate.cli.adopt.SourceNameRedirector;
 import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.adopt.source.StatefulSetSettings;
@@ -55,6 +56,14 @@ public final class Cutover {
   /** Moves the votes to the new members. */
   public void run(boolean keepLast) {
     takeover.reportUnreadableSource();
+    var portProblem =
+        takeover
+            .sourceStatefulSet()
+            .map(this::clientPort)
+            .flatMap(SourceNameRedirector::findPortProblem);
+    if (redirectsPodNames && portProblem.isPresent()) {
+      throw new Steps.Stopped("Nothing was changed. " + portProblem.get());
+    }
     takeover.sourceStatefulSet().ifPresent(this::reportSeparateEnsemble);
     redirectClients();
     takeover.setGoal("Moved");

@@ -124,8 +124,8 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
         .filter(live -> SourceNameRedirector.isRedirected(steps.client(), live))
         .isPresent()) {
       throw new CommandException(
-          "%s is the source of a migration. Run the command with the name and the namespace of the new ZookeeperCluster."
-              .formatted(names.cluster()));
+          "%s is the source of a migration. Run the command with the name and the namespace of the new ZookeeperCluster. If you have deleted it, run: %s"
+              .formatted(names.cluster(), takeover().hints().command("adopt redirect", "--undo")));
     }
   }
 

@@ -4,11 +4,16 @@ import static dev.quorate.cli.adopt.steps.SourceServers.podName;
 import static dev.quorate.cli.adopt.steps.SourceServers.replicas;
 
 import dev.quorate.api.MigrationGoal;
+import dev.quorate.cli.adopt.source.SourceEnsembleReader;
+import dev.quorate.cli.adopt.source.StatefulSetSettings;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.model.Conditions;
+import dev.quorate.model.ServerLine;
 import dev.quorate.model.SourceRequest.Action;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Rolls a migration to new members back, by starting the source's servers when the operator asks
@@ -35,6 +40,7 @@ public final class MigrationRollback {
           "The migration cannot be rolled back, because the last source server has stopped. Next: "
               + takeover.command("finish"));
     }
+    source.ifPresent(this::requireServingSource);
     takeover.setGoal("Following");
     source.ifPresent(statefulSet ->
         steps.change(
@@ -55,6 +61,25 @@ public final class MigrationRollback {
         ("The source has all votes again, and the new members only follow it. To try again: %s\n"
                 + "To give up, delete the ZookeeperCluster %s and its PVCs; see docs/how-to/delete.md.")
             .formatted(takeover.command("cutover"), takeover.names().cluster()));
+  }
+
+  /** If no member serves either, clients lose nothing, and the rollback may restore the quorum. */
+  private void requireServingSource(StatefulSet source) {
+    String namespace = source.getMetadata().getNamespace();
+    var pods =
+        IntStream.range(0, replicas(source))
+            .mapToObj(n -> steps.resource(Pod.class, namespace, podName(source, n)).get());
+    int port = SourceEnsembleReader.clientPort(StatefulSetSettings.of(steps.client(), source));
+    if (!isAnyServing(pods, port)
+        && isAnyServing(takeover.memberPods().stream(), ServerLine.CLIENT_PORT)) {
+      throw new Steps.Stopped(
+          "Nothing was changed, because no source server is serving, so clients could not connect. Try again when one serves, or complete the migration: "
+              + takeover.command("cutover"));
+    }
+  }
+
+  private boolean isAnyServing(Stream<Pod> pods, int port) {
+    return pods.anyMatch(pod -> steps.servers().mode(pod, port).ifKnown().isPresent());
   }
 
   private NextStep decide() {

@@ -159,9 +159,8 @@ public record Preparation(Steps steps, Optional<String> image) {
     if (source.membership() instanceof Probed.Unknown<?>(String reason)) {
       throw refusal("The source's server list is unknown: " + reason);
     }
-    if (!source.membership().ifKnown().orElseThrow().canChangeToMajority()) {
-      throw refusal(
-          "A rolling restart cannot safely replace this hierarchical quorum. " + REMOVE_HIERARCHY);
+    if (source.isHierarchical()) {
+      requireRemovableHierarchy(source);
     }
     var releases = ValidationTables.fromClasspath().versions();
     var bug = AdoptionCheck.findBlockedRelease(source.versions(), releases);
@@ -169,6 +168,19 @@ public record Preparation(Steps steps, Optional<String> image) {
       throw refusal(
           bug.get()
               + " A rolling restart can trigger that bug. Name a newer image with --image, or the current one to accept the risk");
+    }
+  }
+
+  static void requireRemovableHierarchy(SourceEnsemble source) {
+    var objects = source.objects().orElseThrow();
+    if (objects.pvcTemplateNames().isEmpty()) {
+      throw refusal(
+          "With a hierarchical quorum and without PVCs, a restart can lose acknowledged writes. Import the data offline instead (docs/how-to/migrate.md#migrate-offline)");
+    }
+    if (!source.membership().ifKnown().orElseThrow().canChangeToMajority()
+        || !SourcePreparation.removesHierarchy(objects.template())) {
+      throw refusal(
+          "A rolling restart cannot safely replace this hierarchical quorum. " + REMOVE_HIERARCHY);
     }
   }
 

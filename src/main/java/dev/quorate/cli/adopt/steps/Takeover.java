@@ -6,6 +6,7 @@ import static dev.quorate.cli.adopt.steps.Progress.waiting;
 import dev.quorate.api.Condition;
 import dev.quorate.api.MigrationGoal;
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.cli.adopt.source.SourceHost;
 import dev.quorate.cli.cluster.ChangeProgress;
 import dev.quorate.cli.cluster.ClusterFinder;
 import dev.quorate.cli.cluster.CommandException;
@@ -29,7 +30,6 @@ import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -37,8 +37,6 @@ import java.util.stream.Stream;
  * it.
  */
 public record Takeover(Steps steps, ResourceNames names) {
-  private static final Pattern POD_HOST =
-      Pattern.compile("([^.]+)-\\d+\\.[^.]+\\.([^.]+)(\\.svc(\\..+)?)?");
 
   /** The place of the source's StatefulSet. It does not exist if the source runs elsewhere. */
   record Source(String namespace, String name) {}
@@ -103,13 +101,12 @@ public record Takeover(Steps steps, ResourceNames names) {
   Optional<Source> source() {
     return sourceServers().stream()
         .limit(1)
-        .map(server -> POD_HOST.matcher(server.host()))
-        .filter(host -> host.matches())
+        .flatMap(server -> SourceHost.parse(server.host()).stream())
         .filter(host ->
-            host.group(4) == null
+            host.clusterDomain().isEmpty()
                 || names.clusterDomain().isEmpty()
-                || host.group(4).equals("." + names.clusterDomain()))
-        .map(host -> new Source(host.group(2), host.group(1)))
+                || host.clusterDomain().equals(names.clusterDomain()))
+        .map(host -> new Source(host.namespace(), host.statefulSet()))
         .findFirst();
   }
 
