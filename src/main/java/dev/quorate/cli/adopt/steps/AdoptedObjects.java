@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /**
@@ -41,13 +41,8 @@ record AdoptedObjects(Steps steps, ResourceNames names, SavedObjects saved) {
         pod -> steps.edit(pod, live -> live.getMetadata().getLabels().putAll(compatibleLabels)));
     labelled(NetworkPolicy.class).forEach(this::delete);
     labelled(Service.class).forEach(service -> steps.edit(service, this::selectPreviousPods));
-    Optional.ofNullable(
-            steps
-                .resource(
-                    EndpointSlice.class,
-                    names.namespace(),
-                    names.withAdoptionToggled().stableAddressSlice())
-                .get())
+    String slice = names.withAdoptionToggled().stableAddressSlice();
+    Optional.ofNullable(steps.resource(EndpointSlice.class, names.namespace(), slice).get())
         .ifPresent(this::delete);
     for (var pod : pods) {
       steps.edit(
@@ -58,8 +53,7 @@ record AdoptedObjects(Steps steps, ResourceNames names, SavedObjects saved) {
           });
     }
     labelled(PodDisruptionBudget.class)
-        .forEach(pdb ->
-            restoreOrDelete(pdb, live -> live.setSpec(saved.find(live).orElseThrow().getSpec())));
+        .forEach(pdb -> restoreOrDelete(pdb, (live, previous) -> live.setSpec(previous.getSpec())));
   }
 
   /** Members that still run reach each voter through its own Service. */
@@ -75,67 +69,60 @@ record AdoptedObjects(Steps steps, ResourceNames names, SavedObjects saved) {
 
   /** Call this only when no member's pod is left, because they use these objects. */
   void restore() {
-    labelled(Service.class)
-        .forEach(service ->
-            restoreOrDelete(
-                service,
-                live -> {
-                  var previous = saved.find(live).orElseThrow().getSpec();
-                  live.getSpec().setSelector(previous.getSelector());
-                  live.getSpec().setPorts(previous.getPorts());
-                  live.getSpec()
-                      .setPublishNotReadyAddresses(previous.getPublishNotReadyAddresses());
-                }));
-    labelled(ServiceAccount.class)
-        .forEach(account ->
-            restoreOrDelete(
-                account,
-                live ->
-                    live.setAutomountServiceAccountToken(
-                        saved.find(live).orElseThrow().getAutomountServiceAccountToken())));
+    labelled(Service.class).forEach(service -> restoreOrDelete(service, this::restoreRouting));
+    for (var account : labelled(ServiceAccount.class)) {
+      restoreOrDelete(
+          account,
+          (live, previous) ->
+              live.setAutomountServiceAccountToken(previous.getAutomountServiceAccountToken()));
+    }
     labelled(ConfigMap.class).forEach(this::delete);
     labelled(Secret.class).forEach(this::delete);
     releasePvcs(steps, names);
     restoreFieldOwners(saved.statefulSet());
   }
 
+  private void restoreRouting(Service live, Service previous) {
+    live.getSpec().setSelector(previous.getSpec().getSelector());
+    live.getSpec().setPorts(previous.getSpec().getPorts());
+    live.getSpec().setPublishNotReadyAddresses(previous.getSpec().getPublishNotReadyAddresses());
+  }
+
   static void releasePvcs(Steps steps, ResourceNames names) {
-    labelled(steps, names, PersistentVolumeClaim.class)
-        .forEach(pvc ->
-            steps.edit(
-                pvc,
-                live -> {
-                  removeOperatorKeys(live);
-                  live.getMetadata()
-                      .getAnnotations()
-                      .keySet()
-                      .removeIf(key -> key.startsWith(Labels.GROUP + "/"));
-                }));
+    for (var pvc : labelled(steps, names, PersistentVolumeClaim.class)) {
+      steps.edit(
+          pvc,
+          live -> {
+            removeOperatorKeys(live);
+            removeGroupKeys(live.getMetadata().getAnnotations());
+          });
+    }
+  }
+
+  private static void removeGroupKeys(Map<String, String> map) {
+    map.keySet().removeIf(key -> key.startsWith(Labels.GROUP + "/"));
   }
 
   private static void removeOperatorKeys(HasMetadata object) {
     var labels = object.getMetadata().getLabels();
-    labels.keySet().removeIf(key -> key.startsWith(Labels.GROUP + "/"));
+    removeGroupKeys(labels);
     labels.remove(Labels.MANAGED_BY, Labels.MANAGER);
   }
 
-  private <T extends HasMetadata> void restoreOrDelete(T object, Consumer<T> restoreSpec) {
-    saved
-        .find(object)
-        .ifPresentOrElse(
-            previous -> {
-              steps.edit(
-                  object,
-                  restoreSpec.andThen(live -> {
-                    live.getMetadata().setLabels(previous.getMetadata().getLabels());
-                    live.getMetadata()
-                        .getAnnotations()
-                        .keySet()
-                        .removeIf(key -> key.startsWith(Labels.GROUP + "/"));
-                  }));
-              restoreFieldOwners(previous);
-            },
-            () -> deleteIfCreatedByOperator(object));
+  private <T extends HasMetadata> void restoreOrDelete(T object, BiConsumer<T, T> restoreSpec) {
+    var previous = saved.find(object).orElse(null);
+    if (previous == null) {
+      deleteIfCreatedByOperator(object);
+      return;
+    }
+    steps.edit(
+        object,
+        live -> {
+          restoreSpec.accept(live, previous);
+          live.getMetadata().setLabels(previous.getMetadata().getLabels());
+          removeGroupKeys(live.getMetadata().getAnnotations());
+        });
+    restoreFieldOwners(previous);
   }
 
   /** With server-side apply, the next Helm upgrade would otherwise conflict with this command. */
@@ -146,10 +133,7 @@ record AdoptedObjects(Steps steps, ResourceNames names, SavedObjects saved) {
           .resource(previous.getClass(), names.namespace(), previous.getMetadata().getName())
           .patch(
               PatchContext.of(PatchType.JSON_MERGE),
-              steps
-                  .client()
-                  .getKubernetesSerialization()
-                  .asJson(Map.of("metadata", Map.of("managedFields", owners))));
+              steps.json().asJson(Map.of("metadata", Map.of("managedFields", owners))));
     }
   }
 
@@ -179,13 +163,7 @@ record AdoptedObjects(Steps steps, ResourceNames names, SavedObjects saved) {
   private static <T extends HasMetadata> List<T> labelled(
       Steps steps, ResourceNames names, Class<T> type) {
     return steps
-        .client()
-        .resources(type)
-        .inNamespace(names.namespace())
-        .withLabels(Labels.clusterSelector(names.cluster()))
-        .list()
-        .getItems()
-        .stream()
+        .list(type, names.namespace(), Labels.clusterSelector(names.cluster()))
         .filter(object ->
             object.getMetadata().getOwnerReferences().stream()
                 .allMatch(owner -> PravegaResource.API_VERSION.equals(owner.getApiVersion())))

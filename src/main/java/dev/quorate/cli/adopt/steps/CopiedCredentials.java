@@ -6,10 +6,8 @@ import dev.quorate.cli.adopt.manifest.CredentialsCarryOver;
 import dev.quorate.ensemble.validation.AuthMapper;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceNames;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,8 +48,7 @@ record CopiedCredentials(Steps steps, ResourceNames names) {
   /** Creates the users, unless a user for the same login exists. */
   void createUsers(CredentialsCarryOver credentials) {
     for (var manifest : credentials.users()) {
-      var user =
-          steps.client().getKubernetesSerialization().convertValue(manifest, ZookeeperUser.class);
+      var user = steps.json().convertValue(manifest, ZookeeperUser.class);
       if (users().noneMatch(other -> user.getSpec().login().equals(other.getSpec().login()))) {
         steps.change(
             "Create the ZookeeperUser %s for the login %s"
@@ -82,27 +79,15 @@ record CopiedCredentials(Steps steps, ResourceNames names) {
 
   /** Call this only when no member is left, because members would reject the deleted logins. */
   void delete() {
-    List<Secret> secrets =
-        steps
-            .client()
-            .secrets()
-            .inNamespace(names.namespace())
-            .withLabel(COPIED_FOR, names.cluster())
-            .list()
-            .getItems();
+    var secrets =
+        steps.list(Secret.class, names.namespace(), Map.of(COPIED_FOR, names.cluster())).toList();
     for (var secret : secrets) {
       users()
           .filter(
               user -> secret.getMetadata().getName().equals(user.getSpec().passwordSecretName()))
-          .forEach(this::delete);
-      delete(secret);
+          .forEach(steps::delete);
+      steps.delete(secret);
     }
-  }
-
-  private void delete(HasMetadata object) {
-    steps.change(
-        "Delete %s %s".formatted(object.getKind(), object.getMetadata().getName()),
-        () -> steps.client().resource(object).delete());
   }
 
   private Optional<Secret> find(String name) {
@@ -115,12 +100,7 @@ record CopiedCredentials(Steps steps, ResourceNames names) {
 
   private Stream<ZookeeperUser> users() {
     return steps
-        .client()
-        .resources(ZookeeperUser.class)
-        .inNamespace(names.namespace())
-        .list()
-        .getItems()
-        .stream()
+        .list(ZookeeperUser.class, names.namespace())
         .filter(user -> names.cluster().equals(user.getSpec().clusterRef().name()));
   }
 }

@@ -7,9 +7,7 @@ import static dev.quorate.cli.adopt.steps.SourceServers.replicas;
 
 import dev.quorate.api.MigrationGoal;
 import dev.quorate.cli.adopt.SourceNameRedirector;
-import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.SourceObjects;
-import dev.quorate.cli.adopt.source.StatefulSetSettings;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.ensemble.state.Probed;
@@ -59,7 +57,7 @@ public final class Cutover {
     var portProblem =
         takeover
             .sourceStatefulSet()
-            .map(this::clientPort)
+            .map(steps::clientPort)
             .flatMap(SourceNameRedirector::findPortProblem);
     if (redirectsPodNames && portProblem.isPresent()) {
       throw new Steps.Stopped("Nothing was changed. " + portProblem.get());
@@ -184,7 +182,7 @@ public final class Cutover {
         hasLeft
             ? checkNoServerLeads(source)
             : takeover.checkServing(
-                metadata.getNamespace(), metadata.getName(), ordinal, clientPort(source));
+                metadata.getNamespace(), metadata.getName(), ordinal, steps.clientPort(source));
     return sourceServers.and(takeover::checkVotersServe);
   }
 
@@ -210,7 +208,7 @@ public final class Cutover {
       var leads =
           steps
               .servers()
-              .leads(steps.resource(Pod.class, namespace, pod).get(), clientPort(source));
+              .leads(steps.resource(Pod.class, namespace, pod).get(), steps.clientPort(source));
       if (leads.equals(Probed.known(true))) {
         throw new Steps.Stopped(
             ("%s leads a separate ensemble, so the source was not stopped. Compare the data of the two. If the members have the current"
@@ -225,9 +223,5 @@ public final class Cutover {
       }
     }
     return progress;
-  }
-
-  private int clientPort(StatefulSet source) {
-    return SourceEnsembleReader.clientPort(StatefulSetSettings.of(steps.client(), source));
   }
 }

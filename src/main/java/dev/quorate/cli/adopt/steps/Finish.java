@@ -11,11 +11,13 @@ import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,13 +97,7 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
         .forEach(kept::add);
     // Under a default-deny policy, the members depend on the chart's own policy.
     steps
-        .client()
-        .network()
-        .networkPolicies()
-        .inNamespace(names().namespace())
-        .list()
-        .getItems()
-        .stream()
+        .list(NetworkPolicy.class, names().namespace())
         .filter(policy ->
             policy.getMetadata().getName().startsWith(names().cluster())
                 && policy.getMetadata().getOwnerReferences().isEmpty())
@@ -122,7 +118,7 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
           .leftovers().stream()
               .filter(
                   object -> names().cluster().equals(object.getMetadata().getLabels().get("app")))
-              .forEach(this::delete);
+              .forEach(steps::delete);
     }
     retirePreviousCredentials();
     saved.ifPresent(_ ->
@@ -189,34 +185,25 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
                               "kubectl -n %s patch zkc %s --type=merge -p %s",
                               names().namespace(), names().cluster(), REMOVE_MIGRATION.toJson())));
         };
-    source
-        .filter(statefulSet -> !isPlaceholder(statefulSet))
-        .ifPresent(statefulSet -> retire(statefulSet, deleteOldVolumes));
+    boolean hasOldSet = source.isPresent() && !isPlaceholder(source.get());
+    if (hasOldSet) {
+      retire(source.get(), deleteOldVolumes);
+    }
     // Without a StatefulSet, only a detached headless Service shows that the source ran in this
     // Kubernetes cluster.
-    takeover
-        .source()
-        .filter(place ->
-            source
-                .map(statefulSet -> !isPlaceholder(statefulSet))
-                .orElseGet(() -> hasDetachedService(place)))
-        .ifPresent(place ->
-            steps.change(
-                "Create an empty StatefulSet %s with a different selector, so that the old manifests cannot start the old servers"
-                    .formatted(place.name()),
-                () -> steps.client().resource(placeholder(place)).create()));
+    var place = takeover.source().orElse(null);
+    if (hasOldSet || (source.isEmpty() && place != null && hasDetachedService(place))) {
+      steps.change(
+          "Create an empty StatefulSet %s with a different selector, so that the old manifests cannot start the old servers"
+              .formatted(place.name()),
+          () -> steps.client().resource(placeholder(place)).create());
+    }
     steps.change("Remove spec.migrateFrom", () -> takeover.patch(REMOVE_MIGRATION));
   }
 
   private boolean hasDetachedService(Takeover.Source place) {
-    return !steps
-        .client()
-        .services()
-        .inNamespace(place.namespace())
-        .withLabel(OldRelease.MIGRATED_TO, names().cluster())
-        .list()
-        .getItems()
-        .isEmpty();
+    var detached = Map.of(OldRelease.MIGRATED_TO, names().cluster());
+    return steps.list(Service.class, place.namespace(), detached).findAny().isPresent();
   }
 
   private void retire(StatefulSet source, boolean deleteOldVolumes) {
@@ -259,7 +246,7 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
 
   private void deletePvcs(List<PersistentVolumeClaim> pvcs, String namespace) {
     steps.await(() -> takeover.checkVotersServe().and(() -> checkUnused(pvcs, namespace)));
-    pvcs.forEach(this::delete);
+    pvcs.forEach(steps::delete);
     for (var pvc : pvcs) {
       steps.awaitDeletion(steps.client().resource(pvc), "PVC " + pvc.getMetadata().getName());
     }
@@ -294,9 +281,7 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
         .withNewSpec()
         .withReplicas(0)
         .withServiceName(place.name())
-        .withNewSelector()
-        .withMatchLabels(labels)
-        .endSelector()
+        .withSelector(new LabelSelector(List.of(), labels))
         .withNewTemplate()
         .withNewMetadata()
         .withLabels(labels)
@@ -311,11 +296,5 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
         .endTemplate()
         .endSpec()
         .build();
-  }
-
-  private void delete(HasMetadata object) {
-    steps.change(
-        "Delete %s %s".formatted(object.getKind(), object.getMetadata().getName()),
-        () -> steps.client().resource(object).delete());
   }
 }

@@ -87,14 +87,10 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
     } else if (image.isPresent()) {
       steps.change(
           "Change the image in the pod template",
-          () ->
-              steps.edit(
-                  previous,
-                  live ->
-                      SourceRestart.begin(
-                          live,
-                          Preparation.withImage(live, image).getSpec().getTemplate(),
-                          steps.client().getKubernetesSerialization())));
+          previous,
+          live ->
+              SourceRestart.begin(
+                  live, Preparation.withImage(live, image).getSpec().getTemplate(), steps.json()));
     }
     var pravega = new PravegaOwnership(steps, saved.statefulSet());
     pravega.shortenElections();
@@ -318,7 +314,7 @@ public record InPlaceRollback(Steps steps, ResourceNames names, Optional<String>
                                 + " the members. First %s. To use a changed StatefulSet, give the source's manifests with --from-file.")
                             .formatted(SourcePreparation.ROLLBACK_STEPS)))
             : Preparation.withImage(previous, image).getSpec().getTemplate();
-    SourceRestart.begin(previous, template, steps.client().getKubernetesSerialization());
+    SourceRestart.begin(previous, template, steps.json());
     return previous;
   }
 

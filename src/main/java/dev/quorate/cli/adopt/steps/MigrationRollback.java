@@ -4,8 +4,6 @@ import static dev.quorate.cli.adopt.steps.SourceServers.podName;
 import static dev.quorate.cli.adopt.steps.SourceServers.replicas;
 
 import dev.quorate.api.MigrationGoal;
-import dev.quorate.cli.adopt.source.SourceEnsembleReader;
-import dev.quorate.cli.adopt.source.StatefulSetSettings;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.ServerLine;
@@ -19,16 +17,7 @@ import java.util.stream.Stream;
  * Rolls a migration to new members back, by starting the source's servers when the operator asks
  * for it.
  */
-public final class MigrationRollback {
-  private final Steps steps;
-  private final Takeover takeover;
-  private final SourceServers servers;
-
-  public MigrationRollback(Steps steps, Takeover takeover) {
-    this.steps = steps;
-    this.takeover = takeover;
-    this.servers = new SourceServers(steps);
-  }
+public record MigrationRollback(Steps steps, Takeover takeover) {
 
   /** Returns the votes and the clients to the source. The new members keep following it. */
   public void run() {
@@ -45,10 +34,14 @@ public final class MigrationRollback {
     source.ifPresent(statefulSet ->
         steps.change(
             "Route the source's Services to its own pods",
-            () -> servers.redirector(statefulSet).undoRedirect().forEach(steps::say)));
+            () ->
+                new SourceServers(steps)
+                    .redirector(statefulSet)
+                    .undoRedirect()
+                    .forEach(steps::say)));
     if (steps.isDryRun() && source.isPresent()) {
       IntStream.range(replicas(source.get()), takeover.sourceServers().size())
-          .forEach(ordinal -> servers.start(source.get(), ordinal));
+          .forEach(ordinal -> new SourceServers(steps).start(source.get(), ordinal));
     }
     steps.say(
         "The rollback discards no data. If this command ends early, the rollback stays requested, but no further source server starts. To cancel it: "
@@ -69,7 +62,7 @@ public final class MigrationRollback {
     var pods =
         IntStream.range(0, replicas(source))
             .mapToObj(n -> steps.resource(Pod.class, namespace, podName(source, n)).get());
-    int port = SourceEnsembleReader.clientPort(StatefulSetSettings.of(steps.client(), source));
+    int port = steps.clientPort(source);
     if (!isAnyServing(pods, port)
         && isAnyServing(takeover.memberPods().stream(), ServerLine.CLIENT_PORT)) {
       throw new Steps.Stopped(
@@ -87,7 +80,8 @@ public final class MigrationRollback {
     var progress = Takeover.checkFollowing(takeover.readyEvenIfStalled());
     var source = takeover.sourceStatefulSet().orElse(null);
     if (source != null && needsNextServer(source)) {
-      return new NextStep.Change(() -> servers.start(source, replicas(source)), progress);
+      return new NextStep.Change(
+          () -> new SourceServers(steps).start(source, replicas(source)), progress);
     }
     return progress;
   }

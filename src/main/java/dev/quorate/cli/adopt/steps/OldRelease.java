@@ -98,7 +98,8 @@ record OldRelease(
             steps.change(
                 "Detach %s %s from its old owner"
                     .formatted(object.getKind(), object.getMetadata().getName()),
-                () -> steps.edit(object, live -> markAsKept(live, ensemble))));
+                object,
+                live -> markAsKept(live, ensemble)));
     int port =
         ServiceClientPort.find(clientService)
             .map(ServicePort::getPort)

@@ -15,9 +15,11 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
@@ -60,13 +62,8 @@ record PravegaOwnership(Steps steps, StatefulSet statefulSet) {
                 MergePatch.of("spec.persistence.reclaimPolicy", "Retain").toJson());
           }
           steps
-              .client()
-              .persistentVolumeClaims()
-              .inNamespace(namespace())
-              .withLabel("uid")
-              .list()
-              .getItems()
-              .stream()
+              .list(PersistentVolumeClaim.class, namespace())
+              .filter(pvc -> pvc.getMetadata().getLabels().containsKey("uid"))
               .filter(pvc -> SourceObjects.isPvcOf(statefulSet, pvc))
               .forEach(
                   pvc -> steps.edit(pvc, live -> live.getMetadata().getLabels().remove("uid")));
@@ -83,8 +80,12 @@ record PravegaOwnership(Steps steps, StatefulSet statefulSet) {
   /** That operator may be gone. Kubernetes' own finalizer must stay, because it keeps the pods. */
   private void removeFinalizer(GenericKubernetesResource live) {
     live.getMetadata().getFinalizers().remove(PravegaOperator.FINALIZER);
+    resourceFor(live).lockResourceVersion().update();
+  }
+
+  private Resource<GenericKubernetesResource> resourceFor(GenericKubernetesResource object) {
     var resources = steps.client().genericKubernetesResources(PravegaResource.KIND);
-    resources.inNamespace(namespace()).resource(live).lockResourceVersion().update();
+    return resources.inNamespace(namespace()).resource(object);
   }
 
   private String toJson(GenericKubernetesResource owner) {
@@ -100,17 +101,13 @@ record PravegaOwnership(Steps steps, StatefulSet statefulSet) {
             .withAnnotations(metadata.getAnnotations())
             .build());
     copy.setAdditionalProperty("spec", owner.get("spec"));
-    return steps.client().getKubernetesSerialization().asJson(copy);
+    return steps.json().asJson(copy);
   }
 
   /** Returns the Pravega resource as it was when it was released. */
   Optional<GenericKubernetesResource> savedResource() {
     return Optional.ofNullable(statefulSet.getMetadata().getAnnotations().get(SAVED_RESOURCE))
-        .map(json ->
-            steps
-                .client()
-                .getKubernetesSerialization()
-                .unmarshal(json, GenericKubernetesResource.class));
+        .map(json -> steps.json().unmarshal(json, GenericKubernetesResource.class));
   }
 
   /**
@@ -131,14 +128,8 @@ record PravegaOwnership(Steps steps, StatefulSet statefulSet) {
             : "Make the Pravega resource the controller of its objects again",
         () -> {
           var owner =
-              Optional.ofNullable(resource.get())
-                  .orElseGet(() ->
-                      steps
-                          .client()
-                          .genericKubernetesResources(PravegaResource.KIND)
-                          .inNamespace(namespace())
-                          .resource(saved.get())
-                          .create());
+              Objects.requireNonNullElseGet(
+                  resource.get(), () -> resourceFor(saved.get()).create());
           var reference =
               new OwnerReferenceBuilder()
                   .withApiVersion(owner.getApiVersion())
@@ -175,14 +166,11 @@ record PravegaOwnership(Steps steps, StatefulSet statefulSet) {
     if (isPravega() && find(ConfigMap.class, "-configmap") instanceof ConfigMap configMap) {
       steps.change(
           "Shorten the election timeouts in ConfigMap " + configMap.getMetadata().getName(),
-          () ->
-              steps.edit(
-                  configMap,
-                  live ->
-                      live.getData()
-                          .computeIfPresent(
-                              "zoo.cfg",
-                              (_, text) -> text.startsWith(settings) ? text : settings + text)));
+          configMap,
+          live ->
+              live.getData()
+                  .computeIfPresent(
+                      "zoo.cfg", (_, text) -> text.startsWith(settings) ? text : settings + text));
     }
   }
 

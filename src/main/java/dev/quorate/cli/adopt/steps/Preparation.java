@@ -62,12 +62,8 @@ public record Preparation(Steps steps, Optional<String> image) {
     if (changesTemplate) {
       steps.change(
           "Enable dynamic reconfiguration and the commands conf and mntr in the pod template",
-          () ->
-              steps.edit(
-                  statefulSet,
-                  live ->
-                      SourceRestart.begin(
-                          live, template, steps.client().getKubernetesSerialization())));
+          statefulSet,
+          live -> SourceRestart.begin(live, template, steps.json()));
     }
     new SourceRestart(steps, statefulSet, dominant).checking(this::requireEffect).run(_ -> {});
     if (steps.isDryRun()) {
@@ -85,18 +81,15 @@ public record Preparation(Steps steps, Optional<String> image) {
   /** Without its zoo.cfg, the result shows only after the last restart. */
   private void requireEffect(Pod pod) {
     String name = pod.getMetadata().getName();
-    switch (steps.servers().hasPreparedSettings(pod)) {
-      case Probed.Unknown<Boolean>(String reason) ->
-          steps.say("It is unknown whether %s has the new settings: %s".formatted(name, reason));
-      case Probed.Known<Boolean>(var isPrepared) -> {
-        if (!isPrepared) {
-          throw new Steps.Stopped(
-              ("%1$s has restarted without the new settings, so no other pod was restarted. Its image or start script ignores the pod"
-                      + " template. Instead, %2$s. When %1$s has the settings, run this command again: it restarts the remaining pods, and"
-                      + " restores the update strategy of the StatefulSet, which is OnDelete until then.")
-                  .formatted(name, SourcePreparation.MANUAL_STEPS));
-        }
-      }
+    var isPrepared = steps.servers().hasPreparedSettings(pod);
+    if (isPrepared instanceof Probed.Unknown<?>(String reason)) {
+      steps.say("It is unknown whether %s has the new settings: %s".formatted(name, reason));
+    } else if (isPrepared.equals(Probed.known(false))) {
+      throw new Steps.Stopped(
+          ("%1$s has restarted without the new settings, so no other pod was restarted. Its image or start script ignores the pod"
+                  + " template. Instead, %2$s. When %1$s has the settings, run this command again: it restarts the remaining pods, and"
+                  + " restores the update strategy of the StatefulSet, which is OnDelete until then.")
+              .formatted(name, SourcePreparation.MANUAL_STEPS));
     }
   }
 
@@ -190,17 +183,14 @@ public record Preparation(Steps steps, Optional<String> image) {
 
   /** A restarted server joins a majority only after the others can resolve its name. */
   private void publishUnreadyPods(StatefulSet statefulSet) {
+    String namespace = statefulSet.getMetadata().getNamespace();
     var service =
-        steps
-            .resource(
-                Service.class,
-                statefulSet.getMetadata().getNamespace(),
-                statefulSet.getSpec().getServiceName())
-            .get();
+        steps.resource(Service.class, namespace, statefulSet.getSpec().getServiceName()).get();
     if (service != null && !Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses())) {
       steps.change(
           "Set publishNotReadyAddresses in Service " + service.getMetadata().getName(),
-          () -> steps.edit(service, live -> live.getSpec().setPublishNotReadyAddresses(true)));
+          service,
+          live -> live.getSpec().setPublishNotReadyAddresses(true));
     }
   }
 }

@@ -19,20 +19,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The objects of a source as they were before its adoption in place. */
 record SavedObjects(StatefulSet statefulSet, List<HasMetadata> all) {
   private static final Map<String, Class<? extends HasMetadata>> TYPES =
-      Map.of(
-          "StatefulSet",
-          StatefulSet.class,
-          "Service",
-          Service.class,
-          "PodDisruptionBudget",
-          PodDisruptionBudget.class,
-          "ServiceAccount",
-          ServiceAccount.class);
+      Stream.of(StatefulSet.class, Service.class, PodDisruptionBudget.class, ServiceAccount.class)
+          .collect(Collectors.toMap(HasMetadata::getKind, type -> type));
 
   static Resource<Secret> secret(Steps steps, ResourceNames names) {
     return steps.resource(Secret.class, names.namespace(), names.rollbackSecret());
@@ -70,28 +64,22 @@ record SavedObjects(StatefulSet statefulSet, List<HasMetadata> all) {
                   document.has("items") ? document.get("items").valueStream() : Stream.of(document))
               .filter(document -> TYPES.containsKey(document.path("kind").asText()))
               .<HasMetadata>map(document ->
-                  steps
-                      .client()
-                      .getKubernetesSerialization()
-                      .convertValue(document, TYPES.get(document.get("kind").asText())))
+                  steps.json().convertValue(document, TYPES.get(document.get("kind").asText())))
               .toList();
     } catch (IOException | IllegalArgumentException e) {
       throw new CommandException(
           "%s does not contain valid manifests: %s".formatted(origin, e.getMessage()));
     }
     objects.forEach(object -> object.getMetadata().setNamespace(names.namespace()));
-    var statefulSet =
-        objects.stream()
-            .filter(object ->
-                object instanceof StatefulSet
-                    && object.getMetadata().getName().equals(names.cluster()))
-            .map(StatefulSet.class::cast)
-            .findFirst()
-            .orElseThrow(() ->
-                new CommandException(
-                    "%s has no StatefulSet %s. Use the manifests of the source."
-                        .formatted(origin, names.cluster())));
-    return new SavedObjects(statefulSet, objects);
+    for (var object : objects) {
+      if (object instanceof StatefulSet set
+          && set.getMetadata().getName().equals(names.cluster())) {
+        return new SavedObjects(set, objects);
+      }
+    }
+    throw new CommandException(
+        "%s has no StatefulSet %s. Use the manifests of the source."
+            .formatted(origin, names.cluster()));
   }
 
   /** Returns the saved state of a live object. */

@@ -3,10 +3,8 @@ package dev.quorate.cli.adopt.steps;
 import static dev.quorate.cli.adopt.steps.Progress.DONE;
 import static dev.quorate.cli.adopt.steps.Progress.waiting;
 
-import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.adopt.source.SourcePreparation;
-import dev.quorate.cli.adopt.source.StatefulSetSettings;
 import dev.quorate.cli.cluster.PodSummaries;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.ServerMode;
@@ -55,8 +53,7 @@ final class SourceRestart {
     this.steps = steps;
     this.statefulSet = statefulSet;
     this.dominantPod = dominantPod;
-    clientPort =
-        SourceEnsembleReader.clientPort(StatefulSetSettings.of(steps.client(), statefulSet));
+    clientPort = steps.clientPort(statefulSet);
   }
 
   /** Changes the template of a StatefulSet object in a way that restarts no pod yet. */
@@ -93,14 +90,13 @@ final class SourceRestart {
     }
     steps.runUntilDone(() -> decide(beforeRestart));
     steps.change(
-        "Restore the update strategy of the StatefulSet",
-        () -> steps.edit(statefulSet, this::restoreStrategy));
+        "Restore the update strategy of the StatefulSet", statefulSet, this::restoreStrategy);
   }
 
   private void restoreStrategy(StatefulSet live) {
     String saved = live.getMetadata().getAnnotations().remove(SourcePreparation.SAVED_STRATEGY);
     if (saved != null) {
-      var json = steps.client().getKubernetesSerialization();
+      var json = steps.json();
       live.getSpec().setUpdateStrategy(json.unmarshal(saved, StatefulSetUpdateStrategy.class));
     }
   }

@@ -21,7 +21,8 @@ record SourceServers(Steps steps) {
   private void scale(StatefulSet source, String verb, int ordinal, int replicas) {
     steps.change(
         "%s %s by scaling the source to %d".formatted(verb, podName(source, ordinal), replicas),
-        () -> steps.edit(source, live -> live.getSpec().setReplicas(replicas)));
+        source,
+        live -> live.getSpec().setReplicas(replicas));
   }
 
   static int replicas(StatefulSet source) {

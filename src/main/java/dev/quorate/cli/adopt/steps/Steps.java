@@ -3,19 +3,25 @@ package dev.quorate.cli.adopt.steps;
 import static dev.quorate.cli.adopt.steps.Progress.DONE;
 import static dev.quorate.cli.adopt.steps.Progress.waiting;
 
+import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.SourcePods;
+import dev.quorate.cli.adopt.source.StatefulSetSettings;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.Poller;
 import dev.quorate.cli.text.ProgressPrinter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Runs the steps of one command: prints each, skips changes in a dry run, and enforces the timeout.
@@ -67,6 +73,24 @@ public final class Steps {
     return client().resources(type).inNamespace(namespace).withName(name);
   }
 
+  <T extends HasMetadata> Stream<T> list(Class<T> type, String namespace) {
+    return list(type, namespace, Map.of());
+  }
+
+  <T extends HasMetadata> Stream<T> list(
+      Class<T> type, String namespace, Map<String, String> labels) {
+    var resources = client().resources(type).inNamespace(namespace);
+    return resources.withLabels(labels).list().getItems().stream();
+  }
+
+  KubernetesSerialization json() {
+    return client().getKubernetesSerialization();
+  }
+
+  int clientPort(StatefulSet source) {
+    return SourceEnsembleReader.clientPort(StatefulSetSettings.of(client(), source));
+  }
+
   /**
    * Patches an object with the changes that the function makes to its current state. Controllers
    * update the status of these objects all the time, so a conflict is retried.
@@ -99,6 +123,17 @@ public final class Steps {
     if (!dryRun) {
       change.run();
     }
+  }
+
+  /** Runs an {@link #edit} as a step. */
+  <T extends HasMetadata> void change(String description, T object, Consumer<T> change) {
+    change(description, () -> edit(object, change));
+  }
+
+  void delete(HasMetadata object) {
+    change(
+        "Delete %s %s".formatted(object.getKind(), object.getMetadata().getName()),
+        () -> client().resource(object).delete());
   }
 
   /** Waits until a condition holds. A dry run does not wait. */

@@ -57,15 +57,7 @@ public record Takeover(Steps steps, ResourceNames names) {
    */
   public static Optional<Takeover> find(Steps steps, String namespace, String name) {
     var all =
-        steps
-            .client()
-            .resources(ZookeeperCluster.class)
-            .inNamespace(namespace)
-            .list()
-            .getItems()
-            .stream()
-            .map(cluster -> of(steps, cluster))
-            .toList();
+        steps.list(ZookeeperCluster.class, namespace).map(cluster -> of(steps, cluster)).toList();
     return Stream.concat(
             all.stream().filter(takeover -> takeover.names().cluster().equals(name)),
             all.stream()
@@ -186,13 +178,9 @@ public record Takeover(Steps steps, ResourceNames names) {
 
   List<Pod> memberPods() {
     return steps
-        .client()
-        .pods()
-        .inNamespace(names.namespace())
-        .withLabels(Labels.clusterSelector(names.cluster()))
-        .withLabel(Labels.ROLE)
-        .list()
-        .getItems();
+        .list(Pod.class, names.namespace(), Labels.clusterSelector(names.cluster()))
+        .filter(pod -> pod.getMetadata().getLabels().containsKey(Labels.ROLE))
+        .toList();
   }
 
   ChangeProgress progress() {
