@@ -3,6 +3,9 @@
 apiVersion: v1
 kind: Namespace
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/name: quorate
     pod-security.kubernetes.io/enforce: restricted
@@ -12,6 +15,9 @@ metadata:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: zookeeperbackups.zookeeper.quorate.dev
 spec:
   group: zookeeper.quorate.dev
@@ -519,6 +525,9 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: zookeeperbackupschedules.zookeeper.quorate.dev
 spec:
   group: zookeeper.quorate.dev
@@ -1153,6 +1162,9 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: zookeeperclusters.zookeeper.quorate.dev
 spec:
   group: zookeeper.quorate.dev
@@ -5853,6 +5865,9 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: zookeeperrestores.zookeeper.quorate.dev
 spec:
   group: zookeeper.quorate.dev
@@ -6494,6 +6509,9 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: zookeeperusers.zookeeper.quorate.dev
 spec:
   group: zookeeper.quorate.dev
@@ -6793,6 +6811,9 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: zookeeperznodes.zookeeper.quorate.dev
 spec:
   group: zookeeper.quorate.dev

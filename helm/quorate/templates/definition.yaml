@@ -8,7 +8,9 @@
 {{- $options := get $annotations "argocd.argoproj.io/sync-options" | nospace | splitList "," }}
 {{- $_ := set $annotations "argocd.argoproj.io/sync-options" (prepend $options "Prune=false" | compact | uniq | join ",") }}
 {{- $_ := set $annotations "helm.sh/resource-policy" "keep" }}
+{{- $_ := set $annotations "kustomize.toolkit.fluxcd.io/prune" "disabled" }}
 {{- end }}
+{{- $_ := unset $definition.metadata "annotations" }}
 {{- with $annotations }}
 {{- $_ := set $definition.metadata "annotations" . }}
 {{- end }}

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the shipped Argo CD health check on every status case, and generates the table of
@@ -79,6 +80,21 @@ class GitOpsTest {
   void argoHealthIsProgressingForAnUnobservedGeneration(String caseName) throws IOException {
     assertThat(new ArgoHealthScript(CHECK).evaluate(resource(caseName, GENERATION + 1)).status())
         .isEqualTo("Progressing");
+  }
+
+  /** A prune also deletes the admission policies, so they cannot protect these objects. */
+  @ParameterizedTest
+  @ValueSource(strings = {"crds", "deploy", "deploy/namespaced"})
+  void crdsAndNamespaceAreNeverPruned(String folder) throws IOException {
+    assertThat(Kustomize.build(Path.of(folder)))
+        .filteredOn(object -> object.getKind().matches("CustomResourceDefinition|Namespace"))
+        .extracting(object -> object.getMetadata().getAnnotations())
+        .containsOnly(
+            Map.of(
+                "kustomize.toolkit.fluxcd.io/prune",
+                "disabled",
+                "argocd.argoproj.io/sync-options",
+                "Prune=false,Delete=false"));
   }
 
   @Test

@@ -36,7 +36,8 @@ class CrdFilesTest {
             QuorateCrdGenerator.zookeeperBackups(),
             QuorateCrdGenerator.zookeeperBackupSchedules(),
             QuorateCrdGenerator.zookeeperRestores())
-        .map(ServedVersions::addServedVersions);
+        .map(ServedVersions::addServedVersions)
+        .map(PruneProtection::addTo);
   }
 
   @ParameterizedTest
