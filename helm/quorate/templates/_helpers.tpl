@@ -52,7 +52,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 
 {{/* The pod runs as the image's default user. On OpenShift, that id is omitted so that the platform assigns one. */}}
 {{- define "quorate.podSecurityContext" -}}
-{{- $context := deepCopy .Values.podSecurityContext }}
+{{- $context := deepCopy (.Values.podSecurityContext | default dict) }}
 {{- if include "quorate.isOpenShift" . }}
 {{- range list "runAsUser" "runAsGroup" "fsGroup" }}
 {{- if eq (get $context . | toString) "65532" }}

@@ -17,7 +17,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: {{ $name }}
-  namespace: {{ . }}
+  namespace: {{ quote . }}
   labels:
     {{- include "quorate.labels" $ | nindent 4 }}
   {{- include "quorate.annotations" (list $) }}
@@ -28,7 +28,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: {{ $name }}
-  namespace: {{ . }}
+  namespace: {{ quote . }}
   labels:
     {{- include "quorate.labels" $ | nindent 4 }}
   {{- include "quorate.annotations" (list $) }}

@@ -35,7 +35,7 @@ spec:
   tolerations:
     {{- toYaml . | nindent 4 }}
   {{- end }}
-  {{- with .Values.affinity.nodeAffinity }}
+  {{- with (.Values.affinity).nodeAffinity }}
   affinity:
     nodeAffinity:
       {{- toYaml . | nindent 6 }}

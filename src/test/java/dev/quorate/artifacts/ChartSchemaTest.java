@@ -137,6 +137,11 @@ class ChartSchemaTest {
           quorate | dashboards: {label: 'a b'}        | /dashboards/label': 'a b' does not match pattern
           quorate | leaderElection: {enabled: false}  | replicas: more than one replica requires leader election
           quorate | metrics: {service: {enabled: false}, serviceMonitor: {enabled: true}} | set metrics.service.enabled=true, or use metrics.podMonitor instead
+          quorate | crds: {keep: null}                | missing property 'keep'
+          quorate | crds: {protection: {enabled: null}} | missing property 'enabled'
+          quorate | crds: {protection: {exempt: null}} | missing property 'exempt'
+          quorate-crds | keep: null                   | missing property 'keep'
+          quorate-crds | protection: {enabled: null}  | missing property 'enabled'
           quorate-crds | kept: true                   | additional properties 'kept' not allowed
           zookeeper-cluster | spec: {replicas: 12}    | /spec/replicas': maximum: got 12, want 9
           zookeeper-cluster | spec: {replica: 5}      | additional properties 'replica' not allowed

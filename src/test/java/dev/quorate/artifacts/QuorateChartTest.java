@@ -81,7 +81,8 @@ class QuorateChartTest {
     assertThat(crds)
         .allSatisfy(crd ->
             assertThat(crd.getMetadata().getAnnotations())
-                .containsEntry("helm.sh/resource-policy", "keep"));
+                .containsEntry("helm.sh/resource-policy", "keep")
+                .containsEntry("kustomize.toolkit.fluxcd.io/prune", "disabled"));
   }
 
   private static List<CustomResourceDefinition> crds(List<HasMetadata> objects) {
@@ -352,6 +353,14 @@ class QuorateChartTest {
     assertThat(strategy(withoutLease + "strategy: {type: RollingUpdate}").getType())
         .isEqualTo("RollingUpdate");
     assertThat(strategy("{}")).isNull();
+  }
+
+  @Test
+  void defaultsCanBeRemovedWithNull() throws IOException {
+    var objects = render("{podSecurityContext: null, affinity: null, watch: {namespaces: null}}");
+
+    var pod = findFirst(Deployment.class, objects).getSpec().getTemplate().getSpec();
+    assertThat(pod.getSecurityContext().getRunAsUser()).isNull();
   }
 
   private DeploymentStrategy strategy(String values) throws IOException {
