@@ -1,5 +1,5 @@
 # -- Name of the ZookeeperCluster. If empty, the release name is used. For the name zk, clients connect to
-# zk-client:2181.
+# zk-client:2181. A new name creates a new, empty ensemble.
 nameOverride: ""
 # -- Labels to add to every object of the release, except extraObjects.
 commonLabels: {}
@@ -10,8 +10,8 @@ annotations: {}
 # -- Keeps the ensemble and all other objects of the release when you uninstall the release or when Argo CD prunes it.
 keep: false
 # -- Makes helm uninstall and helm upgrade fail before they change anything, if they would delete a protected object.
-# Helm needs permission to create and delete ConfigMaps, to get NetworkPolicies, and to list ZookeeperUsers,
-# ZookeeperZnodes and ZookeeperBackupSchedules.
+# Helm needs permission to create and delete ConfigMaps, to get NetworkPolicies, and to read ZookeeperClusters,
+# ZookeeperUsers, ZookeeperZnodes and ZookeeperBackupSchedules.
 deletionChecks: true
 
 # -- The spec of the ZookeeperCluster. To list its fields, run kubectl explain zkc.spec --recursive.
@@ -45,7 +45,7 @@ networkPolicy:
   # after helm upgrade, the operator that the ensemble's status names.
   operatorNamespace: quorate-system
   # -- NetworkPolicy peer that selects the operator pods. An empty namespaceSelector selects only the namespaces that
-  # networkPolicy.operatorNamespace describes.
+  # networkPolicy.operatorNamespace describes. If the chart quorate has a nameOverride or an alias, use that name.
   operator:
     namespaceSelector: {}
     podSelector:

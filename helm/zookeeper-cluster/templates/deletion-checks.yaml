@@ -11,7 +11,7 @@ metadata:
   namespace: {{ .root.Release.Namespace }}
   labels:
     {{- include "cluster.labels" .root | nindent 4 }}
-    zookeeper.quorate.dev/deletion-check: {{ include "cluster.name" .root | quote }}
+    zookeeper.quorate.dev/deletion-check: {{ quote .ensemble }}
   annotations:
     {{- with .root.Values.commonAnnotations }}
     {{- toYaml . | nindent 4 }}
@@ -26,12 +26,25 @@ data:
 
 {{- $name := include "cluster.name" . }}
 {{- if include "cluster.checksUninstall" . }}
-{{- include "cluster.deletionCheck" (dict "root" . "hook" "pre-delete" "resources" (list (printf "zkc/%s" $name))) }}
+{{- include "cluster.deletionCheck" (dict "root" . "ensemble" $name "hook" "pre-delete" "resources" (list (printf "zkc/%s" $name))) }}
 {{- end }}
 
 {{- /* An upgrade that cannot delete an object still succeeds, so a user that was removed from the values would stay valid. */}}
 {{- if and .Release.IsUpgrade (include "cluster.hasHooks" .) }}
 {{- $dropped := list }}
+
+{{- /* A new name replaces the ensemble with an empty one. In a parent chart, other ensembles of the release may be meant to stay. */}}
+{{- $current := $name }}
+{{- if and .Chart.IsRoot (not (lookup "zookeeper.quorate.dev/v1alpha1" "ZookeeperCluster" .Release.Namespace $name)) }}
+{{- range (lookup "zookeeper.quorate.dev/v1alpha1" "ZookeeperCluster" .Release.Namespace "").items }}
+{{- $annotations := .metadata.annotations | default dict }}
+{{- if and (eq (get $annotations "meta.helm.sh/release-name") $.Release.Name) (ne (get $annotations "helm.sh/resource-policy") "keep") }}
+{{- $current = .metadata.name }}
+{{- $dropped = append $dropped . }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{- range $kind, $wanted := dict "ZookeeperUser" .Values.users "ZookeeperZnode" .Values.znodes "ZookeeperBackupSchedule" .Values.backups }}
 {{- if $.Capabilities.APIVersions.Has (printf "zookeeper.quorate.dev/v1alpha1/%s" $kind) }}
 {{- range (lookup "zookeeper.quorate.dev/v1alpha1" $kind $.Release.Namespace "").items }}
@@ -57,8 +70,9 @@ data:
 {{- $resource := printf "%s/%s" (lower .kind) .metadata.name }}
 {{- $annotations := .metadata.annotations | default dict }}
 {{- $fromThisChart := get (.metadata.labels | default dict) "helm.sh/chart" | hasPrefix (printf "%s-" $.Chart.Name) }}
+{{- $wasExtra := eq (get $annotations "zookeeper.quorate.dev/deletion-check") $name }}
 {{- $inThisRelease := eq (get $annotations "meta.helm.sh/release-name") $.Release.Name }}
-{{- if and $fromThisChart $inThisRelease (not (has $resource $extra)) (not .metadata.deletionTimestamp) }}
+{{- if and (or $fromThisChart $wasExtra) $inThisRelease (not (has $resource $extra)) (not .metadata.deletionTimestamp) }}
 {{- if eq (get $annotations "helm.sh/resource-policy") "keep" }}
 {{- $kept = append $kept $resource }}
 {{- else if ne (get $annotations "zookeeper.quorate.dev/allow-deletion") "true" }}
@@ -70,6 +84,6 @@ data:
 {{- fail (printf "the values no longer contain %s, but Helm does not delete objects that were installed with keep: true; first run: kubectl annotate %s -n %s --overwrite zookeeper.quorate.dev/allow-deletion=true && kubectl delete %s -n %s" . . $.Release.Namespace . $.Release.Namespace) }}
 {{- end }}
 {{- with $protected }}
-{{- include "cluster.deletionCheck" (dict "root" $ "hook" "pre-upgrade" "resources" .) }}
+{{- include "cluster.deletionCheck" (dict "root" $ "ensemble" $current "hook" "pre-upgrade" "resources" .) }}
 {{- end }}
 {{- end }}

@@ -123,6 +123,36 @@ class HelmProtectionApiServerIT {
   }
 
   @Test
+  void upgradeThatRemovesAnExtraUserFailsUntilTheUserIsAnnotated() {
+    var user = EXTRA.replace("default", "extra");
+    install("extra", user);
+    helm.succeed(upgrade("extra", user));
+
+    var rejection = helm.fail(upgrade("extra"));
+    assertThat(rejection).contains("nothing was deleted");
+
+    cluster.followRemedy(rejection);
+    helm.succeed(upgrade("extra"));
+    assertThat(cluster.objects("extra")).hasSize(4).noneMatch(o -> o.contains("ZookeeperUser"));
+  }
+
+  @Test
+  void upgradeThatRenamesTheEnsembleFailsUntilTheEnsembleIsAnnotated() {
+    var chart = "helm/zookeeper-cluster";
+    helm.succeed("install", "zk", chart, "-n", "renamed", "--create-namespace");
+    cluster.markFormed("renamed");
+    var before = cluster.objects("renamed");
+    String[] rename = {"upgrade", "zk", chart, "-n", "renamed", "--set=nameOverride=other"};
+
+    var rejection = helm.fail(rename);
+    assertThat(cluster.objects("renamed")).isEqualTo(before);
+
+    cluster.followRemedy(rejection);
+    helm.succeed(rename);
+    assertThat(cluster.objects("renamed")).singleElement().asString().contains(" other ");
+  }
+
+  @Test
   void rollbackThatCannotDeleteAUserPrintsTheRemedy() {
     install("rollback");
     helm.succeed(upgrade("rollback", USER));
