@@ -49,7 +49,15 @@ class InstallationTakeoverApiServerIT {
     var ensemble = uid();
 
     assertThat(helm.fail(install("quorate", "helm/quorate"))).contains(OWNERSHIP_ERROR);
-    kubectl.runOrFail("", "-n", SYSTEM, "delete", "deployment", "quorate");
+    kubectl.runOrFail(
+        "",
+        "-n",
+        SYSTEM,
+        "delete",
+        "deployment/quorate",
+        "pdb/quorate",
+        "service/quorate-metrics",
+        "clusterrolebinding/quorate");
     helm.succeed(install("quorate", "helm/quorate", "--take-ownership"));
     helm.succeed("uninstall", "quorate", "-n", SYSTEM);
 
