@@ -7,6 +7,7 @@ import dev.quorate.operator.IpFamilyPreference;
 import dev.quorate.operator.OperatorExit;
 import dev.quorate.operator.OperatorProcess;
 import dev.quorate.operator.OperatorWiring;
+import dev.quorate.operator.config.ClusterDomainDetector;
 import dev.quorate.operator.config.OperatorConfig;
 import dev.quorate.operator.config.OperatorConfig.Log;
 import dev.quorate.operator.config.OperatorConfig.Parsed;
@@ -38,6 +39,10 @@ public final class Main {
       case Parsed.Valid(OperatorConfig config, List<String> warnings) -> {
         LogSetup.apply(config.log());
         warnings.forEach(log::warn);
+        if (environment.containsKey("KUBERNETES_SERVICE_HOST")) {
+          ClusterDomainDetector.findError(config.clusterDomain())
+              .ifPresent(error -> exitWithConfigErrors(List.of(error)));
+        }
         start(config, environment, loopFactory);
       }
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,19 @@ class ClusterDomainDetectorTest {
   void domainIsUnknownOutsideOfAKubernetesCluster() throws IOException {
     assertThat(domain("search example.org\n\nnameserver 10.0.0.1")).isEmpty();
     assertThat(ClusterDomainDetector.read(folder.resolve("missing"))).isEmpty();
+  }
+
+  @Test
+  void differentDomainIsAnErrorUnlessItResolves() throws IOException {
+    var file = Files.writeString(folder.resolve("resolv.conf"), "search svc.example.org");
+    Predicate<String> dns = "kubernetes.default.svc.alias.test."::equals;
+
+    assertThat(ClusterDomainDetector.findError("cluster.local", file, dns))
+        .get()
+        .asString()
+        .contains("Set it to example.org");
+    assertThat(ClusterDomainDetector.findError("alias.test", file, dns)).isEmpty();
+    assertThat(ClusterDomainDetector.findError("example.org", file, dns)).isEmpty();
   }
 
   private Optional<String> domain(String resolvConf) throws IOException {
