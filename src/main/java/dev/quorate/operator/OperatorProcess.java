@@ -152,11 +152,16 @@ public final class OperatorProcess implements AutoCloseable {
     operatorMeters.registerGauge(
         Metric.CHANGING_CLUSTERS_LIMIT, () -> config.loop().concurrentChanges());
     operatorMeters.registerGauge(Metric.CLUSTERS_ELSEWHERE, controllers.ownedByOthersCount());
-    operatorMeters.registerGauge(Metric.LEADING, () -> leadership.isHeld() ? 1 : 0);
+    operatorMeters.registerGauge(Metric.LEADING, () -> isActive() ? 1 : 0);
     operatorMeters.registerGauge(
         Metric.NOTIFICATIONS_WAITING,
         () -> webhookNotifier.map(WebhookNotifier::queuedCount).orElse(0));
     endpoint = HttpEndpoint.start(config.http().host(), config.http().port(), endpointContents());
+  }
+
+  /** A replica that cannot watch its resources manages nothing, although it holds the Lease. */
+  private boolean isActive() {
+    return leadership.isHeld() && loop.notReadyReason().isEmpty();
   }
 
   static LoopSettings loopSettings(OperatorConfig config) {

@@ -54,6 +54,24 @@ class OperatorProcessTest {
         .contains("one");
   }
 
+  /** The alert QuorateDown reads this metric. */
+  @Test
+  void leaseHolderIsNotActiveWhileItCannotWatch() throws Exception {
+    var faults = operatorReplicasFixture.server.faultInjector();
+    faults.inject(
+        r -> r.resource().equals("zookeeperclusters"),
+        new Fault.Reject(403, "Forbidden", "no Role"));
+    var one = start("one");
+    await().until(() -> operatorReplicasFixture.holder().isPresent());
+    assertThat(operatorReplicasFixture.get(one, "/metrics").body()).contains("\nquorate_leading 0");
+
+    faults.clear();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() ->
+            operatorReplicasFixture.get(one, "/metrics").body().contains("\nquorate_leading 1"));
+  }
+
   @Test
   void livenessFailsIfAnotherControlLoopIsStuck() throws Exception {
     var stuckReason = new AtomicReference<Optional<String>>(Optional.empty());

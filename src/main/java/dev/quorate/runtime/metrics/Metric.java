@@ -54,7 +54,7 @@ public enum Metric {
   LEADING(
       Type.GAUGE,
       "quorate_leading",
-      "1 if this operator replica is active (holds the leader election Lease), otherwise 0."),
+      "1 if this operator replica is active (is ready and holds the leader election Lease), otherwise 0."),
   API_REQUESTS(
       Type.COUNTER,
       "quorate_api_requests_total",
