@@ -88,31 +88,9 @@ public final class OperatorProcess implements AutoCloseable {
       IntSupplier ownedByOthersCount,
       List<LoopHealth> otherLoops,
       Runnable start,
-      Runnable stop) {
+      Runnable stop) {}
 
-    Controllers(
-        Reconciler<ZookeeperCluster> reconciler, BiConsumer<String, String> gone, Runnable warmUp) {
-      this(reconciler, gone, warmUp, () -> 0, () -> 0, List.of(), () -> {}, () -> {});
-    }
-
-    Controllers(Reconciler<ZookeeperCluster> reconciler, BiConsumer<String, String> gone) {
-      this(reconciler, gone, () -> {});
-    }
-
-    Controllers withOtherLoops(List<LoopHealth> loops) {
-      return new Controllers(
-          reconciler,
-          onClusterDeleted,
-          warmUp,
-          changingClusterCount,
-          ownedByOthersCount,
-          loops,
-          start,
-          stop);
-    }
-  }
-
-  private OperatorProcess(
+  OperatorProcess(
       OperatorConfig config,
       ApiAccess apiAccess,
       WatchSettings watchSettings,
@@ -144,7 +122,7 @@ public final class OperatorProcess implements AutoCloseable {
             controllers.reconciler(),
             loopSettings(config),
             operatorMeters,
-            new LoopOwner());
+            new ControlLoop.Callbacks(this::forgetCluster, this::exitAfterInformerStopped));
     registry.getPrometheusRegistry().register(clusterMeters);
     operatorMeters.registerGauge(
         Metric.WATCHDOG_STRANDED, () -> allLoops().mapToInt(LoopHealth::stuckResourceCount).sum());
@@ -190,28 +168,12 @@ public final class OperatorProcess implements AutoCloseable {
    * @throws IOException if the HTTP endpoint cannot bind to its address
    */
   public static OperatorProcess create(
-      OperatorConfig config, ApiAccess apiAccess, Consumer<OperatorExit> operatorExit)
-      throws IOException {
-    return create(config, apiAccess, OperatorWiring::assemble, operatorExit);
-  }
-
-  public static OperatorProcess create(
       OperatorConfig config,
       ApiAccess apiAccess,
       ControllersFactory factory,
       Consumer<OperatorExit> operatorExit)
       throws IOException {
-    return create(config, apiAccess, WatchSettings.DEFAULT, factory, operatorExit);
-  }
-
-  static OperatorProcess create(
-      OperatorConfig config,
-      ApiAccess apiAccess,
-      WatchSettings watchSettings,
-      ControllersFactory factory,
-      Consumer<OperatorExit> operatorExit)
-      throws IOException {
-    return new OperatorProcess(config, apiAccess, watchSettings, factory, operatorExit);
+    return new OperatorProcess(config, apiAccess, WatchSettings.DEFAULT, factory, operatorExit);
   }
 
   /**
@@ -243,6 +205,11 @@ public final class OperatorProcess implements AutoCloseable {
   private void startReconciling() {
     loop.open();
     controllers.start().run();
+  }
+
+  private void forgetCluster(String namespace, String name) {
+    clusterMeters.recordDeletion(namespace, name);
+    controllers.onClusterDeleted().accept(namespace, name);
   }
 
   private void exitAfterInformerStopped(String reason) {
@@ -330,19 +297,6 @@ public final class OperatorProcess implements AutoCloseable {
     @Override
     public void onLost(String reason) {
       operatorExit.accept(new OperatorExit(OperatorExit.Code.LEASE_LOST, reason));
-    }
-  }
-
-  private final class LoopOwner implements ControlLoop.Callbacks {
-    @Override
-    public void onDeleted(String namespace, String name) {
-      clusterMeters.recordDeletion(namespace, name);
-      controllers.onClusterDeleted().accept(namespace, name);
-    }
-
-    @Override
-    public void onInformerStopped(String reason) {
-      OperatorProcess.this.exitAfterInformerStopped(reason);
     }
   }
 }

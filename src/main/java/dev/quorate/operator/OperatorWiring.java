@@ -126,7 +126,7 @@ public final class OperatorWiring {
             .andThen(reconciler::onDeleted)
             .andThen(performance::stop)
             .andThen(ensembles::remove),
-        new WarmUp(parts, defaults, client.getKubernetesSerialization())::run,
+        new WarmUp(parts, defaults, client.getKubernetesSerialization()),
         reconciler::slotsTaken,
         reconciler::countOwnedElsewhere,
         resources.health(),

@@ -26,7 +26,11 @@ import java.util.TreeMap;
  * plans and serializes everything, but sends no requests. The first real reconciliation of a
  * replica then does not have to wait for class loading.
  */
-final class WarmUp {
+record WarmUp(
+    ReconcilerComponents components,
+    OperatorDefaults defaults,
+    KubernetesSerialization serialization)
+    implements Runnable {
   private static final String SAMPLE_CLUSTER =
       """
       {"apiVersion": "zookeeper.quorate.dev/v1alpha1", "kind": "ZookeeperCluster",
@@ -35,33 +39,20 @@ final class WarmUp {
                 "pod": {"resources": {"limits": {"memory": "1Gi"}}}}}
       """;
 
-  private final ReconcilerComponents components;
-  private final OperatorDefaults defaults;
-  private final KubernetesSerialization serialization;
-
-  WarmUp(
-      ReconcilerComponents components,
-      OperatorDefaults defaults,
-      KubernetesSerialization serialization) {
-    this.components = components;
-    this.defaults = defaults;
-    this.serialization = serialization;
-  }
-
-  /** Runs the simulation and returns how many objects would have been applied. */
-  int run() {
+  @Override
+  public void run() {
     var cluster = serialization.unmarshal(SAMPLE_CLUSTER, ZookeeperCluster.class);
-    return switch (components
+    switch (components
         .validator()
         .validate(cluster, new ValidationContext(defaults, Optional.empty()))) {
       case ValidationResult.Invalid invalid ->
           throw new IllegalStateException(
               "the sample cluster for the warm-up is invalid: " + invalid);
       case ValidationResult.Valid valid -> run(cluster, valid);
-    };
+    }
   }
 
-  private int run(ZookeeperCluster cluster, ValidationResult.Valid valid) {
+  private void run(ZookeeperCluster cluster, ValidationResult.Valid valid) {
     var state = emptyState(valid.ensemble().names());
     var plan = components.planner().plan(valid.ensemble(), state);
     var applied = plan.actions().stream().filter(Action.Apply.class::isInstance).toList();
@@ -69,7 +60,6 @@ final class WarmUp {
     var summary = new ReconcileSummary.Planned(valid, state, plan, ExecutionResult.none());
     cluster.setStatus(components.statusComputer().compute(null, 1L, summary, state.now()));
     serialization.clone(cluster);
-    return applied.size();
   }
 
   private static ObservedState emptyState(ResourceNames resourceNames) {

@@ -33,7 +33,7 @@ class ClusterRecreationTest extends OperatorTestBase {
         Map.of(),
         dependencies -> {
           var controllers = OperatorWiring.assemble(dependencies);
-          return new OperatorProcess.Controllers(
+          return TestControllers.of(
               new CountingReconciler(controllers.reconciler(), reconcileCounts),
               controllers.onClusterDeleted().andThen((_, name) -> deleted.add(name)));
         });

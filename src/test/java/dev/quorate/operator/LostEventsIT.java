@@ -64,7 +64,7 @@ class LostEventsIT extends OperatorTestBase {
 
   private void start(WatchSettings watchSettings) throws IOException {
     start(
-        OperatorProcess.create(
+        new OperatorProcess(
             config(Map.of("QUORATE_RESYNC", "1s")),
             server.access(),
             watchSettings,

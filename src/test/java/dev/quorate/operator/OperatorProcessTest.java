@@ -9,7 +9,6 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -92,9 +91,11 @@ class OperatorProcessTest {
             "one",
             Map.of(),
             dependencies ->
-                RecordingReconciler.factory()
-                    .create(dependencies)
-                    .withOtherLoops(List.of(backups)));
+                TestControllers.of(
+                    new RecordingReconciler(dependencies.client(), "one"),
+                    (_, _) -> {},
+                    () -> {},
+                    backups));
     assertThat(operatorReplicasFixture.get(one, "/livez").statusCode()).isEqualTo(200);
 
     stuckReason.set(Optional.of("ZookeeperBackup zoo/nightly was not reconciled for 1000 s"));

@@ -47,7 +47,7 @@ public final class ReconcileTimer implements AutoCloseable {
             new ApiAccess(kubernetes, AuthenticationInterceptor.anonymous()),
             dependencies -> {
               var controllers = OperatorWiring.assemble(dependencies, this::timed);
-              return new OperatorProcess.Controllers(
+              return TestControllers.of(
                   new TimedReconciler(controllers.reconciler()), controllers.onClusterDeleted());
             },
             operatorExit -> {

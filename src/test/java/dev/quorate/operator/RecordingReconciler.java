@@ -30,7 +30,7 @@ final class RecordingReconciler implements Reconciler<ZookeeperCluster> {
 
   static OperatorProcess.ControllersFactory factory() {
     return dependencies ->
-        new OperatorProcess.Controllers(
+        TestControllers.of(
             new RecordingReconciler(
                 dependencies.client(), dependencies.config().lease().identity().orElseThrow()),
             (_, _) -> {});

@@ -17,7 +17,7 @@ class WarmUpTest extends OperatorTestBase {
         Map.of(),
         dependencies -> {
           var controllers = OperatorWiring.assemble(dependencies);
-          return new OperatorProcess.Controllers(
+          return TestControllers.of(
               controllers.reconciler(),
               controllers.onClusterDeleted(),
               () -> {

@@ -66,7 +66,7 @@ class WatchedNamespacesTest extends OperatorTestBase {
         Map.of("QUORATE_NAMESPACES", namespaces),
         dependencies -> {
           var controllers = OperatorWiring.assemble(dependencies);
-          return new OperatorProcess.Controllers(
+          return TestControllers.of(
               new CountingReconciler(controllers.reconciler(), reconcileCounts),
               controllers.onClusterDeleted());
         });

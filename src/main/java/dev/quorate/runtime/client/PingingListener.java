@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +27,8 @@ public final class PingingListener implements WebSocket.Listener {
 
   private final WebSocket.Listener listener;
   private final Timing timing;
-  private final Callbacks callbacks;
+  private final Set<PingingListener> openWatches;
+  private final Runnable onUnresponsive;
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile boolean receivedSinceLastPing = true;
   private WebSocket socket;
@@ -41,20 +43,19 @@ public final class PingingListener implements WebSocket.Listener {
    */
   record Timing(Duration pingInterval, Duration lifetime) {}
 
-  /** Receives the lifecycle events of the watch. */
-  interface Callbacks {
-    void onOpened(PingingListener watch);
-
-    void onClosed(PingingListener watch);
-
-    /** Called when the server has stopped responding. */
-    void onUnresponsive();
-  }
-
-  public PingingListener(WebSocket.Listener listener, Timing timing, Callbacks callbacks) {
+  /**
+   * @param openWatches contains this listener while its watch is open
+   * @param onUnresponsive called when the server has stopped responding
+   */
+  public PingingListener(
+      WebSocket.Listener listener,
+      Timing timing,
+      Set<PingingListener> openWatches,
+      Runnable onUnresponsive) {
     this.listener = listener;
     this.timing = timing;
-    this.callbacks = callbacks;
+    this.openWatches = openWatches;
+    this.onUnresponsive = onUnresponsive;
   }
 
   private static void schedule(Duration delay, Runnable task) {
@@ -71,7 +72,7 @@ public final class PingingListener implements WebSocket.Listener {
       schedule(timing.pingInterval(), () -> ping(webSocket));
     } else if (markClosed()) {
       webSocket.abort();
-      callbacks.onUnresponsive();
+      onUnresponsive.run();
       listener.onError(
           webSocket, new IOException("the Kubernetes API does not respond to WebSocket pings"));
     }
@@ -91,7 +92,7 @@ public final class PingingListener implements WebSocket.Listener {
   }
 
   private boolean markClosed() {
-    callbacks.onClosed(this);
+    openWatches.remove(this);
     return closed.compareAndSet(false, true);
   }
 
@@ -101,7 +102,7 @@ public final class PingingListener implements WebSocket.Listener {
       socket = webSocket;
     }
     listener.onOpen(webSocket);
-    callbacks.onOpened(this);
+    openWatches.add(this);
     schedule(timing.pingInterval(), () -> ping(webSocket));
     schedule(timing.lifetime(), this::expire);
   }

@@ -44,22 +44,8 @@ public final class WatchMonitor {
     return new PingingListener(
         listener,
         new PingingListener.Timing(settings.pingInterval(), lifetime),
-        new PingingListener.Callbacks() {
-          @Override
-          public void onOpened(PingingListener pingingListener) {
-            openWatches.add(pingingListener);
-          }
-
-          @Override
-          public void onClosed(PingingListener pingingListener) {
-            openWatches.remove(pingingListener);
-          }
-
-          @Override
-          public void onUnresponsive() {
-            onUnresponsiveWatch.accept(watch);
-          }
-        });
+        openWatches,
+        () -> onUnresponsiveWatch.accept(watch));
   }
 
   /**

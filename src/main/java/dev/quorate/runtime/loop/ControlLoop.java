@@ -28,6 +28,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -64,17 +66,16 @@ public final class ControlLoop<P extends HasMetadata> implements LoopHealth, Aut
   private volatile IndexerResourceCache<P> primaries;
   private volatile boolean started;
 
-  /** Receives the events of a loop that its reconciler does not see. */
-  public interface Callbacks {
-    /**
-     * A resource was deleted, so all state about it can be dropped. This is called a second time
-     * after a reconciliation that was still running at the deletion.
-     */
-    void onDeleted(String namespace, String name);
-
-    /** An informer has stopped permanently, so the process must exit. */
-    void onInformerStopped(String reason);
-  }
+  /**
+   * Receives the events of a loop that its reconciler does not see.
+   *
+   * @param onDeleted receives the namespace and name of a deleted resource, so that all state about
+   *     it can be dropped. It is called a second time after a reconciliation that was still running
+   *     at the deletion.
+   * @param onInformerStopped an informer has stopped permanently, so the process must exit
+   */
+  public record Callbacks(
+      BiConsumer<String, String> onDeleted, Consumer<String> onInformerStopped) {}
 
   public ControlLoop(
       KubernetesClient client,
@@ -97,7 +98,7 @@ public final class ControlLoop<P extends HasMetadata> implements LoopHealth, Aut
     watchdog = new Watchdog(watchdogAdapter, meters, settings.stallTimeout(), System::nanoTime);
     var listener =
         new ReconcileOutcomeListener(
-            meters, this::afterReconcile, callbacks::onDeleted, System::nanoTime);
+            meters, this::afterReconcile, callbacks.onDeleted(), System::nanoTime);
     configuration =
         new SdkConfiguration(
             client,
@@ -144,15 +145,17 @@ public final class ControlLoop<P extends HasMetadata> implements LoopHealth, Aut
     watchdog.onReconciled(id);
     // A stopped cache throws instead of answering.
     if (!closed.get() && primaries.get(id).isEmpty()) {
-      callbacks.onDeleted(id.getNamespace().orElse(""), id.getName());
+      callbacks.onDeleted().accept(id.getNamespace().orElse(""), id.getName());
     }
   }
 
   private void informerStopped(Class<?> type, Throwable error) {
     if (error != null && !closed.get()) {
-      callbacks.onInformerStopped(
-          "the informer cache for %s stopped: %s"
-              .formatted(type.getSimpleName(), error.getMessage()));
+      callbacks
+          .onInformerStopped()
+          .accept(
+              "the informer cache for %s stopped: %s"
+                  .formatted(type.getSimpleName(), error.getMessage()));
     }
   }
 

@@ -92,17 +92,7 @@ public final class ControllerGroup implements AutoCloseable {
             reconciler,
             context.settings().withResync(ResourceRequeueDelays.STEADY_STATE),
             context.meters().forController(HasMetadata.getSingular(type)),
-            new ControlLoop.Callbacks() {
-              @Override
-              public void onDeleted(String namespace, String name) {
-                onDeleted.accept(namespace, name);
-              }
-
-              @Override
-              public void onInformerStopped(String reason) {
-                context.onInformerStopped().accept(reason);
-              }
-            });
+            new ControlLoop.Callbacks(onDeleted, context.onInformerStopped()));
     types.add(type);
     loops.add(loop);
     return loop;
@@ -142,7 +132,7 @@ public final class ControllerGroup implements AutoCloseable {
   }
 
   private boolean crdsAreAvailable() {
-    var missing = findMissingPrerequisite(context.client(), types, context.settings().namespaces());
+    var missing = findMissingPrerequisite();
     if (missing.isPresent() && !missingCrdLogged) {
       LOG.warn("{} are not reconciled until {}", kinds(), missing.get());
       missingCrdLogged = true;
@@ -166,17 +156,15 @@ public final class ControllerGroup implements AutoCloseable {
   }
 
   /**
-   * Checks whether the CRDs of some resource types are installed and whether the operator has
+   * Checks whether the CRDs of the resource types are installed and whether the operator has
    * permission to list these resources. The controllers of these types start only after the check
    * succeeds.
    *
-   * @param namespaces the watched namespaces; empty for all namespaces
    * @return what has to happen before the controllers can start; empty if every type can be listed
    */
-  private Optional<String> findMissingPrerequisite(
-      KubernetesClient client, List<Class<? extends HasMetadata>> types, Set<String> namespaces) {
+  private Optional<String> findMissingPrerequisite() {
     try {
-      types.forEach(type -> listOne(client, type, namespaces));
+      types.forEach(type -> listOne(context.client(), type, context.settings().namespaces()));
       return Optional.empty();
     } catch (KubernetesClientException e) {
       return Optional.of(

@@ -98,17 +98,8 @@ class ControlLoopTest {
         new LoopSettings(
             Set.of("default"), workers, Duration.ofSeconds(10), Duration.ofSeconds(10)),
         new OperatorMeters(registry),
-        new ControlLoop.Callbacks() {
-          @Override
-          public void onDeleted(String namespace, String name) {
-            deleted.add(namespace + "/" + name);
-          }
-
-          @Override
-          public void onInformerStopped(String reason) {
-            informerFailures.add(reason);
-          }
-        },
+        new ControlLoop.Callbacks(
+            (namespace, name) -> deleted.add(namespace + "/" + name), informerFailures::add),
         new RetryPolicy(Duration.ofMillis(5), Duration.ofMillis(20)));
   }
 
