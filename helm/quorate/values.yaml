@@ -87,7 +87,7 @@ serviceAccount:
 
 leaderElection:
   # -- Enables leader election: only the operator replica that holds the Lease is active. Required if replicas is
-  # greater than 1.
+  # greater than 1. To disable it later with Helm 4, delete the Deployment first.
   enabled: true
   # -- Time without a Lease renewal after which a standby replica takes over. Must be whole seconds.
   leaseDuration: 15s
