@@ -36,17 +36,13 @@ final class OpenShiftDetector implements Supplier<Optional<Boolean>> {
   public synchronized Optional<Boolean> get() {
     if (result.isEmpty() && clock.instant().isAfter(nextAttemptAt)) {
       nextAttemptAt = clock.instant().plus(RETRY_INTERVAL);
-      result = detect();
+      try {
+        result = Optional.of(client.getApiGroup(API_GROUP) != null);
+      } catch (KubernetesClientException e) {
+        LOG.debug(
+            "cannot determine whether the Kubernetes cluster is OpenShift: {}", e.getMessage());
+      }
     }
     return result;
-  }
-
-  private Optional<Boolean> detect() {
-    try {
-      return Optional.of(client.getApiGroup(API_GROUP) != null);
-    } catch (KubernetesClientException e) {
-      LOG.debug("cannot determine whether the Kubernetes cluster is OpenShift: {}", e.getMessage());
-      return Optional.empty();
-    }
   }
 }

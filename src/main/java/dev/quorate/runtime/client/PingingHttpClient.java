@@ -33,16 +33,11 @@ public final class PingingHttpClient extends HttpClient {
 
   @Override
   public WebSocket.Builder newWebSocketBuilder() {
-    return new PingingBuilder(client.newWebSocketBuilder());
+    return new PingingBuilder(client.newWebSocketBuilder(), watchMonitor);
   }
 
-  private final class PingingBuilder implements WebSocket.Builder {
-    private final WebSocket.Builder builder;
-
-    private PingingBuilder(WebSocket.Builder builder) {
-      this.builder = builder;
-    }
-
+  private record PingingBuilder(WebSocket.Builder builder, WatchMonitor watchMonitor)
+      implements WebSocket.Builder {
     @Override
     public WebSocket.Builder header(String name, String value) {
       builder.header(name, value);

@@ -97,8 +97,7 @@ public final class ControlLoop<P extends HasMetadata> implements LoopHealth, Aut
     this.callbacks = callbacks;
     watchdog = new Watchdog(watchdogAdapter, meters, settings.stallTimeout(), System::nanoTime);
     var listener =
-        new ReconcileOutcomeListener(
-            meters, this::afterReconcile, callbacks.onDeleted(), System::nanoTime);
+        new ReconcileOutcomeListener(meters, this::afterReconcile, callbacks.onDeleted());
     configuration =
         new SdkConfiguration(
             client,

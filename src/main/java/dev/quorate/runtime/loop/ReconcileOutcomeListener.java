@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,35 +20,21 @@ import org.slf4j.LoggerFactory;
  * implements the SDK's {@link Metrics} interface, because that is the only callback that receives
  * every outcome.
  */
-final class ReconcileOutcomeListener implements Metrics {
+record ReconcileOutcomeListener(
+    OperatorMeters meters, Consumer<ResourceID> onReconciled, BiConsumer<String, String> onDeleted)
+    implements Metrics {
   private static final Logger log = LoggerFactory.getLogger(ReconcileOutcomeListener.class);
-
-  private final OperatorMeters meters;
-  private final Consumer<ResourceID> onReconciled;
-  private final BiConsumer<String, String> onDeleted;
-  private final LongSupplier nanoTime;
-
-  ReconcileOutcomeListener(
-      OperatorMeters meters,
-      Consumer<ResourceID> onReconciled,
-      BiConsumer<String, String> onDeleted,
-      LongSupplier nanoTime) {
-    this.meters = meters;
-    this.onReconciled = onReconciled;
-    this.onDeleted = onDeleted;
-    this.nanoTime = nanoTime;
-  }
 
   @Override
   public <T> T timeControllerExecution(ControllerExecution<T> execution) throws Exception {
-    long startedAt = nanoTime.getAsLong();
+    long startedAt = System.nanoTime();
     boolean succeeded = false;
     try {
       T result = execution.execute();
       succeeded = true;
       return result;
     } finally {
-      var elapsed = Duration.ofNanos(nanoTime.getAsLong() - startedAt);
+      var elapsed = Duration.ofNanos(System.nanoTime() - startedAt);
       if (succeeded) {
         meters.recordSuccess(elapsed);
       } else {
