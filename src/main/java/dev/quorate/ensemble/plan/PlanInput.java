@@ -2,16 +2,20 @@ package dev.quorate.ensemble.plan;
 
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.ensemble.state.health.MemberHealth;
 import dev.quorate.ensemble.state.health.MembershipDrift;
+import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
+import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
 import dev.quorate.model.ShellLine;
 import dev.quorate.model.Topology;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -28,18 +32,6 @@ public record PlanInput(
     SortedMap<MemberId, MemberHealth> health,
     ChangeSlot slot,
     RecentObservations recent) {
-
-  /** Creates an input without recent observations. */
-  public PlanInput(
-      Ensemble ensemble,
-      ObservedState state,
-      FormationState formationState,
-      Topology topology,
-      DesiredResources desired,
-      SortedMap<MemberId, MemberHealth> health,
-      ChangeSlot slot) {
-    this(ensemble, state, formationState, topology, desired, health, slot, RecentObservations.NONE);
-  }
 
   /**
    * Returns the dynamic configuration that the quorum has committed. Call this only while a quorum
@@ -85,5 +77,19 @@ public record PlanInput(
   /** Returns the pod name, which identifies a member in messages. */
   public String podName(MemberId id) {
     return ensemble.names().pod(id);
+  }
+
+  /** Returns the member's pod, if it has one. */
+  public Optional<PodFacts> pod(MemberId id) {
+    return state.member(id).pod();
+  }
+
+  public boolean isLeader(MemberId id) {
+    return state.quorum().knownLeader().equals(Optional.of(id));
+  }
+
+  /** Returns a stage whose message ends with the state of the quorum. */
+  public Stage stage(Reason reason, String message) {
+    return new Stage(reason, message + "; " + QuorumSummary.format(state.quorum()));
   }
 }

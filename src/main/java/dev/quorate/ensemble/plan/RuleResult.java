@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.plan;
 
 import dev.quorate.model.MemberId;
+import dev.quorate.model.Reason;
 import java.time.Instant;
 import java.util.List;
 
@@ -80,6 +81,16 @@ public sealed interface RuleResult {
    */
   static RuleResult waitIfBlocked(List<Blocker> blockers) {
     return blockers.isEmpty() ? notApplicable() : new Wait(stage(blockers), blockers);
+  }
+
+  /** Waits for something that concerns no single member. */
+  static RuleResult waitFor(Reason reason, String message) {
+    return waitIfBlocked(List.of(Blocker.of(reason, message)));
+  }
+
+  /** Waits for the member with this pod name. */
+  static RuleResult waitFor(Stage stage, Reason reason, String pod, String message) {
+    return new Wait(stage, List.of(Blocker.of(reason, pod, message)));
   }
 
   private static Stage stage(List<Blocker> blockers) {

@@ -1,17 +1,14 @@
 package dev.quorate.ensemble.planner;
 
 import dev.quorate.ensemble.plan.Action;
-import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
-import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.planner.membership.ContactPoints;
 import dev.quorate.ensemble.planner.membership.RemoveMemberRule;
 import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.ensemble.state.health.RestartReason;
 import dev.quorate.model.Reason;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -20,12 +17,7 @@ import java.util.Optional;
  * leave. This rolling restart therefore precedes every reconfiguration, with the usual safety
  * checks. Urgent work continues as soon as one member accepts the password.
  */
-final class PasswordRotationRule implements PlanningRule {
-  private final PlanningRule rollingRestart;
-
-  PasswordRotationRule(PlanningRule rollingRestart) {
-    this.rollingRestart = rollingRestart;
-  }
+record PasswordRotationRule(PlanningRule rollingRestart) implements PlanningRule {
 
   @Override
   public RuleResult evaluate(PlanInput input) {
@@ -61,24 +53,16 @@ final class PasswordRotationRule implements PlanningRule {
    * The request to add it is then sent to that member itself.
    */
   private static Optional<RuleResult> restartJoiner(PlanInput input) {
-    return input.state().quorum().joinable().stream()
-        .flatMap(id ->
-            input.state().member(id).pod().stream()
-                .filter(pod -> !pod.terminating())
-                .map(pod -> {
-                  String message =
-                      "restarting %s before it joins: %s"
-                          .formatted(
-                              pod.name(),
-                              RestartReason.outdatedPasswordMessage(input.ensemble().names()));
-                  return (RuleResult)
-                      new RuleResult.Act(
-                          new Stage(
-                              Reason.ADDING_MEMBER,
-                              message + "; " + QuorumSummary.format(input.state().quorum())),
-                          Action.DeletePod.of(id, pod, Reason.RESTARTING_MEMBERS, message));
-                }))
-        .findFirst();
+    for (var id : input.state().quorum().joinable()) {
+      var pod = input.pod(id);
+      if (pod.isPresent() && !pod.get().terminating()) {
+        String cause = RestartReason.outdatedPasswordMessage(input.ensemble().names());
+        String message = "restarting %s before it joins: %s".formatted(pod.get().name(), cause);
+        var delete = Action.DeletePod.of(id, pod.get(), Reason.RESTARTING_MEMBERS, message);
+        return Optional.of(new RuleResult.Act(input.stage(Reason.ADDING_MEMBER, message), delete));
+      }
+    }
+    return Optional.empty();
   }
 
   private static boolean areAllVotersSynced(PlanInput input) {
@@ -127,21 +111,17 @@ final class PasswordRotationRule implements PlanningRule {
   private static RuleResult waitForPassword(PlanInput input) {
     String secret = input.ensemble().names().superuserSecret();
     return input.state().superuser().exists()
-        ? waitResult(
+        ? RuleResult.waitFor(
             Reason.SUPERUSER_REFUSED,
             ("cannot add or remove members because they still use the old superuser password, not"
                     + " the one in Secret %s. The rolling restart that loads the new password waits until"
                     + " every voter is synced (%s). If a voter cannot sync, restore the old Secret,"
                     + " or delete a member's pod when a short outage is acceptable")
                 .formatted(secret, QuorumSummary.format(input.state().quorum())))
-        : waitResult(
+        : RuleResult.waitFor(
             Reason.SITUATION_CHANGED,
             ("the superuser Secret %s is missing; members cannot be added or"
                     + " removed until the operator has recreated it")
                 .formatted(secret));
-  }
-
-  private static RuleResult waitResult(Reason reason, String message) {
-    return new RuleResult.Wait(new Stage(reason, message), List.of(Blocker.of(reason, message)));
   }
 }

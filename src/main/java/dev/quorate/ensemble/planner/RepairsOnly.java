@@ -41,12 +41,7 @@ record RepairsOnly(PlanInput input, List<Blocker> blockers) {
       // A pod that is merely outdated would come back with the same revision.
       case Action.DeletePod delete ->
           delete.reason() == Reason.REPAIRING_MEMBER
-              || input
-                  .state()
-                  .member(delete.member())
-                  .pod()
-                  .filter(PodFacts::isInTerminalPhase)
-                  .isPresent();
+              || input.pod(delete.member()).filter(PodFacts::isInTerminalPhase).isPresent();
       // A second voter must not join, because the pod of the third cannot be created.
       case Action.Reconfigure change -> rejoins && change.from().voters().size() > 1;
       case Action.AnnotatePvc _, Action.ReplaceVolumes _ -> rejoins;

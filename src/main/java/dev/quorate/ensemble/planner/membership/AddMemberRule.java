@@ -1,7 +1,6 @@
 package dev.quorate.ensemble.planner.membership;
 
 import dev.quorate.ensemble.plan.Action;
-import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
@@ -12,13 +11,11 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.health.MemberHealthCheck;
 import dev.quorate.ensemble.state.health.MembershipDiff;
 import dev.quorate.ensemble.state.health.MembershipDrift;
-import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.MembershipChange;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -88,9 +85,8 @@ public final class AddMemberRule implements PlanningRule {
                 input.podName(taken),
                 MembershipDrift.removalAdvice(
                     input.committedConfig().server(taken).orElseThrow(), input.ensemble().names()));
-    return new RuleResult.Wait(
-        stage(input, joiner, summary),
-        List.of(Blocker.of(Reason.FOREIGN_MEMBER, input.podName(taken), summary)));
+    return RuleResult.waitFor(
+        stage(input, joiner, summary), Reason.FOREIGN_MEMBER, input.podName(taken), summary);
   }
 
   /** Starts to demote a managed observer that an external reconfiguration has made a voter. */
@@ -139,9 +135,8 @@ public final class AddMemberRule implements PlanningRule {
       String summary =
           "waiting for the deletion of the old PVC of %s to finish"
               .formatted(input.podName(joiner));
-      return new RuleResult.Wait(
-          stage(input, joiner, summary),
-          List.of(Blocker.of(Reason.ADDING_MEMBER, input.podName(joiner), summary)));
+      return RuleResult.waitFor(
+          stage(input, joiner, summary), Reason.ADDING_MEMBER, input.podName(joiner), summary);
     }
     String summary = input.podName(joiner) + " is being created and has no vote yet";
     return new RuleResult.Disrupt(
@@ -170,15 +165,13 @@ public final class AddMemberRule implements PlanningRule {
     boolean podRejected = health.reason() == Reason.POD_REFUSED;
     var waitReason = podRejected ? Reason.POD_REFUSED : Reason.ADDING_MEMBER;
     var reason = late ? Reason.JOINING_TAKES_LONG : waitReason;
-    return new RuleResult.Wait(
-        stage(input, joiner, message), List.of(Blocker.of(reason, input.podName(joiner), message)));
+    return RuleResult.waitFor(
+        stage(input, joiner, message), reason, input.podName(joiner), message);
   }
 
   private static boolean isPodOlderThan(PlanInput input, MemberId joiner, Duration age) {
     return input
-        .state()
-        .member(joiner)
-        .pod()
+        .pod(joiner)
         .map(PodFacts::createdAt)
         .map(created -> created.plus(age).isBefore(input.state().now()))
         .orElse(false);
@@ -199,12 +192,6 @@ public final class AddMemberRule implements PlanningRule {
   }
 
   private static Stage stage(PlanInput input, MemberId joiner, String summary) {
-    return new Stage(
-        Reason.ADDING_MEMBER,
-        "%s; %s; %s"
-            .formatted(
-                summary,
-                input.describeScaling(joiner.role()),
-                QuorumSummary.format(input.state().quorum())));
+    return input.stage(Reason.ADDING_MEMBER, summary + "; " + input.describeScaling(joiner.role()));
   }
 }

@@ -3,9 +3,7 @@ package dev.quorate.ensemble.planner.membership;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
-import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.health.MembershipDrift;
-import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.MembershipChange;
 import dev.quorate.model.Reason;
@@ -72,8 +70,7 @@ public final class AddressRepair {
             .formatted(input.podName(committed.id()), committed.render(), desired.render());
     var others = ContactPoints.excluding(input, committed.id());
     return new RuleResult.Act(
-        new Stage(
-            Reason.MEMBERSHIP_DRIFT, message + "; " + QuorumSummary.format(input.state().quorum())),
+        input.stage(Reason.MEMBERSHIP_DRIFT, message),
         new Action.Reconfigure(
             committed.id(),
             MembershipChange.join(desired),

@@ -31,7 +31,7 @@ public final class BrokenPods {
   public static Optional<Action> findPodToReplace(PlanInput input) {
     return input.state().members().values().stream()
         .filter(member -> member.pod().filter(pod -> !pod.terminating()).isPresent())
-        .flatMap(member -> replacement(input, member).stream())
+        .flatMap(member -> replacement(input, member.id(), member.pod().orElseThrow()).stream())
         .findFirst();
   }
 
@@ -49,12 +49,9 @@ public final class BrokenPods {
         .filter(_ -> !kept.isEmpty());
   }
 
-  private static Optional<Action> replacement(PlanInput input, ObservedMember member) {
-    return member
-        .pod()
-        .flatMap(pod -> findReplacementReason(input, member.id(), pod))
-        .map(message ->
-            Action.DeletePod.of(member.id(), member.pod().orElseThrow(), Reason.HEALING, message));
+  private static Optional<Action> replacement(PlanInput input, MemberId id, PodFacts pod) {
+    return findReplacementReason(input, id, pod)
+        .map(message -> Action.DeletePod.of(id, pod, Reason.HEALING, message));
   }
 
   private static Optional<String> findReplacementReason(
@@ -169,9 +166,7 @@ public final class BrokenPods {
   private static boolean differsOnlyInAddresses(PlanInput input, MemberId id) {
     var desired = input.desired().revisions().forMember(id);
     return input
-        .state()
-        .member(id)
-        .pod()
+        .pod(id)
         .flatMap(PodFacts::revision)
         .equals(desired.map(revision -> revision + Labels.STALE_ADDRESSES_SUFFIX));
   }

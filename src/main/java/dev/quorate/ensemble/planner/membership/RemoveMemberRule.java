@@ -7,7 +7,6 @@ import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.health.MembershipDiff;
-import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.MembershipChange;
 import dev.quorate.model.Reason;
@@ -58,10 +57,8 @@ public final class RemoveMemberRule implements PlanningRule {
     String names = removed.stream().map(input::podName).collect(Collectors.joining(", "));
     return Optional.of(
         new RuleResult.Act(
-            new Stage(
-                Reason.REMOVING_MEMBER,
-                "deleting the pods of the removed members %s; %s"
-                    .formatted(names, QuorumSummary.format(input.state().quorum()))),
+            input.stage(
+                Reason.REMOVING_MEMBER, "deleting the pods of the removed members " + names),
             new Action.RemovePods(
                 removed,
                 fence(input, removed),
@@ -117,9 +114,7 @@ public final class RemoveMemberRule implements PlanningRule {
   private static boolean isOnLostNode(PlanInput input, MemberId id) {
     var deadline = Duration.ofSeconds(input.ensemble().rollout().progressDeadlineSeconds());
     return input
-        .state()
-        .member(id)
-        .pod()
+        .pod(id)
         .flatMap(facts -> facts.readiness().unreadySince())
         .filter(since -> since.plus(deadline).isBefore(input.state().now()))
         .isPresent();
@@ -128,9 +123,7 @@ public final class RemoveMemberRule implements PlanningRule {
   private static RuleResult remove(PlanInput input, MemberId leaver) {
     String message =
         "removing %s: %s".formatted(input.podName(leaver), input.describeScaling(leaver.role()));
-    var stage =
-        new Stage(
-            Reason.REMOVING_MEMBER, message + "; " + QuorumSummary.format(input.state().quorum()));
+    var stage = input.stage(Reason.REMOVING_MEMBER, message);
     return RuleResult.disruptIfServing(
         input, leaver, new RuleResult.Act(stage, MemberRemoval.of(input, leaver, message)));
   }

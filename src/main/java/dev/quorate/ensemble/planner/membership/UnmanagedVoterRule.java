@@ -19,18 +19,10 @@ import java.util.List;
  * still raises the quorum size, and a voter may be disrupted only while all other voters are synced
  * (invariant I1). Work that does not cost a vote continues: managed members join, and client
  * addresses are corrected.
+ *
+ * @param addRule adds managed members once they are synced, which never reduces fault tolerance
  */
-public final class UnmanagedVoterRule implements PlanningRule {
-  private final PlanningRule addRule;
-
-  /**
-   * Creates the rule.
-   *
-   * @param addRule adds managed members once they are synced, which never reduces fault tolerance
-   */
-  public UnmanagedVoterRule(PlanningRule addRule) {
-    this.addRule = addRule;
-  }
+public record UnmanagedVoterRule(PlanningRule addRule) implements PlanningRule {
 
   @Override
   public RuleResult evaluate(PlanInput input) {
@@ -67,8 +59,7 @@ public final class UnmanagedVoterRule implements PlanningRule {
     if (joining instanceof RuleResult.Wait(Stage _, List<Blocker> joinBlockers)) {
       blockers.addAll(joinBlockers);
     }
-    var first = blockers.getFirst();
-    return new RuleResult.Wait(new Stage(first.reason(), first.message()), blockers);
+    return RuleResult.waitIfBlocked(blockers);
   }
 
   /** Returns a blocker for each unmanaged voter that is not known to be synced. */

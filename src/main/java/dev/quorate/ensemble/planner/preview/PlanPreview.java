@@ -15,18 +15,10 @@ import java.util.Optional;
 /**
  * Computes the steps that the planning rules will take next and whether the user has approved them.
  * It is used for ensembles that require manual approval.
+ *
+ * @param rules the rules in evaluation order
  */
-public final class PlanPreview {
-  private final PlanSimulator planSimulator;
-
-  /**
-   * Creates a preview.
-   *
-   * @param rules the rules in evaluation order
-   */
-  public PlanPreview(List<PlanningRule> rules) {
-    this.planSimulator = new PlanSimulator(rules);
-  }
+public record PlanPreview(List<PlanningRule> rules) {
 
   /** Returns a known, empty result if there are no steps or no approval is required. */
   public Probed<Optional<PendingSteps>> pendingSteps(PlanInput input) {
@@ -36,7 +28,7 @@ public final class PlanPreview {
     if (!input.state().quorum().isAvailable()) {
       return Probed.unknown("the operator cannot compute a plan because it cannot reach a leader");
     }
-    var steps = planSimulator.simulate(input);
+    var steps = new PlanSimulator(rules).simulate(input);
     return Probed.known(
         steps.isEmpty() ? Optional.empty() : Optional.of(withApprovalState(input, steps)));
   }

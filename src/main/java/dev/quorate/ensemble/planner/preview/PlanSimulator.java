@@ -14,21 +14,12 @@ import java.util.Optional;
  * Predicts the steps that the operator will take if nothing fails. It evaluates the real planning
  * rules repeatedly, each time on the simulated result of the previous action, so that the preview
  * and the later execution use the same logic.
+ *
+ * @param rules the rules in evaluation order
  */
-final class PlanSimulator {
+record PlanSimulator(List<PlanningRule> rules) {
   /** More than the largest ensemble needs. Guards against rules that never finish. */
   private static final int MAX_ITERATIONS = 1000;
-
-  private final List<PlanningRule> rules;
-
-  /**
-   * Creates a simulator.
-   *
-   * @param rules the rules in evaluation order
-   */
-  PlanSimulator(List<PlanningRule> rules) {
-    this.rules = List.copyOf(rules);
-  }
 
   /**
    * Returns the operations that will start, in order. An operation that is already in progress is

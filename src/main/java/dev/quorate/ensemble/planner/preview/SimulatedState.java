@@ -2,6 +2,7 @@ package dev.quorate.ensemble.planner.preview;
 
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
+import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
@@ -19,7 +20,6 @@ import dev.quorate.model.ServerLine;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +83,8 @@ record SimulatedState(PlanInput input, ObservedState state) {
         input.topology(),
         input.desired(),
         MemberHealthCheck.ofConfigured(ensemble, state, input.topology().servers()),
-        input.slot());
+        input.slot(),
+        RecentObservations.NONE);
   }
 
   SimulatedState afterAction(Action action) {
@@ -248,8 +249,8 @@ record SimulatedState(PlanInput input, ObservedState state) {
             new QuorumView(
                 Probed.known(leader.orElse(config.voters().last())),
                 Probed.known(config),
-                sorted(synced),
-                sorted(joinable),
+                new TreeSet<>(synced),
+                new TreeSet<>(joinable),
                 config.observers(),
                 state.quorum().external()),
             state.numbering(),
@@ -276,9 +277,5 @@ record SimulatedState(PlanInput input, ObservedState state) {
   /** Pods are left out, because the simulation assumes that their StatefulSet owns them. */
   private static List<LiveObject> withoutPods(List<LiveObject> objects) {
     return objects.stream().filter(object -> !object.kind().equals("Pod")).toList();
-  }
-
-  private static SortedSet<MemberId> sorted(Collection<MemberId> ids) {
-    return new TreeSet<>(ids);
   }
 }

@@ -24,11 +24,7 @@ final class SimulatedStatefulSet {
    * Completes any replacement or volume expansion in progress, except for an infeasible expansion.
    */
   static StatefulSetFacts settled(StatefulSetFacts set) {
-    return with(
-        set,
-        set.replicas(),
-        set.claimTemplates(),
-        volumes(set, v -> v.expansion().infeasible() ? v : resized(v, v.requested())));
+    return mapVolumes(set, v -> v.expansion().infeasible() ? v : resized(v, v.requested()));
   }
 
   static StatefulSetFacts resized(
@@ -56,19 +52,12 @@ final class SimulatedStatefulSet {
   }
 
   static StatefulSetFacts withExpandedPvc(StatefulSetFacts set, String pvcName, String newSize) {
-    return with(
-        set,
-        set.replicas(),
-        set.claimTemplates(),
-        volumes(set, v -> v.pvcName().equals(pvcName) ? resized(v, new Quantity(newSize)) : v));
+    return mapVolumes(
+        set, v -> v.pvcName().equals(pvcName) ? resized(v, new Quantity(newSize)) : v);
   }
 
   static StatefulSetFacts withNewVolumes(StatefulSetFacts set, MemberId member) {
-    return with(
-        set,
-        set.replicas(),
-        set.claimTemplates(),
-        volumes(set, v -> v.member().equals(member) ? recreated(set, v) : v));
+    return mapVolumes(set, v -> v.member().equals(member) ? recreated(set, v) : v);
   }
 
   private static VolumeFacts recreated(StatefulSetFacts set, VolumeFacts volume) {
@@ -107,9 +96,10 @@ final class SimulatedStatefulSet {
         volume.settings());
   }
 
-  private static List<VolumeFacts> volumes(
+  private static StatefulSetFacts mapVolumes(
       StatefulSetFacts set, UnaryOperator<VolumeFacts> change) {
-    return set.volumes().stream().map(change).toList();
+    var volumes = set.volumes().stream().map(change).toList();
+    return with(set, set.replicas(), set.claimTemplates(), volumes);
   }
 
   private static StatefulSetFacts with(

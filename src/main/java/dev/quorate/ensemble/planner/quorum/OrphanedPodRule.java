@@ -1,10 +1,8 @@
 package dev.quorate.ensemble.planner.quorum;
 
-import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
-import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.Reason;
@@ -28,9 +26,7 @@ public final class OrphanedPodRule implements PlanningRule {
         ("waiting for the new StatefulSet to own %s; deleting the"
                 + " ZookeeperCluster now would leave these pods behind")
             .formatted(String.join(", ", orphans));
-    return new RuleResult.Wait(
-        new Stage(Reason.REPLACING_STATEFULSET, message),
-        List.of(Blocker.of(Reason.REPLACING_STATEFULSET, message)));
+    return RuleResult.waitFor(Reason.REPLACING_STATEFULSET, message);
   }
 
   /** A cached pod may still name an owner that has already been deleted. */

@@ -38,42 +38,22 @@ public final class DataRepairRule implements PlanningRule {
   }
 
   private static Optional<RuleResult> setDataAside(PlanInput input, ObservedMember member) {
-    return member
-        .pod()
-        .filter(_ -> member.isInRepair())
-        .map(pod ->
-            recreatePod(
-                input,
-                member,
-                ("%s has left the ensemble for repair; its new pod sets the old"
-                        + " data aside and copies the leader's data")
-                    .formatted(pod.name())));
+    String message =
+        input.podName(member.id())
+            + " has left the ensemble for repair; its new pod sets the old"
+            + " data aside and copies the leader's data";
+    return member.isInRepair()
+        ? Optional.of(recreatePod(input, member, message))
+        : Optional.empty();
   }
 
   private static Optional<RuleResult> startRepair(PlanInput input, ObservedMember member) {
     var timeout = Duration.ofSeconds(input.ensemble().rollout().progressDeadlineSeconds());
-    var leaderSince =
-        input
-            .state()
-            .quorum()
-            .knownLeader()
-            .flatMap(leader ->
-                input
-                    .state()
-                    .member(leader)
-                    .pod()
-                    .flatMap(facts -> facts.readiness().readySince()));
+    var leader = input.state().quorum().knownLeader().flatMap(input::pod);
+    var leaderSince = leader.flatMap(pod -> pod.readiness().readySince());
     return DataDamageCheck.findDamage(member, leaderSince, input.state().now(), timeout)
         .or(() -> findDivergence(input, member))
-        .map(damage ->
-            member
-                .pvc()
-                .map(pvc -> repair(input, member, pvc, damage))
-                .orElseGet(() ->
-                    recreatePod(
-                        input,
-                        member,
-                        damage + "; recreating the pod discards its ephemeral data")));
+        .map(damage -> repair(input, member, damage));
   }
 
   /** The replacement of a divergent voter is the user's decision (decision 26). */
@@ -84,8 +64,12 @@ public final class DataRepairRule implements PlanningRule {
         : Optional.empty();
   }
 
-  private static RuleResult repair(
-      PlanInput input, ObservedMember member, DataPvcFacts pvc, String damage) {
+  private static RuleResult repair(PlanInput input, ObservedMember member, String damage) {
+    if (member.pvc().isEmpty()) {
+      return recreatePod(
+          input, member, damage + "; recreating the pod discards its ephemeral data");
+    }
+    var pvc = member.pvc().get();
     if (member.isInRepair()) {
       return RejoinSteps.removeTemporarily(input, member, Reason.REPAIRING_MEMBER, damage);
     }

@@ -50,8 +50,7 @@ public final class DivergenceGate {
           pod,
           finding + "the operator rebuilds it while all voters are synced");
     }
-    if (input.state().quorum().knownLeader().equals(Optional.of(id))
-        || input.state().member(id).pod().filter(PodFacts::ready).isPresent()) {
+    if (input.isLeader(id) || input.pod(id).filter(PodFacts::ready).isPresent()) {
       return Blocker.of(
           Reason.QUARANTINING_MEMBER,
           pod,

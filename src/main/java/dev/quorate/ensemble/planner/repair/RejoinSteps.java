@@ -1,17 +1,13 @@
 package dev.quorate.ensemble.planner.repair;
 
 import dev.quorate.ensemble.plan.Action;
-import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
-import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.planner.membership.MemberRemoval;
 import dev.quorate.ensemble.state.ObservedMember;
-import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -32,11 +28,11 @@ final class RejoinSteps {
    */
   static RuleResult findFirstStep(
       PlanInput input, Function<ObservedMember, Optional<RuleResult>> step) {
-    var leader = input.state().quorum().knownLeader();
+
     var quarantine = input.state().memberRecords().quarantine();
     return input.state().members().values().stream()
         .sorted(
-            Comparator.comparing((ObservedMember m) -> leader.equals(Optional.of(m.id())))
+            Comparator.comparing((ObservedMember m) -> input.isLeader(m.id()))
                 .thenComparing(m -> !quarantine.isDivergent(m.id())))
         .filter(m -> input.ensemble().desiredIds(m.id().role()).contains(m.id()))
         .filter(m -> !input.state().quorum().external().contains(m.id()))
@@ -68,15 +64,10 @@ final class RejoinSteps {
   }
 
   static RuleResult.Act act(PlanInput input, Reason reason, String message, Action action) {
-    return new RuleResult.Act(stage(input, reason, message), action);
+    return new RuleResult.Act(input.stage(reason, message), action);
   }
 
   static RuleResult waitResult(PlanInput input, Reason reason, String name, String detail) {
-    return new RuleResult.Wait(
-        stage(input, reason, detail), List.of(Blocker.of(reason, name, detail)));
-  }
-
-  private static Stage stage(PlanInput input, Reason reason, String message) {
-    return new Stage(reason, message + "; " + QuorumSummary.format(input.state().quorum()));
+    return RuleResult.waitFor(input.stage(reason, detail), reason, name, detail);
   }
 }

@@ -59,7 +59,7 @@ record CanaryMetric(
   static final CanaryMetric LATENCY =
       new CanaryMetric(
           "average latency in ms",
-          m -> toOptionalDouble(load(m).map(Load::averageLatency)),
+          m -> load(m).stream().mapToDouble(Load::averageLatency).findFirst(),
           50,
           LOAD_FACTOR);
 
@@ -74,7 +74,7 @@ record CanaryMetric(
   static final CanaryMetric REQUESTS =
       new CanaryMetric(
           "outstanding requests",
-          m -> toOptionalDouble(load(m).map(v -> (double) v.outstandingRequests())),
+          m -> load(m).stream().mapToDouble(Load::outstandingRequests).findFirst(),
           100,
           LOAD_FACTOR);
 
@@ -118,7 +118,7 @@ record CanaryMetric(
   }
 
   private static OptionalDouble restarts(ObservedMember member) {
-    return toOptionalDouble(member.pod().map(pod -> (double) pod.process().restarts()));
+    return member.pod().stream().mapToDouble(pod -> pod.process().restarts()).findFirst();
   }
 
   private static OptionalDouble restartsExceptEmptyDiskExit(ObservedMember member) {
@@ -128,8 +128,9 @@ record CanaryMetric(
             .flatMap(PodFacts::latestExit)
             .filter(DataLossCheck::isEmptyDiskExit)
             .isPresent();
-    return toOptionalDouble(
-        member.pod().map(pod -> pod.process().restarts() - (exitedForEmptyDisk ? 1.0 : 0.0)));
+    return restarts(member).stream()
+        .map(count -> exitedForEmptyDisk ? count - 1 : count)
+        .findFirst();
   }
 
   private static Optional<Totals> totals(ObservedMember member) {
@@ -141,12 +142,7 @@ record CanaryMetric(
   }
 
   private static <T> OptionalDouble counter(Optional<T> facts, Function<T, OptionalLong> count) {
-    return toOptionalDouble(
-        facts.map(count).filter(OptionalLong::isPresent).map(c -> (double) c.getAsLong()));
-  }
-
-  private static OptionalDouble toOptionalDouble(Optional<Double> figure) {
-    return figure.map(OptionalDouble::of).orElse(OptionalDouble.empty());
+    return facts.map(count).orElse(OptionalLong.empty()).stream().asDoubleStream().findFirst();
   }
 
   /** Whether ZooKeeper has counted a digest mismatch in this member's process. */

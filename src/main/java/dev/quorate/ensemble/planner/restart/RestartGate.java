@@ -35,12 +35,10 @@ public record RestartGate(List<Check> checks) {
 
   /** A pod that is already terminating is not evicted again. */
   private static Optional<Blocker> terminating(PlanInput input, MemberId next) {
+    var health = input.health().get(next);
     return input
-        .state()
-        .member(next)
-        .pod()
+        .pod(next)
         .filter(PodFacts::terminating)
-        .map(_ -> input.health().get(next))
-        .map(h -> Blocker.of(h.reason(), input.podName(next), h.message()));
+        .map(pod -> Blocker.of(health.reason(), pod.name(), health.message()));
   }
 }

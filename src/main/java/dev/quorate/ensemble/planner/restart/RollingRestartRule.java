@@ -9,7 +9,6 @@ import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.planner.membership.AddMemberRule;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.health.MembershipDiff;
-import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
@@ -25,12 +24,7 @@ import java.util.Optional;
  * member from the pods in each reconciliation, so a newer change can supersede a rolling restart at
  * any point (invariant I9).
  */
-public final class RollingRestartRule implements PlanningRule {
-  private final RestartGate gate;
-
-  public RollingRestartRule(RestartGate gate) {
-    this.gate = gate;
-  }
+public record RollingRestartRule(RestartGate gate) implements PlanningRule {
 
   @Override
   public RuleResult evaluate(PlanInput input) {
@@ -48,7 +42,7 @@ public final class RollingRestartRule implements PlanningRule {
    * Returns the members that need a restart. Within a role, those that serve no clients come first.
    */
   private static List<MemberId> outdatedMembersInOrder(PlanInput input) {
-    var leader = input.state().quorum().knownLeader();
+
     return input.state().members().values().stream()
         .filter(member -> input.committedConfig().server(member.id()).isPresent())
         .filter(member -> MemberAvailability.restartReason(input, member).isPresent())
@@ -58,7 +52,7 @@ public final class RollingRestartRule implements PlanningRule {
                 .thenComparing(id -> input.health().get(id).isSynced())
                 .thenComparing(
                     id -> !MemberAvailability.servesNoClients(input, input.state().member(id)))
-                .thenComparing(id -> leader.equals(Optional.of(id)))
+                .thenComparing(input::isLeader)
                 .thenComparing(Comparator.naturalOrder()))
         .toList();
   }
@@ -150,14 +144,10 @@ public final class RollingRestartRule implements PlanningRule {
   }
 
   private static Stage stage(PlanInput input, List<MemberId> outdated, String description) {
-    return new Stage(
+    return input.stage(
         Reason.RESTARTING_MEMBERS,
-        "%d of %d members still have to restart; %s; %s"
-            .formatted(
-                outdated.size(),
-                input.committedConfig().servers().size(),
-                description,
-                QuorumSummary.format(input.state().quorum())));
+        "%d of %d members still have to restart; %s"
+            .formatted(outdated.size(), input.committedConfig().servers().size(), description));
   }
 
   /**

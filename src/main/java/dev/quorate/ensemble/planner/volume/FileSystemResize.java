@@ -1,7 +1,6 @@
 package dev.quorate.ensemble.planner.volume;
 
 import dev.quorate.ensemble.plan.Action;
-import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
@@ -11,7 +10,6 @@ import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,7 +24,7 @@ record FileSystemResize(PlanInput input, VolumeFacts volume, Instant since) {
   private static final Duration ONLINE_RESIZE_TIMEOUT = Duration.ofMinutes(2);
 
   RuleResult nextStep(Stage stage, String message) {
-    Optional<PodFacts> pod = input.state().member(volume.member()).pod();
+    Optional<PodFacts> pod = input.pod(volume.member());
     if (pod.isEmpty() || pod.get().terminating() || isWithinTimeout(pod.get())) {
       return waitFor(
           stage, Reason.GROWING_VOLUMES, message + ": waiting for the file system resize");
@@ -73,7 +71,6 @@ record FileSystemResize(PlanInput input, VolumeFacts volume, Instant since) {
   }
 
   private RuleResult waitFor(Stage stage, Reason reason, String message) {
-    return new RuleResult.Wait(
-        stage, List.of(Blocker.of(reason, input.podName(volume.member()), message)));
+    return RuleResult.waitFor(stage, reason, input.podName(volume.member()), message);
   }
 }

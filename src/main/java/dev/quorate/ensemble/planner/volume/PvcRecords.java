@@ -153,8 +153,7 @@ public final class PvcRecords {
    * them.
    */
   private static boolean mayBeManaged(PlanInput input, ServerLine server) {
-    return input.ensemble().names().isManaged(server)
-        || input.state().member(server.id()).pod().isPresent();
+    return input.ensemble().names().isManaged(server) || input.pod(server.id()).isPresent();
   }
 
   private static boolean isCurrent(
@@ -168,11 +167,7 @@ public final class PvcRecords {
       PlanInput input, DataPvcFacts pvc, String version, Set<MemberId> voters) {
     var record = new TreeMap<>(Map.of(Labels.FORMED, version, Labels.MEMBERS, formatIds(voters)));
     if (!pvc.hasFormed() && input.formationState().recorded()) {
-      input
-          .state()
-          .member(pvc.member())
-          .pod()
-          .ifPresent(p -> record.put(Labels.JOINED_POD, p.uid()));
+      input.pod(pvc.member()).ifPresent(p -> record.put(Labels.JOINED_POD, p.uid()));
     }
     return annotate(pvc, record, pvc.repair());
   }

@@ -3,7 +3,6 @@ package dev.quorate.ensemble.planner.volume;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.PvcSettings;
@@ -35,16 +34,14 @@ public record PvcTemplates(
 
   /** Returns empty if the role has no live or no desired StatefulSet. */
   static Optional<PvcTemplates> of(Role role, PlanInput input) {
-    return input
-        .desired()
+    return input.desired().statefulSet(role).flatMap(set -> of(role, set, input.state()));
+  }
+
+  private static Optional<PvcTemplates> of(Role role, StatefulSet desired, ObservedState state) {
+    var templates = desired.getSpec().getVolumeClaimTemplates();
+    return state
         .statefulSet(role)
-        .flatMap(set ->
-            input
-                .state()
-                .statefulSet(role)
-                .map(live ->
-                    new PvcTemplates(
-                        role, set.getSpec().getVolumeClaimTemplates(), live.claimTemplates())));
+        .map(live -> new PvcTemplates(role, templates, live.claimTemplates()));
   }
 
   /** Returns the live templates, unless the desired ones differ only in notation. */
@@ -195,13 +192,9 @@ public record PvcTemplates(
    */
   public static StatefulSet withApplicableTemplates(
       Role role, StatefulSet desired, ObservedState state) {
-    return state
-        .statefulSet(role)
-        .map(StatefulSetFacts::claimTemplates)
-        .filter(live -> !live.equals(desired.getSpec().getVolumeClaimTemplates()))
-        .map(live ->
-            new PvcTemplates(role, desired.getSpec().getVolumeClaimTemplates(), live)
-                .applicableTemplates())
+    return of(role, desired, state)
+        .filter(templates -> !templates.live().equals(templates.desired()))
+        .map(PvcTemplates::applicableTemplates)
         .map(templates ->
             new StatefulSetBuilder(desired)
                 .editSpec()

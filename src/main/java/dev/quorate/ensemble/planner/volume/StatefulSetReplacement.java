@@ -1,13 +1,11 @@
 package dev.quorate.ensemble.planner.volume;
 
 import dev.quorate.ensemble.plan.Action;
-import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.model.Reason;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -20,9 +18,7 @@ record StatefulSetReplacement(PlanInput input, PvcTemplates templates) {
   Optional<RuleResult> waitIfInProgress() {
     String message = "recreating StatefulSet %s; its pods and PVCs are kept".formatted(name());
     return liveVersion().terminating()
-        ? Optional.of(
-            new RuleResult.Wait(
-                stage(message), List.of(Blocker.of(Reason.REPLACING_STATEFULSET, message))))
+        ? Optional.of(RuleResult.waitFor(Reason.REPLACING_STATEFULSET, message))
         : Optional.empty();
   }
 
@@ -33,13 +29,9 @@ record StatefulSetReplacement(PlanInput input, PvcTemplates templates) {
                 + " are immutable; its pods and PVCs are kept")
             .formatted(name());
     return new RuleResult.Act(
-        stage(message),
+        new Stage(Reason.REPLACING_STATEFULSET, message),
         new Action.OrphanPods(
             name(), liveVersion().uid(), liveVersion().resourceVersion(), message));
-  }
-
-  private static Stage stage(String message) {
-    return new Stage(Reason.REPLACING_STATEFULSET, message);
   }
 
   private String name() {

@@ -13,8 +13,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -84,17 +82,13 @@ public final class StorageClassMismatchRule implements PlanningRule {
                 .filter(c -> !c.isEmpty())
                 .map(c -> "StorageClass " + c)
                 .orElse("no StorageClass"))
-        .collect(Collectors.toCollection(TreeSet::new))
-        .stream()
+        .distinct()
+        .sorted()
         .collect(Collectors.joining(" and "));
   }
 
   private static String remedy(PlanInput input, List<MemberId> members) {
-    var leading = input.state().quorum().knownLeader();
-    var next =
-        members.stream()
-            .min(Comparator.comparing((MemberId id) -> leading.equals(Optional.of(id))))
-            .orElseThrow();
+    var next = members.stream().min(Comparator.comparing(input::isLeader)).orElseThrow();
     boolean isOnlyVoter = next.role() == Role.VOTER && input.committedConfig().voters().size() == 1;
     return isOnlyVoter
         ? ("the StorageClass of a PVC cannot be changed, and %s is the only voter;"

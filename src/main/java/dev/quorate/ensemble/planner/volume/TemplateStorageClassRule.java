@@ -50,6 +50,6 @@ public final class TemplateStorageClassRule implements PlanningRule {
   }
 
   private static boolean isReplacementRequested(PlanInput input, MemberId id) {
-    return input.state().member(id).pod().map(p -> p.userRequests().replace()).orElse(false);
+    return input.pod(id).map(p -> p.userRequests().replace()).orElse(false);
   }
 }

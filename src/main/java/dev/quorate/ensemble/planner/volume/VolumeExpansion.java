@@ -1,12 +1,10 @@
 package dev.quorate.ensemble.planner.volume;
 
 import dev.quorate.ensemble.plan.Action;
-import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.state.VolumeFacts;
-import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -62,11 +60,11 @@ record VolumeExpansion(PlanInput input, PvcTemplates templates) {
 
   /** Returns the volumes grouped by member, with the leader's last. */
   List<VolumeFacts> volumes() {
-    var leading = input.state().quorum().knownLeader();
+
     return input.state().statefulSet(templates.role()).orElseThrow().volumes().stream()
         .filter(volume -> templates.desiredSize(volume.template()).isPresent())
         .sorted(
-            Comparator.comparing((VolumeFacts v) -> leading.equals(Optional.of(v.member())))
+            Comparator.comparing((VolumeFacts v) -> input.isLeader(v.member()))
                 .thenComparing(VolumeFacts::member)
                 .thenComparing(VolumeFacts::template))
         .toList();
@@ -123,14 +121,11 @@ record VolumeExpansion(PlanInput input, PvcTemplates templates) {
                 volume.capacity().orElseGet(volume::requested),
                 desiredSize(volume));
     var stage =
-        new Stage(
+        input.stage(
             Reason.GROWING_VOLUMES,
-            "%s; %d of %d volumes have the requested size; %s"
+            "%s; %d of %d volumes have the requested size"
                 .formatted(
-                    message,
-                    volumes.stream().filter(this::isExpanded).count(),
-                    volumes.size(),
-                    QuorumSummary.format(input.state().quorum())));
+                    message, volumes.stream().filter(this::isExpanded).count(), volumes.size()));
     if (needsNewRequest(volume)) {
       return new RuleResult.Disrupt(stage, expand(volume));
     }
@@ -204,7 +199,6 @@ record VolumeExpansion(PlanInput input, PvcTemplates templates) {
   }
 
   private RuleResult waitFor(Stage stage, VolumeFacts volume, Reason reason, String message) {
-    return new RuleResult.Wait(
-        stage, List.of(Blocker.of(reason, input.podName(volume.member()), message)));
+    return RuleResult.waitFor(stage, reason, input.podName(volume.member()), message);
   }
 }
