@@ -44,7 +44,9 @@ public record JobEnvironment(Map<String, String> variables) {
    * @throws IOException if the key is invalid
    */
   public Optional<BackupKey> key() throws IOException {
-    var text = mountedKey().or(() -> find(BackupEnvVar.KEY));
+    // An empty entry in the Secret is an invalid key, and must not turn off the encryption.
+    var text =
+        mountedKey().or(() -> Optional.ofNullable(variables.get(BackupEnvVar.KEY.variableName())));
     return text.isEmpty() ? Optional.empty() : Optional.of(BackupKey.parse(text.get()));
   }
 

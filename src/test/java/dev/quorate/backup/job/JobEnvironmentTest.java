@@ -39,6 +39,14 @@ class JobEnvironmentTest {
   }
 
   @Test
+  void emptyKeyDoesNotTurnOffEncryption() throws IOException {
+    var environment = new JobEnvironment(Map.of(BackupEnvVar.KEY.variableName(), ""));
+
+    assertThatIOException().isThrownBy(environment::key).withMessageContaining("32 bytes");
+    assertThat(new JobEnvironment(Map.of()).key()).isEmpty();
+  }
+
+  @Test
   void clockIsNeverBeforeThePodCreationTime() {
     var podCreatedAt = Instant.parse("2026-12-20T01:00:00Z");
     var task =
