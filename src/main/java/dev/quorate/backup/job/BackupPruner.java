@@ -53,8 +53,9 @@ record BackupPruner(BackupRepository backupRepository, BackupRetention retention
       var candidates =
           all.stream().filter(backup -> retention.appliesTo(all, backup, newest)).toList();
       var expired = new ArrayList<>(retention.findExpired(all, newest));
-      candidates.stream()
-          .filter(backup -> !retention.isNeeded(backup, newest))
+      var retained = candidates.stream().filter(backup -> !expired.contains(backup)).toList();
+      retained.stream()
+          .filter(backup -> retention.isExpiredLogBase(backup, retained, newest))
           .forEach(expired::add);
       if (pending.isPresent()) {
         expired.retainAll(olderThanLatestIntact(candidates, newest));

@@ -80,12 +80,18 @@ public record BackupRetention(int keepLast, int keepDays, Instant requestedAt) {
   }
 
   /**
-   * Returns false for a base backup of the log archive that is too old to be needed for
-   * point-in-time recovery.
+   * Returns whether a base backup of the log archive has expired. It stays as long as an older
+   * scheduled backup, because it starts the restorable times after a gap.
+   *
+   * @param retained the backups of the schedule, without those from {@link #findExpired}
    */
-  boolean isNeeded(StoredBackup backup, StoredBackup newest) {
+  boolean isExpiredLogBase(StoredBackup backup, List<StoredBackup> retained, StoredBackup newest) {
     var cutoff = referenceTime(newest).minus(Duration.ofDays(Math.max(keepDays, 1)));
-    return !backup.isLogBase() || !backup.takenAt().isBefore(cutoff);
+    return backup.isLogBase()
+        && backup.takenAt().isBefore(cutoff)
+        && retained.stream()
+            .filter(other -> !other.isLogBase() && isSameEnsemble(other, backup))
+            .noneMatch(other -> other.takenAt().isBefore(backup.takenAt()));
   }
 
   private static boolean isSameSchedule(StoredBackup candidate, StoredBackup newest) {

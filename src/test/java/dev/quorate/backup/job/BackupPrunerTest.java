@@ -249,4 +249,21 @@ class BackupPrunerTest {
     assertThat(result.removed()).isEmpty();
     assertThat(archive.listSegments()).hasSize(1);
   }
+
+  /** The times between a gap and the next scheduled backup can only be restored from the base. */
+  @Test
+  void baseBackupAfterAGapStaysAsLongAsAnOlderBackup() throws IOException {
+    saveBackup("first-log", 60, 5, "weekly", true);
+    saveBackup("expired", 49, 10, "weekly", null);
+    saveBackup("expired-log", 45, 15, "weekly", true);
+    saveBackup("oldest", 42, 20, "weekly", null);
+    saveBackup("log-after-gap", 40, 30, "weekly", true);
+
+    new BackupPruner(repository(), new BackupRetention(2, 30, NOW))
+        .prune(saveBackup("today", 0, 80, "weekly", null));
+
+    assertThat(repository().list())
+        .extracting(StoredBackup::name)
+        .containsExactlyInAnyOrder("oldest", "log-after-gap", "today");
+  }
 }
