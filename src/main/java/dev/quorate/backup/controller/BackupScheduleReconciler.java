@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -98,6 +99,7 @@ final class BackupScheduleReconciler implements Reconciler<ZookeeperBackupSchedu
       return reject(
           schedule, violation.get(), findArchiveStatus(schedule, ownedPods, violation), context);
     }
+    deleteOutdatedAttempts(schedule);
     var archiveBlocker = logArchivePods.reconcile(schedule, ownedPods);
     var state = ScheduledBackups.of(schedule, backupsOf(schedule));
     var suspension = logArchivePods.findSuspensionReason(schedule);
@@ -125,6 +127,23 @@ final class BackupScheduleReconciler implements Reconciler<ZookeeperBackupSchedu
     return UpdateControl.<ZookeeperBackupSchedule>noUpdate()
         .rescheduleAfter(
             isWaiting ? ResourceRequeueDelays.WHILE_WAITING : health.requeueDelay(now));
+  }
+
+  /**
+   * A backup cannot be edited, so one that waits for a wrong PVC, Secret or ServiceAccount would
+   * block the corrected schedule. This runs once for each edit, because an admission webhook can
+   * make every backup differ from its schedule.
+   */
+  private void deleteOutdatedAttempts(ZookeeperBackupSchedule schedule) {
+    var status = schedule.getStatus();
+    if (status != null
+        && !schedule.getMetadata().getGeneration().equals(status.observedGeneration())) {
+      backupsOf(schedule).stream()
+          .filter(backup -> !BackupPhase.of(backup).isFinished() && backup.getSpec() != null)
+          .filter(
+              backup -> !Objects.equals(backup.getSpec().storage(), schedule.getSpec().storage()))
+          .forEach(writer::delete);
+    }
   }
 
   /** An invalid schedule takes no backups, so it counts as overdue unless it is suspended. */

@@ -119,6 +119,7 @@ record ScheduledBackups(
   Optional<String> nextBackupName(Instant now) {
     boolean mustWait =
         latestAttempt()
+            .filter(latest -> BackupPhase.of(latest) != BackupPhase.COMPLETED)
             .filter(latest ->
                 !BackupPhase.of(latest).isFinished()
                     || OwnedPods.creationTime(latest).plus(RETRY_DELAY).isAfter(now))

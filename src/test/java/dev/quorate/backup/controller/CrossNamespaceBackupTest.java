@@ -18,6 +18,8 @@ import dev.quorate.testing.ObservedStates;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -192,5 +194,26 @@ class CrossNamespaceBackupTest {
 
     Eventually.passes(() -> assertThat(backups()).hasSize(2));
     Eventually.passes(() -> assertThat(pods()).extracting(OwnedPods::name).contains("copy-log"));
+  }
+
+  /** The spec of a backup cannot change, and a pod whose PVC does not exist waits indefinitely. */
+  @Test
+  void correctedScheduleIsNotBlockedByABackupToItsPreviousStorage() {
+    EnsembleCacheFixture.reconcile(
+        ensembles, Ensembles.of(3).inNamespace("team").build(), ObservedStates.healthy(3));
+    var schedule = schedule("{name: zk}", "");
+    controllers.start();
+    Eventually.passes(() -> assertThat(backups()).hasSize(1));
+
+    client
+        .resource(schedule)
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"spec\": {\"storage\": {\"claimName\": \"corrected\"}}}");
+
+    Eventually.passes(() ->
+        assertThat(backups())
+            .extracting(backup -> backup.getSpec().storage().claimName())
+            .containsExactly("corrected"));
   }
 }

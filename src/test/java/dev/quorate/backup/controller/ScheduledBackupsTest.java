@@ -63,6 +63,14 @@ class ScheduledBackupsTest {
         .contains("nightly-20261202-0100");
   }
 
+  @Test
+  void successfulBackupDoesNotDelayTheNextRun() {
+    var late = backup("2026-12-02T00:55:00Z", "BackupCompleted");
+
+    assertThat(state(late).nextBackupName(Instant.parse("2026-12-02T01:00:00Z")))
+        .contains("nightly-20261202-0100");
+  }
+
   /** The operator was down for three nights. */
   @Test
   void missedBackupsAreCaughtUpOnce() {
