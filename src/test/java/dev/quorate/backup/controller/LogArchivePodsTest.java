@@ -22,6 +22,9 @@ import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.TolerationBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -131,6 +134,22 @@ class LogArchivePodsTest {
     var place = "claimName: others";
     assertThat(reconcile("quorate:1", Ensembles.three(), ObservedStates.healthy(3), place, NOW))
         .isEmpty();
+  }
+
+  /** These settings are the remedies for a pod that runs out of memory or finds no node. */
+  @Test
+  void podIsReplacedWhenTheResourcesOrNodesOfTheMembersChange() {
+    var memory =
+        new ResourceRequirementsBuilder().addToLimits("memory", new Quantity("8Gi")).build();
+    var toleration = new TolerationBuilder().withKey("dedicated").build();
+    for (var changed :
+        List.of(
+            Ensembles.of(3).pod(pod -> pod.resources(memory)),
+            Ensembles.of(3).pod(pod -> pod.nodeSelector("pool", "large")),
+            Ensembles.of(3).pod(pod -> pod.tolerations(toleration)))) {
+      createFirstPod();
+      assertThat(reconcile("quorate:1", changed.build(), ObservedStates.healthy(3))).isEmpty();
+    }
   }
 
   /** Otherwise transactions between the two pods could be missing from the archive. */

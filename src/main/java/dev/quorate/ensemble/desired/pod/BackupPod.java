@@ -29,6 +29,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.WeightedPodAffinityTerm;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -183,14 +184,18 @@ public final class BackupPod {
 
   /**
    * The first part of the revision covers what is archived and where. The second part covers the
-   * image, the command and the identity.
+   * image, the command, the identity, the resources and the eligible nodes.
    */
   private static String revision(
       BackupTask task, PodSpec spec, BackupStorage.PodIdentity identity) {
     var container = spec.getContainers().getFirst();
     return Fingerprint.of(List.of(TaskJson.write(task.withoutVolatileFields()), spec.getVolumes()))
         + "-"
-        + JobPod.fingerprint(identity, container.getImage(), container.getCommand());
+        + JobPod.fingerprint(
+            identity,
+            container.getImage(),
+            container.getCommand(),
+            Arrays.asList(container.getResources(), spec.getNodeSelector(), spec.getTolerations()));
   }
 
   /**
