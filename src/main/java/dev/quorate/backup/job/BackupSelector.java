@@ -129,7 +129,8 @@ public final class BackupSelector {
     throw new IOException(
         name == null
             ? ("the storage path %s has backups of several ensembles, so the newest backup may be"
-                    + " from a restore test; set spec.restoreFrom.backup, for example to %s")
+                    + " from a restore test or from before a failback; set spec.restoreFrom.backup to a backup"
+                    + " of the ensemble that served your clients last: %s")
                 .formatted(path, describeOptions(found, until))
             : ("several ensembles have a backup named %s under %s; use the full name %s. To restore"
                     + " the ensemble's own backup in place, first import it by creating a ZookeeperBackup with"
