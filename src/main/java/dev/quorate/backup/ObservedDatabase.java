@@ -27,6 +27,7 @@ import org.apache.zookeeper.txn.TxnHeader;
  */
 public class ObservedDatabase extends ZKDatabase {
   private final EpochChangeCheck epochChanges;
+  private final Object transactionLock = new Object();
 
   public ObservedDatabase(FileTxnSnapLog files, EpochChangeCheck epochChanges) {
     super(files);
@@ -53,6 +54,28 @@ public class ObservedDatabase extends ZKDatabase {
     var summary = DataSummary.of(dataTree);
     SnapshotWriter.of(dataTree, sessionsWithTimeouts).writeGzipped(file, Optional.of(summary));
     return summary;
+  }
+
+  /**
+   * Writes a backup while the observer runs. Its transactions wait in their queue meanwhile.
+   *
+   * @return empty unless a transaction's digest shows that the tree is exact; before that, the
+   *     queue may have transactions that the snapshot needs
+   */
+  public Optional<DataSummary> writeBackupIfVerified(Path file) throws IOException {
+    synchronized (transactionLock) {
+      return ((CheckedTree) dataTree).hasMatchedOnce && isExact()
+          ? Optional.of(writeBackup(file))
+          : Optional.empty();
+    }
+  }
+
+  @Override
+  public DataTree.ProcessTxnResult processTxn(
+      TxnHeader header, Record transaction, TxnDigest digest) {
+    synchronized (transactionLock) {
+      return super.processTxn(header, transaction, digest);
+    }
   }
 
   private final class CheckedTree extends FuzzyDataTree {

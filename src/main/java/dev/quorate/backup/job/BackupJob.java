@@ -57,8 +57,7 @@ public record BackupJob(
               .copyAndStore(
                   new BackupRepository(pruningStorage, key, work),
                   task.name(),
-                  work.resolve("member"),
-                  null);
+                  work.resolve("member"));
       var backup = copy.backup();
       var pruned =
           task.keep() == null

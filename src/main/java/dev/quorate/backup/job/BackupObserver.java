@@ -1,5 +1,6 @@
 package dev.quorate.backup.job;
 
+import dev.quorate.backup.DataSummary;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
@@ -37,8 +38,14 @@ final class BackupObserver implements AutoCloseable {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
+  /** Limits the wait for a matching digest, which a leader without digests never sends. */
+  private static final int MAX_POLLS_FOR_DIGEST = 50;
+
+  private static final int MAX_IDLE_POLLS = 10;
+
   private final ObserverMain observerMain;
   private final Thread thread;
+  private boolean isClosed;
 
   /** Runs the server and exposes its quorum peer. */
   private static final class ObserverMain extends QuorumPeerMain {
@@ -129,6 +136,40 @@ final class BackupObserver implements AutoCloseable {
     }
   }
 
+  /**
+   * Writes a backup without leaving the ensemble. Call {@link #awaitData} first.
+   *
+   * @return empty if no transaction verifies the data, as in an idle ensemble
+   */
+  Optional<DataSummary> writeBackupWhileRunning(Path file)
+      throws IOException, InterruptedException {
+    var server = observerMain.peer.getActiveServer();
+    var database = observerMain.peer.database();
+    int idlePolls = 0;
+    for (int poll = 0;
+        server != null && poll < MAX_POLLS_FOR_DIGEST && idlePolls < MAX_IDLE_POLLS;
+        poll++) {
+      long zxid = database.getDataTreeLastProcessedZxid();
+      // Delays a shutdown of the server, which replays the log into the tree.
+      synchronized (server) {
+        var summary =
+            server.isRunning()
+                ? database.writeBackupIfVerified(file)
+                : Optional.<DataSummary>empty();
+        if (summary.isPresent()) {
+          return summary;
+        }
+      }
+      boolean _ = awaitTermination(POLL_INTERVAL);
+      idlePolls = database.getDataTreeLastProcessedZxid() == zxid ? idlePolls + 1 : 0;
+    }
+    return Optional.empty();
+  }
+
+  boolean isClosed() {
+    return isClosed;
+  }
+
   /** Waits up to the timeout, and returns whether the server has terminated. */
   boolean awaitTermination(Duration timeout) throws InterruptedException {
     return thread.join(timeout);
@@ -150,6 +191,7 @@ final class BackupObserver implements AutoCloseable {
    */
   @Override
   public void close() throws IOException {
+    isClosed = true;
     try {
       while (!awaitTermination(POLL_INTERVAL)) {
         Optional.ofNullable(observerMain.peer)

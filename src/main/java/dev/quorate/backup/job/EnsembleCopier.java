@@ -54,14 +54,47 @@ record EnsembleCopier(
    * Takes and uploads the backup.
    *
    * @param dataDir an empty directory, which becomes the observer's data directory
-   * @param isLogBase true for the base backup of a log archive; otherwise null
    */
-  Result copyAndStore(
-      BackupRepository backupRepository, String name, Path dataDir, Boolean isLogBase)
+  Result copyAndStore(BackupRepository backupRepository, String name, Path dataDir)
       throws IOException, InterruptedException {
-    var copy = isLogBase == null ? copyForBackup(dataDir) : copyThroughFiles(dataDir);
+    return store(backupRepository, name, copyForBackup(dataDir), null);
+  }
+
+  /** Starts an observer without data, in an empty directory. */
+  BackupObserver startObserver(Path dataDir, boolean savesSnapshots) throws IOException {
+    return BackupObserver.start(task, address, dataDir, clock, Optional.empty(), savesSnapshots);
+  }
+
+  /**
+   * Takes and uploads the base backup of a log archive. The observer keeps running if possible,
+   * because a busy leader may not retain the transactions that it would miss. Otherwise it is
+   * closed, and the archive can continue from the files in the directory.
+   *
+   * @param observer a new observer that saves its snapshots in the directory
+   */
+  Result storeLogBase(
+      BackupRepository backupRepository, String name, BackupObserver observer, Path dataDir)
+      throws IOException, InterruptedException {
+    var observed = awaitData(observer);
+    var plain = newPlainFile();
+    var summary = observer.writeBackupWhileRunning(plain);
+    if (summary.isPresent()) {
+      return verifyAndStore(
+          backupRepository, name, plain, new Contents(summary.get(), now(), true));
+    }
+    observer.close();
+    return store(backupRepository, name, copyThroughFiles(observed, dataDir), true);
+  }
+
+  private Path newPlainFile() throws IOException {
     var plain = work.resolve("plain");
     Files.deleteIfExists(plain);
+    return plain;
+  }
+
+  private Result store(BackupRepository backupRepository, String name, Copy copy, Boolean isLogBase)
+      throws IOException {
+    var plain = newPlainFile();
     DataSummary summary;
     try (var _ = new BackupProgress(BackupStep.WRITE, () -> sizeOf(plain) + " so far")) {
       summary = copy.writer().writeBackup(plain);
@@ -77,7 +110,11 @@ record EnsembleCopier(
     DataSummary writeBackup(Path file) throws IOException;
   }
 
-  /** What the manifest records about the data. */
+  /**
+   * What the manifest records about the data.
+   *
+   * @param isLogBase true for the base backup of a log archive; otherwise null
+   */
   private record Contents(DataSummary summary, Instant taken, Boolean isLogBase) {}
 
   /**
@@ -87,7 +124,7 @@ record EnsembleCopier(
     boolean hasDigests =
         Boolean.parseBoolean(task.settings().getOrDefault("digest.enabled", "true"));
     var fast = hasDigests ? copyToMemory(dataDir) : Optional.<Copy>empty();
-    var copy = fast.isPresent() ? fast.get() : copyThroughFiles(dataDir);
+    var copy = fast.isPresent() ? fast.get() : copyThroughFiles(observe(dataDir, true), dataDir);
     Directories.deleteRecursively(dataDir);
     return copy;
   }
@@ -110,10 +147,13 @@ record EnsembleCopier(
   /**
    * Also accepts data without digests, or with those that a leader has miscalculated. Leaves the
    * files from which a log archive continues.
+   *
+   * @param first the data of a closed observer that has saved its snapshot
    */
-  private Copy copyThroughFiles(Path dataDir) throws IOException, InterruptedException {
+  private Copy copyThroughFiles(ObservedDatabase first, Path dataDir)
+      throws IOException, InterruptedException {
     for (int copy = 0; copy < MAX_COPIES_THROUGH_FILES; copy++) {
-      var observed = observe(dataDir, true);
+      var observed = copy == 0 ? first : observe(dataDir, true);
       try {
         return loadFiles(observed, dataDir);
       } catch (IOException e) {
@@ -145,10 +185,15 @@ record EnsembleCopier(
 
   private ObservedDatabase observe(Path dataDir, boolean savesSnapshots)
       throws IOException, InterruptedException {
-    try (var observer =
-            BackupObserver.start(task, address, dataDir, clock, Optional.empty(), savesSnapshots);
-        var _ =
-            new BackupProgress(BackupStep.COPY, () -> observer.znodeCount() + " znodes so far")) {
+    try (var observer = startObserver(dataDir, savesSnapshots)) {
+      return awaitData(observer);
+    }
+  }
+
+  private ObservedDatabase awaitData(BackupObserver observer)
+      throws IOException, InterruptedException {
+    try (var _ =
+        new BackupProgress(BackupStep.COPY, () -> observer.znodeCount() + " znodes so far")) {
       observer.awaitData(syncTimeout);
       return observer.peer().orElseThrow().database();
     }

@@ -96,8 +96,9 @@ record LogArchiveBootstrap(
             offlineDatabase.zxid(), lastSegment.completeUntil(), lastSegment.completeUntil()));
   }
 
-  /** Copies all data from the ensemble and stores it as a base backup. */
-  StartPosition startFromNewBackup(Path dataDir) throws IOException, InterruptedException {
+  /** Stores a base backup, as {@link EnsembleCopier#storeLogBase} describes. */
+  StartPosition startFromNewBackup(BackupObserver observer, Path dataDir)
+      throws IOException, InterruptedException {
     // Include the address, because two pods may start in the same second.
     var name =
         "%s-log-%s-%08x"
@@ -105,7 +106,7 @@ record LogArchiveBootstrap(
                 copier.task().name(),
                 NAME_TIME_FORMAT.format(copier.clock().instant()),
                 copier.address().hashCode());
-    var backup = copier.copyAndStore(backupRepository, name, dataDir, true).backup();
+    var backup = copier.storeLogBase(backupRepository, name, observer, dataDir).backup();
     return new StartPosition(backup.zxid(), Instant.EPOCH, backup.takenAt());
   }
 }

@@ -2,6 +2,7 @@ package dev.quorate.backup.job;
 
 import dev.quorate.backup.Directories;
 import dev.quorate.backup.MissingTransactionsException;
+import dev.quorate.backup.job.LogArchiveBootstrap.StartPosition;
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.BackupStorageBackend;
@@ -84,18 +85,53 @@ public record LogArchiveJob(
       throws IOException, InterruptedException {
     FileTxnLog.setTxnLogSizeLimit(MAX_LOG_FILE_BYTES);
     FileTxnLog.setPreallocSize(0);
-    var dataDir = work.resolve("member");
+
     try (var store = BackupStorageFactory.open(task.place())) {
-      var startPosition = newBootstrap(store).resume(dataDir);
+      var startPosition = newBootstrap(store).resume(dataDir());
       while (!shouldStop.getAsBoolean()) {
-        if (startPosition.isEmpty()) {
-          progress.recordBlocker("a full copy of the data is being taken first");
-          Directories.deleteRecursively(dataDir);
-          startPosition = Optional.of(newBootstrap(store).startFromNewBackup(dataDir));
+        if (startPosition.isPresent()) {
+          followFromFiles(store, startPosition.get(), shouldStop, uploadLock);
+          startPosition = Optional.empty();
+        } else {
+          startPosition = followFromNewBackup(store, shouldStop, uploadLock);
         }
-        follow(store, dataDir, startPosition.get(), shouldStop, uploadLock);
-        startPosition = Optional.empty();
       }
+    }
+  }
+
+  private Path dataDir() {
+    return work.resolve("member");
+  }
+
+  private void followFromFiles(
+      BackupStorageBackend store,
+      StartPosition position,
+      BooleanSupplier shouldStop,
+      Semaphore uploadLock)
+      throws IOException, InterruptedException {
+    var lastContact = Optional.of(position.lastContact());
+    try (var observer =
+        BackupObserver.start(task, address, dataDir(), progress.clock(), lastContact, true)) {
+      follow(store, observer, position, shouldStop, uploadLock);
+    }
+  }
+
+  /**
+   * Returns the position from which a new observer must continue, if the backup closed this one.
+   */
+  private Optional<StartPosition> followFromNewBackup(
+      BackupStorageBackend store, BooleanSupplier shouldStop, Semaphore uploadLock)
+      throws IOException, InterruptedException {
+    progress.recordBlocker("a full copy of the data is being taken first");
+    Directories.deleteRecursively(dataDir());
+    var bootstrap = newBootstrap(store);
+    try (var observer = bootstrap.copier().startObserver(dataDir(), true)) {
+      var position = bootstrap.startFromNewBackup(observer, dataDir());
+      if (observer.isClosed()) {
+        return Optional.of(position);
+      }
+      follow(store, observer, position, shouldStop, uploadLock);
+      return Optional.empty();
     }
   }
 
@@ -118,38 +154,28 @@ public record LogArchiveJob(
    */
   private void follow(
       BackupStorageBackend store,
-      Path dataDir,
-      LogArchiveBootstrap.StartPosition startPosition,
+      BackupObserver observer,
+      StartPosition startPosition,
       BooleanSupplier shouldStop,
       Semaphore uploadLock)
       throws IOException, InterruptedException {
     var segmentDir = Files.createDirectories(work.resolve("parts"));
     var uploader =
         new LogSegmentUploader(
-            dataDir.resolve("version-2"),
+            dataDir().resolve("version-2"),
             segmentDir,
             startPosition,
             LogSegmentUploader.Limits.DEFAULT);
     LOG.info("archiving transactions after zxid 0x{}", Long.toHexString(startPosition.zxid()));
+    uploadLock.acquire();
     var stopReporting =
         new ArchiveScanner(task, work, progress.clock()).startReporting(startPosition.zxid());
-    try (var observer =
-        BackupObserver.start(
-            task,
-            address,
-            dataDir,
-            progress.clock(),
-            Optional.of(startPosition.lastContact()),
-            true)) {
-      uploadLock.acquire();
-      try {
-        uploadUntilStopped(observer, uploader, store, shouldStop);
-      } finally {
-        uploadLock.release();
-      }
+    try {
+      uploadUntilStopped(observer, uploader, store, shouldStop);
     } catch (MissingTransactionsException e) {
       reportGap(e.getMessage());
     } finally {
+      uploadLock.release();
       stopReporting.run();
     }
   }

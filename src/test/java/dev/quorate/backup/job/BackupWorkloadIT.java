@@ -95,7 +95,7 @@ class BackupWorkloadIT {
     return Op.create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
   }
 
-  /** The log pod takes its base backup through files, because its observer keeps running. */
+  /** The log pod takes its base backup while its observer keeps running. */
   private static BackupManifest backUp(
       String leader, StorageLocation storage, Path work, boolean isLogBase) throws Exception {
     var servers = List.of("server.1=%s:2888:3888:participant;%1$s:2181".formatted(leader));
@@ -106,11 +106,14 @@ class BackupWorkloadIT {
     var pod = Files.createDirectory(work.resolve("backup"));
     var timeout = Duration.ofMinutes(1);
     if (isLogBase) {
-      try (var store = BackupStorageFactory.open(storage)) {
+      var copier =
+          new EnsembleCopier(task, address, Optional.empty(), pod, timeout, InstantSource.system());
+      var dataDir = pod.resolve("member");
+      try (var store = BackupStorageFactory.open(storage);
+          var observer = copier.startObserver(dataDir, true)) {
         var repository = new BackupRepository(store, Optional.empty(), pod);
-        return new EnsembleCopier(
-                task, address, Optional.empty(), pod, timeout, InstantSource.system())
-            .copyAndStore(repository, task.name(), pod.resolve("member"), true)
+        return copier
+            .storeLogBase(repository, task.name(), observer, dataDir)
             .backup()
             .backupManifest();
       }

@@ -7,7 +7,9 @@ import dev.quorate.backup.TxnLogFiles;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.local.process.ZooKeeperDistribution;
+import dev.quorate.model.RestoreSource;
 import dev.quorate.model.job.BackupTask;
+import dev.quorate.model.job.RestoreParameters;
 import dev.quorate.model.job.StorageLocation;
 import dev.quorate.testing.BareEnsemble;
 import dev.quorate.testing.Eventually;
@@ -20,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -105,13 +108,18 @@ class LogArchiveJobIT {
     ensemble.close();
   }
 
-  /** Returns the zxid of the last write, once the pod has received it. */
-  private long followWrites(Duration uploadInterval) throws Exception {
-    ensemble = BareEnsemble.of(ZooKeeperDistribution.defaultRelease(), 1, 0).start();
+  /** Returns the host of the server. */
+  private String startEnsemble(String... settings) {
+    ensemble = BareEnsemble.of(ZooKeeperDistribution.defaultRelease(), 1, 0, settings).start();
     var host = ensemble.server(1).host();
     client = CuratorFrameworkFactory.newClient(host + ":2181", new RetryOneTime(100));
     client.start();
-    pod = startPod(List.of(host), folder, uploadInterval);
+    return host;
+  }
+
+  /** Returns the zxid of the last write, once the pod has received it. */
+  private long followWrites(Duration uploadInterval) throws Exception {
+    pod = startPod(List.of(startEnsemble()), folder, uploadInterval);
     Eventually.holds("the first backup is stored", () -> !manifests().isEmpty());
     awaitReceived("following");
     for (int i = 0; i < WRITES; i++) {
@@ -194,5 +202,42 @@ class LogArchiveJobIT {
     }
 
     Eventually.holds("the request is stored", () -> lastArchivedZxid() > last);
+  }
+
+  /** The leader forgets its last 500 transactions in less time than a base backup takes. */
+  @Test
+  void archivesABusyEnsembleFromItsFirstBaseBackup() throws Exception {
+    var host = startEnsemble("snapshotSizeFactor=-1", "forceSync=no");
+    client.create().forPath("/busy");
+    writeBurst();
+    pod = startPod(List.of(host), folder, Duration.ofSeconds(1));
+    var deadline = Instant.now().plus(Duration.ofMinutes(2));
+    while (manifests().size() < 3 && !hasSegment()) {
+      assertThat(Instant.now()).isBefore(deadline);
+      writeBurst();
+    }
+
+    assertThat(manifests()).hasSize(1);
+    var last = client.checkExists().forPath("/busy");
+    Eventually.holds("the last write is stored", () -> lastArchivedZxid() == last.getMzxid());
+    var request = new RestoreParameters(storageLocation(folder), null, RestoreSource.LATEST, false);
+    var restored =
+        new BackupReader(request, Optional.empty(), InstantSource.system(), Thread::sleep)
+            .read(Files.createDirectory(folder.resolve("restore")));
+    assertThat(restored.offlineDatabase().tree().statNode("/busy", null)).isEqualTo(last);
+  }
+
+  private void writeBurst() throws Exception {
+    var zooKeeper = client.getZookeeperClient().getZooKeeper();
+    for (int i = 0; i < WRITES; i++) {
+      zooKeeper.setData("/busy", new byte[100], -1, null, null);
+    }
+    zooKeeper.setData("/busy", new byte[100], -1);
+  }
+
+  private boolean hasSegment() throws IOException {
+    try (var store = BackupStorageFactory.open(storageLocation(folder))) {
+      return store.list().stream().anyMatch(name -> name.endsWith(".log.gz"));
+    }
   }
 }
