@@ -1,17 +1,29 @@
 package dev.quorate.backup.controller;
 
 import dev.quorate.api.Condition;
+import dev.quorate.api.ZookeeperBackup;
+import dev.quorate.api.ZookeeperRestore;
 import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
 import dev.quorate.runtime.resource.StatusConditions;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Builds the Ready and Stalled conditions of ZookeeperBackup and ZookeeperBackupSchedule resources.
- */
+/** Builds and reads the Ready and Stalled conditions of backups, schedules and restores. */
 final class BackupConditions {
   private BackupConditions() {}
+
+  static Optional<Condition> findReady(ZookeeperBackup backup) {
+    return Optional.ofNullable(backup.getStatus())
+        .flatMap(status -> Conditions.find(status.conditions(), StatusConditions.READY));
+  }
+
+  static Optional<Condition> findReady(ZookeeperRestore restore) {
+    return Optional.ofNullable(restore.getStatus())
+        .flatMap(status -> Conditions.find(status.conditions(), StatusConditions.READY));
+  }
 
   /** A failed backup is stalled, because it is not retried. */
   static List<Condition> ofBackup(StatusConditions conditions, ConditionValue ready) {

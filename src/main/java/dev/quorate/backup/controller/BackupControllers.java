@@ -79,6 +79,7 @@ public final class BackupControllers implements AutoCloseable {
     clock = dependencies.clock();
     uploads = new LogUploadRequester(ensembles, dependencies.logUploadSender());
     var writer = new ObjectWriter(client);
+    var pods = new BackupPodLauncher(writer, dependencies.image(), this::findRetention);
     var source =
         new BackupEnsembleLookup(
             new EnsembleLookup(ensembles, client, dependencies.installation()));
@@ -87,7 +88,7 @@ public final class BackupControllers implements AutoCloseable {
             ZookeeperBackup.class,
             new BackupReconciler(
                 source,
-                new BackupPodLauncher(writer, dependencies.image(), this::findRetention),
+                pods,
                 dependencies.logReader(),
                 new BackupResourcePruner(writer, () -> backups().resources()),
                 StatusReporter.of(
@@ -121,10 +122,7 @@ public final class BackupControllers implements AutoCloseable {
             ZookeeperRestore.class,
             new RestoreReconciler(
                 source.ensembles(),
-                new RestoreCheckScheduler(
-                    new BackupPodLauncher(writer, dependencies.image(), this::findRetention),
-                    dependencies.assignsUids(),
-                    dependencies.meters()),
+                new RestoreCheckScheduler(pods, dependencies.assignsUids(), dependencies.meters()),
                 () -> backups().resources(),
                 StatusReporter.of(
                     client,

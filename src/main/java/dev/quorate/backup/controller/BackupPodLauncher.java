@@ -10,7 +10,6 @@ import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ShellLine;
 import dev.quorate.model.job.BackupEnvVar;
 import dev.quorate.model.job.BackupTask;
 import dev.quorate.runtime.resource.BackupImageProvider;
@@ -142,13 +141,17 @@ record BackupPodLauncher(
             cached.topology(),
             parameters,
             image.get());
+    return launch(withStorageRequest(pod, cached.dataSize(), pods), pods.now())
+        .orElse(ConditionValue.ofFalse(Reason.BACKUP_RUNNING, "created pod " + name));
+  }
+
+  /** Creates a pod on a node that can mount its backup PVC, or returns why it was rejected. */
+  Optional<ConditionValue> launch(Pod pod, Instant now) {
     try {
-      writer.createIfAbsent(
-          new BackupPvcPlacement(writer.client())
-              .withPlacement(withStorageRequest(pod, cached.dataSize(), pods), pods.now()));
-      return ConditionValue.ofFalse(Reason.BACKUP_RUNNING, "created pod %s".formatted(name));
+      writer.createIfAbsent(new BackupPvcPlacement(writer.client()).withPlacement(pod, now));
+      return Optional.empty();
     } catch (KubernetesClientException e) {
-      return podRejected(pod, e);
+      return Optional.of(podRejected(pod, e));
     }
   }
 
@@ -215,11 +218,7 @@ record BackupPodLauncher(
             JobPodStatus.isRunning(pod)
                 ? "pod %s is copying the data".formatted(name)
                 : "pod %s is pending; for details, run %s"
-                    .formatted(
-                        name,
-                        ShellLine.format(
-                            "kubectl describe pod %s -n %s",
-                            name, pod.getMetadata().getNamespace())));
+                    .formatted(name, OwnedPods.describeCommand(pod)));
   }
 
   /**

@@ -53,12 +53,8 @@ final class BackupPodResults {
   private static Optional<BackupResult> failureFromExitCode(Pod pod) {
     return JobPodStatus.termination(pod)
         .map(terminated ->
-            new BackupResult(
-                null,
-                false,
+            BackupResult.failed(
                 List.of(),
-                null,
-                null,
                 "pod %s exited with code %d (%s) %s"
                     .formatted(
                         OwnedPods.name(pod),

@@ -1,6 +1,5 @@
 package dev.quorate.backup.controller;
 
-import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupStatus;
 import dev.quorate.backup.job.BackupResult;
@@ -9,7 +8,6 @@ import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.model.ConditionValue;
-import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.job.BackupStep;
@@ -17,14 +15,12 @@ import dev.quorate.runtime.resource.ResourceRequeueDelays;
 import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.runtime.resource.StatusReporter;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -37,31 +33,16 @@ import java.util.function.Function;
  * result in the status.
  */
 @ControllerConfiguration(name = "zookeeperbackup", fieldManager = Labels.MANAGER)
-final class BackupReconciler implements Reconciler<ZookeeperBackup> {
+record BackupReconciler(
+    BackupEnsembleLookup ensembles,
+    BackupPodLauncher pods,
+    Function<Pod, List<String>> logReader,
+    BackupResourcePruner expired,
+    StatusReporter statusReporter,
+    InstantSource clock)
+    implements Reconciler<ZookeeperBackup> {
   /** How long a backup waits for an unsynced voter to return. */
   private static final Duration MAX_WAIT_FOR_VOTERS = Duration.ofMinutes(5);
-
-  private final BackupEnsembleLookup ensembles;
-  private final BackupPodLauncher pods;
-  private final Function<Pod, List<String>> logReader;
-  private final BackupResourcePruner expired;
-  private final StatusReporter statusReporter;
-  private final InstantSource clock;
-
-  BackupReconciler(
-      BackupEnsembleLookup ensembles,
-      BackupPodLauncher pods,
-      Function<Pod, List<String>> logReader,
-      BackupResourcePruner expired,
-      StatusReporter statusReporter,
-      InstantSource clock) {
-    this.ensembles = ensembles;
-    this.pods = pods;
-    this.logReader = logReader;
-    this.expired = expired;
-    this.statusReporter = statusReporter;
-    this.clock = clock;
-  }
 
   @Override
   public UpdateControl<ZookeeperBackup> reconcile(
@@ -80,7 +61,8 @@ final class BackupReconciler implements Reconciler<ZookeeperBackup> {
         ownedPods.all().stream()
             .filter(JobPodStatus::isRunningAfterJobExit)
             .forEach(pods::terminate);
-        report(backup, ConditionValue.ofFalse(Reason.BACKUP_FAILED, readyMessage(backup)), context);
+        var cause = ScheduledBackups.readyMessage(backup);
+        report(backup, ConditionValue.ofFalse(Reason.BACKUP_FAILED, cause), context);
       }
       return UpdateControl.noUpdate();
     }
@@ -114,12 +96,6 @@ final class BackupReconciler implements Reconciler<ZookeeperBackup> {
     boolean isConsistent =
         ensembles.dataVerdict(backup, backup.getSpec().clusterRef()) == Verdict.CONSISTENT;
     return (isConsistent ? pods : pods.withoutRetention()).create(backup, ensemble, ownedPods);
-  }
-
-  private static String readyMessage(ZookeeperBackup backup) {
-    return Conditions.find(backup.getStatus().conditions(), StatusConditions.READY)
-        .map(Condition::message)
-        .orElse("");
   }
 
   /** Deletes pods on unreachable nodes, and returns the progress of a pod that has not finished. */
@@ -241,11 +217,6 @@ final class BackupReconciler implements Reconciler<ZookeeperBackup> {
   @Override
   public List<EventSource<?, ZookeeperBackup>> prepareEventSources(
       EventSourceContext<ZookeeperBackup> context) {
-    return List.of(
-        new InformerEventSource<>(
-            InformerEventSourceConfiguration.from(Pod.class, ZookeeperBackup.class)
-                .withLabelSelector(Labels.BACKUP_OF)
-                .build(),
-            context));
+    return List.of(OwnedPods.eventSource(ZookeeperBackup.class, context));
   }
 }

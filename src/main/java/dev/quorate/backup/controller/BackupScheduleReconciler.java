@@ -13,7 +13,6 @@ import dev.quorate.runtime.metrics.BackupMeters;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
 import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.runtime.resource.StatusReporter;
-import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -40,43 +39,21 @@ import java.util.stream.Stream;
 /**
  * Reconciles ZookeeperBackupSchedule resources. Creates a ZookeeperBackup at each scheduled time,
  * runs the pods that archive the transaction log, and reports when backups are overdue.
+ *
+ * @param backups supplies all ZookeeperBackup resources
  */
 @ControllerConfiguration(name = "zookeeperbackupschedule", fieldManager = Labels.MANAGER)
-final class BackupScheduleReconciler implements Reconciler<ZookeeperBackupSchedule> {
+record BackupScheduleReconciler(
+    LogArchivePods logArchivePods,
+    LogUploadRequester uploads,
+    Function<Pod, List<String>> logReader,
+    Supplier<Stream<ZookeeperBackup>> backups,
+    BackupMeters meters,
+    StatusReporter statusReporter,
+    InstantSource clock)
+    implements Reconciler<ZookeeperBackupSchedule> {
   /** No pod event announces a gap in the archive. */
   private static final Duration COVERAGE_POLL_INTERVAL = Duration.ofMinutes(1);
-
-  private final ObjectWriter writer;
-  private final LogArchivePods logArchivePods;
-  private final LogUploadRequester uploads;
-  private final Function<Pod, List<String>> logReader;
-  private final Supplier<Stream<ZookeeperBackup>> backups;
-  private final BackupMeters meters;
-  private final StatusReporter statusReporter;
-  private final InstantSource clock;
-
-  /**
-   * Creates the reconciler.
-   *
-   * @param backups supplies all ZookeeperBackup resources
-   */
-  BackupScheduleReconciler(
-      LogArchivePods logArchivePods,
-      LogUploadRequester uploads,
-      Function<Pod, List<String>> logReader,
-      Supplier<Stream<ZookeeperBackup>> backups,
-      BackupMeters meters,
-      StatusReporter statusReporter,
-      InstantSource clock) {
-    this.writer = logArchivePods.writer();
-    this.uploads = uploads;
-    this.logReader = logReader;
-    this.logArchivePods = logArchivePods;
-    this.backups = backups;
-    this.meters = meters;
-    this.statusReporter = statusReporter;
-    this.clock = clock;
-  }
 
   @Override
   public UpdateControl<ZookeeperBackupSchedule> reconcile(
@@ -142,7 +119,7 @@ final class BackupScheduleReconciler implements Reconciler<ZookeeperBackupSchedu
           .filter(backup -> !BackupPhase.of(backup).isFinished() && backup.getSpec() != null)
           .filter(
               backup -> !Objects.equals(backup.getSpec().storage(), schedule.getSpec().storage()))
-          .forEach(writer::delete);
+          .forEach(logArchivePods.writer()::delete);
     }
   }
 
@@ -258,7 +235,7 @@ final class BackupScheduleReconciler implements Reconciler<ZookeeperBackupSchedu
             .build());
     backup.setSpec(new ZookeeperBackupSpec(spec.clusterRef(), spec.storage(), null));
     try {
-      writer.createIfAbsent(backup);
+      logArchivePods.writer().createIfAbsent(backup);
       return Optional.empty();
     } catch (KubernetesClientException e) {
       return Optional.of(

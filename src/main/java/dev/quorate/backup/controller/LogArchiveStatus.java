@@ -129,10 +129,7 @@ record LogArchiveStatus(boolean isArchiving, Instant since, String message) {
         .map(cause -> "pod %s is waiting: %s".formatted(name, cause))
         .orElseGet(() ->
             "pod %s has not archived the latest transactions; for the cause, run %s"
-                .formatted(
-                    name,
-                    ShellLine.format(
-                        "kubectl logs %s -n %s", name, pod.getMetadata().getNamespace())));
+                .formatted(name, OwnedPods.logsCommand(pod)));
   }
 
   /** Returns whether archiving has been interrupted for long enough to raise an alert. */

@@ -2,6 +2,7 @@ package dev.quorate.backup.controller;
 
 import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.model.Labels;
+import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
@@ -54,6 +55,15 @@ record OwnedPods(List<Pod> all, Instant now) {
 
   static String name(HasMetadata object) {
     return object.getMetadata().getName();
+  }
+
+  static String describeCommand(Pod pod) {
+    return ShellLine.format(
+        "kubectl describe pod %s -n %s", name(pod), pod.getMetadata().getNamespace());
+  }
+
+  static String logsCommand(Pod pod) {
+    return ShellLine.format("kubectl logs %s -n %s", name(pod), pod.getMetadata().getNamespace());
   }
 
   static Instant creationTime(HasMetadata object) {

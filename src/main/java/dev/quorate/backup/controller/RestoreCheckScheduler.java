@@ -10,12 +10,9 @@ import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ShellLine;
 import dev.quorate.model.job.RestoreCheckResult;
 import dev.quorate.runtime.metrics.BackupMeters;
-import dev.quorate.runtime.resource.StatusConditions;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -126,12 +123,7 @@ record RestoreCheckScheduler(
     var message =
         isRunning
             ? "pod %s has not finished within %d minutes; for the cause, run %s"
-                .formatted(
-                    OwnedPods.name(pod),
-                    timeout,
-                    ShellLine.format(
-                        "kubectl logs %s -n %s",
-                        OwnedPods.name(pod), pod.getMetadata().getNamespace()))
+                .formatted(OwnedPods.name(pod), timeout, OwnedPods.logsCommand(pod))
             : "the check has not started within %d minutes: %s"
                 .formatted(timeout, pods.describeProgress(pod, now));
     if (isOlderThan(isRunning ? maxAge : REPLACE_WAITING_POD_MINUTES, pod, now)) {
@@ -142,8 +134,7 @@ record RestoreCheckScheduler(
 
   /** Only the result of a pod ends a failure, not the start of a new pod. */
   private static Optional<ConditionValue> findPreviousFailure(ZookeeperRestore restore) {
-    return Optional.ofNullable(restore.getStatus())
-        .flatMap(status -> Conditions.find(status.conditions(), StatusConditions.READY))
+    return BackupConditions.findReady(restore)
         .filter(Conditions::isFalse)
         .filter(ready -> !Reason.RESTORE_RUNNING.text().equals(ready.reason()))
         .map(ready ->
@@ -213,13 +204,6 @@ record RestoreCheckScheduler(
                 restore, owned.nextFreeName(OwnedPods.name(restore) + "-check"), source.getName()),
             parameters,
             pods.image().get());
-    try {
-      pods.writer()
-          .createIfAbsent(
-              new BackupPvcPlacement(pods.writer().client()).withPlacement(pod, owned.now()));
-      return Optional.empty();
-    } catch (KubernetesClientException e) {
-      return Optional.of(BackupPodLauncher.podRejected(pod, e));
-    }
+    return pods.launch(pod, owned.now());
   }
 }

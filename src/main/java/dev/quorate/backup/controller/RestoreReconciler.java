@@ -15,7 +15,6 @@ import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.ensemble.validation.rule.SubtreeRestoreRules;
 import dev.quorate.model.ConditionValue;
-import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RequestExpiry;
@@ -27,7 +26,6 @@ import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.runtime.resource.StatusReporter;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -186,7 +184,7 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
   private static Optional<Outcome> findReportedOutcome(ZookeeperRestore restore) {
     var reasons = List.of(Reason.RESTORE_COMPLETED.text(), Reason.RESTORE_FAILED.text());
     var status = restore.getStatus();
-    return Conditions.find(status == null ? null : status.conditions(), StatusConditions.READY)
+    return BackupConditions.findReady(restore)
         .filter(ready -> reasons.contains(ready.reason()))
         .map(ready ->
             new Outcome(
@@ -215,9 +213,7 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
     }
     owned.unfinished().forEach(pods::delete);
     var cause =
-        Conditions.find(
-                restore.getStatus() == null ? null : restore.getStatus().conditions(),
-                StatusConditions.READY)
+        BackupConditions.findReady(restore)
             .map(Condition::message)
             .orElse("no operator was running");
     return Optional.of(new Outcome(SubtreeResult.expired(cause), null, null));
@@ -264,11 +260,7 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
             failed(
                 "%d pods ended without a result, so the subtree may be incomplete; for the cause, run %s"
                     .formatted(
-                        owned.all().size(),
-                        ShellLine.format(
-                            "kubectl describe pod %s -n %s",
-                            OwnedPods.name(owned.all().getLast()),
-                            owned.all().getLast().getMetadata().getNamespace()))));
+                        owned.all().size(), OwnedPods.describeCommand(owned.all().getLast()))));
   }
 
   /** Returns empty if a different installation of the operator manages the ensemble. */
@@ -367,14 +359,7 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
                 Optional.of(RequestExpiry.after(run.activeAt()))
                     .filter(_ -> SubtreeRestoreRules.writesZnodes(spec))),
             pods.image().get());
-    try {
-      pods.writer()
-          .createIfAbsent(
-              new BackupPvcPlacement(pods.writer().client()).withPlacement(pod, owned.now()));
-      return running("created pod " + name);
-    } catch (KubernetesClientException e) {
-      return BackupPodLauncher.podRejected(pod, e);
-    }
+    return pods.launch(pod, owned.now()).orElse(running("created pod " + name));
   }
 
   private void report(

@@ -3,9 +3,7 @@ package dev.quorate.backup.controller;
 import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
-import dev.quorate.model.Conditions;
 import dev.quorate.model.CronSchedule;
-import dev.quorate.runtime.resource.StatusConditions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -58,19 +56,14 @@ record ScheduledBackups(
 
   /** Returns when the operator reported the result of the backup. */
   private static Instant finishedAt(ZookeeperBackup backup) {
-    return findReadyCondition(backup)
+    return BackupConditions.findReady(backup)
         .map(Condition::lastTransitionTime)
         .map(Instant::parse)
         .orElseGet(() -> OwnedPods.creationTime(backup));
   }
 
-  private static Optional<Condition> findReadyCondition(ZookeeperBackup backup) {
-    return Optional.ofNullable(backup.getStatus())
-        .flatMap(status -> Conditions.find(status.conditions(), StatusConditions.READY));
-  }
-
   static String readyMessage(ZookeeperBackup backup) {
-    return findReadyCondition(backup).map(Condition::message).orElse("");
+    return BackupConditions.findReady(backup).map(Condition::message).orElse("");
   }
 
   /**
@@ -146,7 +139,7 @@ record ScheduledBackups(
   Optional<String> latestFailureMessage() {
     return latestAttempt()
         .filter(latest -> BackupPhase.of(latest) != BackupPhase.COMPLETED)
-        .flatMap(ScheduledBackups::findReadyCondition)
+        .flatMap(BackupConditions::findReady)
         .map(Condition::message);
   }
 

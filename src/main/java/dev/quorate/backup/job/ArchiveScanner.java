@@ -79,15 +79,14 @@ record ArchiveScanner(BackupTask task, Path work, InstantSource clock) {
     var directory = Files.createTempDirectory(work, "scan");
     try (var storage = BackupStorageFactory.open(task.place())) {
       var files = Set.copyOf(storage.list());
+      var repository = new BackupRepository(storage, Optional.empty(), directory);
       var histories =
-          new BackupRepository(storage, Optional.empty(), directory)
-              .scan("").backups().stream()
-                  .filter(backup -> files.contains(BackupRepository.dataName(backup)))
-                  .filter(backup -> task.uid().equals(backup.backupManifest().uid()))
-                  .collect(Collectors.groupingBy(StoredBackup::logArchiveName));
+          repository.scan("").backups().stream()
+              .filter(backup -> files.contains(BackupRepository.dataName(backup)))
+              .filter(backup -> task.uid().equals(backup.uid()))
+              .collect(Collectors.groupingBy(StoredBackup::logArchiveName));
       for (var history : histories.entrySet()) {
-        var segments =
-            list(new TransactionLogArchive(storage, history.getKey(), Optional.empty(), directory));
+        var segments = list(repository.log(history.getKey()));
         long end = segments.stream().mapToLong(Segment::lastZxid).reduce(startZxid, Math::max);
         for (var backup : history.getValue()) {
           long reached = TransactionLogArchive.lastReachableZxid(segments, backup.zxid());

@@ -68,8 +68,7 @@ record BackupPruner(BackupRepository backupRepository, BackupRetention retention
         }
         LOG.info("deleted the expired backup {}", backup.name());
       }
-      for (var uid :
-          candidates.stream().map(backup -> backup.backupManifest().uid()).distinct().toList()) {
+      for (var uid : candidates.stream().map(StoredBackup::uid).distinct().toList()) {
         pruneLogArchives(uid, all);
       }
       return new Result(removed, null);
@@ -88,12 +87,12 @@ record BackupPruner(BackupRepository backupRepository, BackupRetention retention
     var predecessors =
         all.stream()
             .filter(backup -> retention.appliesTo(all, backup, newest))
-            .map(backup -> backup.backupManifest().uid())
-            .filter(uid -> !uid.equals(newest.backupManifest().uid()))
+            .map(StoredBackup::uid)
+            .filter(uid -> !uid.equals(newest.uid()))
             .collect(Collectors.toSet());
     for (var uid : predecessors) {
       if (hasArchivedSince(uid, retention.inactiveSince(newest))) {
-        all.removeIf(backup -> uid.equals(backup.backupManifest().uid()));
+        all.removeIf(backup -> uid.equals(backup.uid()));
       }
     }
     return all;
@@ -101,7 +100,7 @@ record BackupPruner(BackupRepository backupRepository, BackupRetention retention
 
   private boolean hasArchivedSince(String uid, Instant time) throws IOException {
     for (var name : TransactionLogArchive.listArchiveNames(backupRepository.storage(), uid)) {
-      if (archive(name).listSegments().stream()
+      if (backupRepository.log(name).listSegments().stream()
           .anyMatch(segment ->
               segment.completeUntil() != null && segment.completeUntil().isAfter(time))) {
         return true;
@@ -124,11 +123,6 @@ record BackupPruner(BackupRepository backupRepository, BackupRetention retention
     return older;
   }
 
-  private TransactionLogArchive archive(String name) {
-    return new TransactionLogArchive(
-        backupRepository.storage(), name, Optional.empty(), backupRepository.work());
-  }
-
   /**
    * Keeps the log archive from the oldest retained scheduled backup on. Manual backups may stay for
    * years, so they do not retain log segments.
@@ -136,7 +130,7 @@ record BackupPruner(BackupRepository backupRepository, BackupRetention retention
   private void pruneLogArchives(String uid, List<StoredBackup> remaining) throws IOException {
     var scheduled =
         remaining.stream()
-            .filter(backup -> uid.equals(backup.backupManifest().uid()))
+            .filter(backup -> uid.equals(backup.uid()))
             .filter(backup -> backup.backupManifest().schedule() != null)
             .toList();
     long oldest =
@@ -146,7 +140,9 @@ record BackupPruner(BackupRepository backupRepository, BackupRetention retention
             .orElse(TransactionLogArchive.MAX_ZXID);
     var logs = scheduled.stream().map(StoredBackup::logArchiveName).collect(Collectors.toSet());
     for (var name : TransactionLogArchive.listArchiveNames(backupRepository.storage(), uid)) {
-      archive(name).deleteBefore(logs.contains(name) ? oldest : TransactionLogArchive.MAX_ZXID);
+      backupRepository
+          .log(name)
+          .deleteBefore(logs.contains(name) ? oldest : TransactionLogArchive.MAX_ZXID);
     }
   }
 }

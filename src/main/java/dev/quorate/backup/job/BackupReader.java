@@ -92,7 +92,8 @@ public record BackupReader(
     try (var store = BackupStorageFactory.open(request.place())) {
       var backupRepository = new BackupRepository(store, key, work);
       if (request.until() == null) {
-        loaded = readNewest(backupRepository, damage);
+        var newest = new BackupSelector(backupRepository, request, damage).selectNewest();
+        loaded = loadFirstIntact(backupRepository, newest, damage);
       } else if (request.until().equals(RestoreSource.LATEST)) {
         loaded = readLatest(backupRepository, damage);
       } else {
@@ -134,9 +135,7 @@ public record BackupReader(
     var damage = new StorageDamage();
     try (var store = BackupStorageFactory.open(request.place())) {
       var backupRepository = new BackupRepository(store, key, work);
-      var selector = new BackupSelector(backupRepository, request, damage);
-      var newest = selector.selectNewest();
-      selector.requireNoLostManifest(newest.getFirst(), newest.getFirst().zxid());
+      var newest = new BackupSelector(backupRepository, request, damage).selectNewest();
       return damage.loadFirstIntact(newest, backup -> prepare(backupRepository, backup, damage));
     } catch (IOException e) {
       throw damage.explain(e);
@@ -156,14 +155,6 @@ public record BackupReader(
         file.summary().znodeCount(),
         file.snapshotSize(),
         file::writeNewHistory);
-  }
-
-  private LoadedBackup readNewest(BackupRepository backupRepository, StorageDamage damage)
-      throws IOException {
-    var selector = new BackupSelector(backupRepository, request, damage);
-    var newest = selector.selectNewest();
-    selector.requireNoLostManifest(newest.getFirst(), newest.getFirst().zxid());
-    return loadFirstIntact(backupRepository, newest, damage);
   }
 
   /**

@@ -30,7 +30,7 @@ public record BackupResult(
    *
    * @param removed the backups that were deleted to free space
    */
-  static BackupResult failed(List<String> removed, String failure) {
+  public static BackupResult failed(List<String> removed, String failure) {
     return new BackupResult(null, false, removed, null, null, failure);
   }
 }

@@ -101,7 +101,7 @@ public record BackupRetention(int keepLast, int keepDays, Instant requestedAt) {
   }
 
   private static boolean isSameEnsemble(StoredBackup candidate, StoredBackup newest) {
-    return newest.backupManifest().uid().equals(candidate.backupManifest().uid());
+    return newest.uid().equals(candidate.uid());
   }
 
   /**

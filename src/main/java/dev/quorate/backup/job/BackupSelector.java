@@ -55,7 +55,9 @@ public final class BackupSelector {
   List<StoredBackup> selectNewest() throws IOException {
     var matching = findMatching(Instant.MAX);
     long zxid = matching.stream().max(BY_ZXID).orElseThrow().zxid();
-    return matching.stream().filter(backup -> backup.zxid() == zxid).toList();
+    var newest = matching.stream().filter(backup -> backup.zxid() == zxid).toList();
+    requireNoLostManifest(newest.getFirst(), zxid);
+    return newest;
   }
 
   /**
@@ -96,7 +98,7 @@ public final class BackupSelector {
   /** Returns the zxid above which an unlisted backup matters; empty if it never does. */
   private OptionalLong findRelevanceThreshold(
       BackupListing.UnlistedBackup unlisted, StoredBackup used, long zxid) {
-    boolean isOwn = unlisted.belongsTo(used.backupManifest().uid());
+    boolean isOwn = unlisted.belongsTo(used.uid());
     if (!isOwn && isAmbiguous(unlisted, used)) {
       return OptionalLong.of(-1);
     }
@@ -123,7 +125,7 @@ public final class BackupSelector {
           "found no backup %sunder the storage path %s; check spec.restoreFrom"
               .formatted(name == null ? "" : name + " ", path));
     }
-    if (found.stream().allMatch(backup -> isSameEnsemble(backup, found.getFirst()))) {
+    if (found.stream().allMatch(backup -> backup.uid().equals(found.getFirst().uid()))) {
       return found;
     }
     throw new IOException(
@@ -148,10 +150,7 @@ public final class BackupSelector {
         all.stream()
             .sorted(Comparator.comparing(StoredBackup::takenAt))
             .collect(
-                Collectors.groupingBy(
-                    backup -> backup.backupManifest().uid(),
-                    LinkedHashMap::new,
-                    Collectors.toList()))
+                Collectors.groupingBy(StoredBackup::uid, LinkedHashMap::new, Collectors.toList()))
             .values();
     var listed =
         ensembles.stream()
@@ -179,10 +178,6 @@ public final class BackupSelector {
             backup.backupManifest().nodes());
   }
 
-  private static boolean isSameEnsemble(StoredBackup candidate, StoredBackup other) {
-    return candidate.backupManifest().uid().equals(other.backupManifest().uid());
-  }
-
   /**
    * The name only identifies the ensemble. After a gap or a restore, the target time may be
    * reachable only from another of its backups, such as a base backup of the log archive, which has
@@ -193,7 +188,7 @@ public final class BackupSelector {
     var backups =
         name == null || matching.getFirst().takenAt().isAfter(until) ? matching : listing.backups();
     return backups.stream()
-        .filter(backup -> isSameEnsemble(backup, matching.getFirst()))
+        .filter(backup -> backup.uid().equals(matching.getFirst().uid()))
         .sorted(BY_ZXID.reversed())
         .toList();
   }

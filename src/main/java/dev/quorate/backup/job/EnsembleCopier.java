@@ -121,9 +121,7 @@ record EnsembleCopier(
    * Tries the fast way first. Deletes the observer's files, to limit the disk usage on the node.
    */
   private Copy copyForBackup(Path dataDir) throws IOException, InterruptedException {
-    boolean hasDigests =
-        Boolean.parseBoolean(task.settings().getOrDefault("digest.enabled", "true"));
-    var fast = hasDigests ? copyToMemory(dataDir) : Optional.<Copy>empty();
+    var fast = copyToMemory(dataDir);
     var copy = fast.isPresent() ? fast.get() : copyThroughFiles(observe(dataDir, true), dataDir);
     Directories.deleteRecursively(dataDir);
     return copy;

@@ -77,8 +77,6 @@ record LogArchiveBootstrap(
     var backup =
         backupRepository.scan("").backups().stream()
             .filter(candidate -> candidate.logArchiveName().equals(log.archiveName()))
-            .filter(
-                candidate -> Long.compareUnsigned(candidate.zxid(), lastSegment.lastZxid()) <= 0)
             .filter(candidate ->
                 TransactionLogArchive.lastReachableZxid(segments, candidate.zxid())
                     == lastSegment.lastZxid())

@@ -2,7 +2,6 @@ package dev.quorate.backup.job;
 
 import dev.quorate.backup.storage.BackupKey;
 import dev.quorate.backup.storage.BackupRepository;
-import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.model.Sleeper;
 import dev.quorate.model.job.RestoreCheckResult;
 import dev.quorate.model.job.RestoreParameters;
@@ -30,25 +29,22 @@ public record RestoreCheckJob(
       var start = clock.instant();
       var loaded = new BackupReader(request, key, clock, sleeper).read(work);
       var database = loaded.offlineDatabase();
+      var repository = new BackupRepository(store, key, work);
       var dataTime =
-          new TransactionLogArchive(store, loaded.backup().logArchiveName(), key, work)
-              .listSegments().stream()
-                  .filter(segment -> Long.compareUnsigned(segment.lastZxid(), database.zxid()) <= 0)
-                  .flatMap(segment -> Stream.ofNullable(segment.completeUntil()))
-                  .reduce(
-                      loaded.backup().takenAt(), (one, other) -> one.isAfter(other) ? one : other);
+          repository.logOf(loaded.backup()).listSegments().stream()
+              .filter(segment -> Long.compareUnsigned(segment.lastZxid(), database.zxid()) <= 0)
+              .flatMap(segment -> Stream.ofNullable(segment.completeUntil()))
+              .reduce(loaded.backup().takenAt(), (one, other) -> one.isAfter(other) ? one : other);
       var summary =
           "the check loaded %d znodes of %s (UID %s) up to zxid 0x%x in %d s"
               .formatted(
                   database.znodeCount(),
                   loaded.backup().backupManifest().cluster(),
-                  loaded.backup().backupManifest().uid(),
+                  loaded.backup().uid(),
                   database.zxid(),
                   Duration.between(start, clock.instant()).toSeconds());
       var damage = loaded.damage();
-      var coverage =
-          new StorageVerifier(new BackupRepository(store, key, work), damage, clock)
-              .verify(loaded.backup().backupManifest().uid());
+      var coverage = new StorageVerifier(repository, damage, clock).verify(loaded.backup().uid());
       return new RestoreCheckResult(
           dataTime,
           "%s, and %s%s"

@@ -29,14 +29,12 @@ record StorageVerifier(BackupRepository repository, StorageDamage damage, Instan
   String verify(String uid) throws IOException {
     var backups =
         damage.scan(repository, "").backups().stream()
-            .filter(backup -> backup.backupManifest().uid().equals(uid))
+            .filter(backup -> backup.uid().equals(uid))
             .toList();
     var checks = new ArrayList<FileCheck>();
     backups.forEach(backup -> checks.add(() -> verifyBackup(backup)));
     for (var name : TransactionLogArchive.listArchiveNames(repository.storage(), uid)) {
-      var log =
-          new TransactionLogArchive(
-              repository.storage(), name, repository.key(), repository.work());
+      var log = repository.log(name);
       var segments = ArchiveScanner.list(log);
       findGaps(log, segments, backups);
       segments.stream()
@@ -66,7 +64,7 @@ record StorageVerifier(BackupRepository repository, StorageDamage damage, Instan
     try {
       repository.verify(backup);
     } catch (DamagedFileException e) {
-      if (repository.find(backup.file(), backup.backupManifest().uid()).isPresent()) {
+      if (repository.find(backup.file(), backup.uid()).isPresent()) {
         damage.add(e);
       }
     }

@@ -53,9 +53,7 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
   /** Returns the backup with this name that belongs to the given ensemble. */
   public Optional<StoredBackup> find(String name, String uid) throws IOException {
     var exact = read(StoredBackup.file(name, uid));
-    return exact.isPresent()
-        ? exact
-        : read(name).filter(backup -> uid.equals(backup.backupManifest().uid()));
+    return exact.isPresent() ? exact : read(name).filter(backup -> uid.equals(backup.uid()));
   }
 
   /**
@@ -270,7 +268,12 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
 
   /** Returns the log archive that may continue from a backup. */
   public TransactionLogArchive logOf(StoredBackup backup) {
-    return new TransactionLogArchive(storage, backup.logArchiveName(), key, work);
+    return log(backup.logArchiveName());
+  }
+
+  /** Returns the log archive with this name. */
+  public TransactionLogArchive log(String archiveName) {
+    return new TransactionLogArchive(storage, archiveName, key, work);
   }
 
   public void delete(StoredBackup backup) throws IOException {

@@ -19,15 +19,4 @@ public record S3Bucket(
     Optional<URI> endpoint,
     boolean pathStyle,
     Optional<Path> secretDir,
-    Optional<String> kmsKeyId) {
-
-  /** Creates a bucket with its default encryption. */
-  public S3Bucket(
-      String name,
-      String region,
-      Optional<URI> endpoint,
-      boolean pathStyle,
-      Optional<Path> secretDir) {
-    this(name, region, endpoint, pathStyle, secretDir, Optional.empty());
-  }
-}
+    Optional<String> kmsKeyId) {}

@@ -1,7 +1,6 @@
 package dev.quorate.backup.storage;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertPathBuilderException;
@@ -57,11 +56,6 @@ public final class S3Storage implements BackupStorageBackend {
 
   private interface S3Call<T> {
     T execute(S3Client client);
-  }
-
-  /** Creates a storage that uses the default AWS credentials of this pod. Sends no request. */
-  public S3Storage(Optional<URI> endpoint, String region, String bucket, String path) {
-    this(new S3Bucket(bucket, region, endpoint, endpoint.isPresent(), Optional.empty()), path);
   }
 
   /**

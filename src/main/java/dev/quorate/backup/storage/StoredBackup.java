@@ -18,6 +18,11 @@ public record StoredBackup(String file, BackupManifest backupManifest) {
     return file.endsWith(suffix) ? file.substring(0, file.length() - suffix.length()) : file;
   }
 
+  /** Returns the uid of its ZookeeperCluster. */
+  public String uid() {
+    return backupManifest.uid();
+  }
+
   public Instant takenAt() {
     return Instant.parse(backupManifest.taken());
   }

@@ -131,7 +131,7 @@ public record SubtreeJob(
   private List<StoredBackup> listBackups(BackupRepository repository, StorageDamage damage)
       throws IOException {
     return damage.scan(repository, "").backups().stream()
-        .filter(backup -> task.uid().equals(backup.backupManifest().uid()))
+        .filter(backup -> task.uid().equals(backup.uid()))
         .sorted(Comparator.comparing(StoredBackup::zxid, Long::compareUnsigned))
         .toList();
   }

@@ -98,7 +98,12 @@ class BackupStorageBackendIT {
 
   private S3Bucket bucket(Vendor vendor, String name, Path secret) {
     return new S3Bucket(
-        name, "us-east-1", Optional.of(servers.get(vendor).address()), true, Optional.of(secret));
+        name,
+        "us-east-1",
+        Optional.of(servers.get(vendor).address()),
+        true,
+        Optional.of(secret),
+        Optional.empty());
   }
 
   private S3Connection connection(Vendor vendor) {

@@ -51,7 +51,12 @@ class S3StorageTest {
 
   private S3Bucket bucket(URI endpoint, boolean pathStyle) {
     return new S3Bucket(
-        "backups", "us-east-1", Optional.of(endpoint), pathStyle, Optional.of(secret));
+        "backups",
+        "us-east-1",
+        Optional.of(endpoint),
+        pathStyle,
+        Optional.of(secret),
+        Optional.empty());
   }
 
   private S3Storage store(StubS3Server server) {
