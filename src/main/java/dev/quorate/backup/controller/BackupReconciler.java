@@ -120,12 +120,12 @@ record BackupReconciler(
 
   private UpdateControl<ZookeeperBackup> finish(
       ZookeeperBackup backup, Pod pod, BackupResult result, Context<ZookeeperBackup> context) {
+    expired.prune(backup, Objects.requireNonNullElse(result.removed(), List.of()));
     if (result.failure() != null) {
-      expired.pruneAfterFailure(backup, Objects.requireNonNullElse(result.removed(), List.of()));
       return report(
           backup, ConditionValue.ofFalse(Reason.BACKUP_FAILED, result.failure()), context);
     }
-    expired.prune(backup, result.removed());
+
     var completed = CompletedBackup.of(backup, pod, result, clock.instant());
     return report(backup, completed.toStatus(), completed.readyCondition(), context);
   }
