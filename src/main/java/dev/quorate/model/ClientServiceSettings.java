@@ -1,8 +1,6 @@
 package dev.quorate.model;
 
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.ServiceBuilder;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -23,23 +21,6 @@ public record ClientServiceSettings(
     Service shared,
     SortedMap<MemberId, ExternalService> external,
     Map<String, Integer> adoptedPorts) {
-
-  /** Creates settings with only the shared Service and no restriction of source addresses. */
-  public ClientServiceSettings(
-      String type, SortedMap<String, String> annotations, SortedMap<String, String> labels) {
-    this(
-        new ServiceBuilder()
-            .withNewMetadata()
-            .withAnnotations(annotations)
-            .withLabels(labels)
-            .endMetadata()
-            .withNewSpec()
-            .withType(type)
-            .endSpec()
-            .build(),
-        Collections.emptySortedMap(),
-        Map.of());
-  }
 
   /**
    * The Service that exposes one voter outside the Kubernetes cluster.

@@ -1,7 +1,5 @@
 package dev.quorate.model;
 
-import java.util.List;
-
 /**
  * A ZooKeeper server ID ({@code myid}). It is between 0 and 254, because TTL znodes reserve the
  * byte value 255 (see {@code extendedTypesEnabled} in the ZooKeeper Administrator's Guide).
@@ -20,14 +18,6 @@ public record MemberId(int value) implements Comparable<MemberId> {
   /** Returns the ID for a pod ordinal. Valid only for the default {@link ServerIdMapping}. */
   public static MemberId of(Role role, int ordinal) {
     return ServerIdMapping.DEFAULT.idOf(role, ordinal);
-  }
-
-  /**
-   * Returns the IDs for the pod ordinals {@code from} (inclusive) to {@code to} (exclusive). Valid
-   * only for the default {@link ServerIdMapping}.
-   */
-  public static List<MemberId> ofOrdinalRange(Role role, int from, int to) {
-    return ServerIdMapping.DEFAULT.idsOfOrdinalRange(role, from, to);
   }
 
   /** Returns the role whose ID range contains this ID. */

@@ -23,8 +23,10 @@ import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.StorageSettings;
 import dev.quorate.model.TlsSettings;
 import dev.quorate.model.ZooKeeperVersion;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -54,7 +56,7 @@ public final class Ensembles {
       new LoggingSettings(LogLevel.INFO, LogFormat.TEXT, new TreeMap<String, LogLevel>());
   private StorageSettings storageSettings = persistent("10Gi");
   private ClientServiceSettings clientServiceSettings =
-      new ClientServiceSettings("ClusterIP", new TreeMap<>(), new TreeMap<>());
+      sharedService("ClusterIP", new TreeMap<>(), new TreeMap<>());
   private Optional<TlsSettings> tlsSettings = Optional.empty();
   private AuthSettings auth = AuthSettings.NONE;
   private Optional<NetworkAccess> access = Optional.empty();
@@ -327,5 +329,21 @@ public final class Ensembles {
             Optional.empty(),
             OptionalInt.empty(),
             List.of()));
+  }
+
+  /** Creates settings with only the shared Service and no restriction of source addresses. */
+  public static ClientServiceSettings sharedService(
+      String type, Map<String, String> annotations, Map<String, String> labels) {
+    var service =
+        new ServiceBuilder()
+            .withNewMetadata()
+            .withAnnotations(annotations)
+            .withLabels(labels)
+            .endMetadata()
+            .withNewSpec()
+            .withType(type)
+            .endSpec()
+            .build();
+    return new ClientServiceSettings(service, new TreeMap<>(), Map.of());
   }
 }

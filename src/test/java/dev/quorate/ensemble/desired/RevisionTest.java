@@ -160,7 +160,7 @@ class RevisionTest {
   }
 
   private static ClientServiceSettings loadBalancer() {
-    return new ClientServiceSettings(
+    return Ensembles.sharedService(
         "LoadBalancer", new TreeMap<>(Map.of("a", "b")), new TreeMap<>(Map.of("c", "d")));
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Plan;
-import dev.quorate.model.ClientServiceSettings;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
 import dev.quorate.testing.Ensembles;
@@ -76,7 +75,7 @@ class KnownOperatorFailuresTest {
     var edited =
         Ensembles.of(3)
             .clientService(
-                new ClientServiceSettings(
+                Ensembles.sharedService(
                     "ClusterIP", new TreeMap<>(Map.of("dns", "zk")), new TreeMap<>()))
             .build();
     var annotations =

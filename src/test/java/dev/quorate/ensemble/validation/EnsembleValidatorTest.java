@@ -9,12 +9,12 @@ import dev.quorate.api.LogFormat;
 import dev.quorate.api.LogLevel;
 import dev.quorate.api.RetentionPolicy;
 import dev.quorate.ensemble.validation.context.Violation;
-import dev.quorate.model.ClientServiceSettings;
 import dev.quorate.model.Ensemble.Rollout;
 import dev.quorate.model.LoggingSettings;
 import dev.quorate.model.MaintenanceWindow;
 import dev.quorate.model.MaintenanceWindows;
 import dev.quorate.model.StorageSettings;
+import dev.quorate.testing.Ensembles;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
@@ -46,7 +46,7 @@ class EnsembleValidatorTest {
                 Optional.empty(),
                 new StorageSettings.Retention(RetentionPolicy.RETAIN, RetentionPolicy.RETAIN)));
     assertThat(ensemble.access().clientService())
-        .isEqualTo(new ClientServiceSettings("ClusterIP", new TreeMap<>(), new TreeMap<>()));
+        .isEqualTo(Ensembles.sharedService("ClusterIP", new TreeMap<>(), new TreeMap<>()));
     assertThat(ensemble.pod().spec().terminationGracePeriodSeconds()).isEqualTo(60);
     assertThat(ensemble.pod().resources().getLimits().toString()).contains("memory=1024Mi");
     assertThat(ensemble.pod().resources().getRequests().toString())

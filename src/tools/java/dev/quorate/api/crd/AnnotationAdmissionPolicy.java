@@ -10,8 +10,8 @@ import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.ensemble.validation.context.Violation;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerIdMapping;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +91,9 @@ final class AnnotationAdmissionPolicy {
               Labels.RECOVER_FROM,
               "VALUE.matches('^[ -~]{0,100}$') && [%s].exists(n, %s == object.metadata.name + n)"
                   .formatted(
-                      MemberId.ofOrdinalRange(Role.VOTER, 0, Ensemble.MAX_VOTERS).stream()
+                      ServerIdMapping.DEFAULT
+                          .idsOfOrdinalRange(Role.VOTER, 0, Ensemble.MAX_VOTERS)
+                          .stream()
                           .map(id -> "'-%d'".formatted(id.ordinal()))
                           .collect(Collectors.joining(", ")),
                       FIRST_WORD)),
