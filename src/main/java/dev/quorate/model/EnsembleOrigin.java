@@ -26,4 +26,9 @@ public record EnsembleOrigin(
   public List<String> previousServices() {
     return adoption.map(Adoption::services).orElse(List.of());
   }
+
+  /** Returns whether a configured server belongs to the source ensemble of a migration. */
+  public boolean isSourceServer(ServerLine server) {
+    return migration.filter(source -> source.isSourceServer(server)).isPresent();
+  }
 }

@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher;
@@ -78,11 +79,6 @@ public final class ClientProbeSession implements PerformanceProbeSession {
 
   private static final class RoundCancelledException extends Exception {
     private static final long serialVersionUID = 1;
-  }
-
-  @FunctionalInterface
-  private interface Request<T> {
-    void send(CompletableFuture<T> reply);
   }
 
   private final class Round {
@@ -197,14 +193,14 @@ public final class ClientProbeSession implements PerformanceProbeSession {
           null);
     }
 
-    private <T> T sendAndWait(String stepName, Request<T> request)
+    private <T> T sendAndWait(String stepName, Consumer<CompletableFuture<T>> request)
         throws ExecutionException, TimeoutException, InterruptedException, RoundCancelledException {
       step = stepName;
       if (!shouldContinue.getAsBoolean()) {
         throw new RoundCancelledException();
       }
       var reply = new CompletableFuture<T>();
-      request.send(reply);
+      request.accept(reply);
       return await(reply);
     }
 

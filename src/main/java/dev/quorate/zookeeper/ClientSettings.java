@@ -60,7 +60,7 @@ final class ClientSettings {
         ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "org.apache.zookeeper.ClientCnxnSocketNetty");
     config.setProperty(
         "zookeeper.ssl.keyStore.location",
-        writeOnce(certificate.keyAndCertificate(), ".pem", KeyDirectory::write));
+        writeOnce(certificate.keyAndCertificate(), ".pem", Files::writeString));
     config.setProperty(
         "zookeeper.ssl.trustStore.location",
         writeOnce(certificate.trusted(), ".p12", ClientSettings::writeTrustStore));
@@ -69,7 +69,7 @@ final class ClientSettings {
   }
 
   private interface PemWriter {
-    void write(String text, Path file) throws IOException;
+    void write(Path file, String text) throws IOException;
   }
 
   /**
@@ -84,7 +84,7 @@ final class ClientSettings {
     }
     try {
       var partial = Files.createTempFile(KeyDirectory.PATH, "partial", "");
-      writer.write(text, partial);
+      writer.write(partial, text);
       Files.move(partial, file);
       file.toFile().deleteOnExit();
     } catch (IOException e) {
@@ -99,10 +99,6 @@ final class ClientSettings {
    */
   private static final class KeyDirectory {
     static final Path PATH = create();
-
-    static void write(String text, Path file) throws IOException {
-      Files.writeString(file, text);
-    }
 
     private static Path create() {
       try {
@@ -123,7 +119,7 @@ final class ClientSettings {
    *
    * @param certificates PEM text
    */
-  private static void writeTrustStore(String certificates, Path file) throws IOException {
+  private static void writeTrustStore(Path file, String certificates) throws IOException {
     try (var out = Files.newOutputStream(file)) {
       var store = KeyStore.getInstance("PKCS12");
       store.load(null, null);

@@ -3,7 +3,6 @@ package dev.quorate.zookeeper;
 import dev.quorate.zookeeper.FourLetterResponse.Cause;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
@@ -35,9 +34,9 @@ public final class MemberProbe {
     // connection of its own, instead of one to three.
     var srvr = srvr(host, port, timeout);
     try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
-      var target = new Target(host, port, Duration.ofMillis(deadline.millisLeft()));
-      var mntr = submit(executor, target, FourLetterCommand.MNTR);
-      var conf = submit(executor, target, FourLetterCommand.CONF);
+      var timeLeft = Duration.ofMillis(deadline.millisLeft());
+      var mntr = executor.submit(() -> client.send(host, port, FourLetterCommand.MNTR, timeLeft));
+      var conf = executor.submit(() -> client.send(host, port, FourLetterCommand.CONF, timeLeft));
       return new MemberReports(srvr, MntrReport.read(await(mntr)), ConfReport.read(await(conf)));
     }
   }
@@ -50,13 +49,6 @@ public final class MemberProbe {
   /** Reads the digests of a member's database with {@code hash}. */
   public ParsedResponse<HashReport> digests(String host, int port, Duration timeout) {
     return HashReport.read(client.send(host, port, FourLetterCommand.HASH, timeout));
-  }
-
-  private record Target(String host, int port, Duration timeout) {}
-
-  private Future<FourLetterResponse> submit(
-      ExecutorService executor, Target target, FourLetterCommand command) {
-    return executor.submit(() -> client.send(target.host, target.port, command, target.timeout));
   }
 
   // On an interrupt, closing the executor interrupts the pending commands, so the caller does not

@@ -25,6 +25,11 @@ public sealed interface ParsedResponse<T> {
   /** There was no response to parse. */
   record Unanswered<T>(FourLetterResponse.Failed failure) implements ParsedResponse<T> {}
 
+  /** Returns whether there was no response, for this cause. */
+  default boolean failedWith(FourLetterResponse.Cause cause) {
+    return this instanceof Unanswered<T>(var failure) && failure.cause() == cause;
+  }
+
   /** Parses the text of a response into a report, and throws if the text is not one. */
   @FunctionalInterface
   interface Parser<T> {

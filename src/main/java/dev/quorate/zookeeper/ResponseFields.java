@@ -9,12 +9,7 @@ import java.util.function.Predicate;
  * Parses the {@code name<separator>value} lines of a four-letter word response. It rejects
  * duplicate names and truncated responses.
  */
-final class ResponseFields {
-  private final Map<String, String> values;
-
-  private ResponseFields(Map<String, String> values) {
-    this.values = values;
-  }
+record ResponseFields(Map<String, String> values) {
 
   /** Every line must be a field, and the last line must end with a line break. */
   static ResponseFields parse(String text, String separator) throws ResponseParseException {
@@ -47,15 +42,11 @@ final class ResponseFields {
         throw ResponseParseException.quoting("a field appears twice", name);
       }
     }
-    return new ResponseFields(values);
+    return new ResponseFields(Collections.unmodifiableMap(values));
   }
 
   private static String lastLine(String text) {
     return text.substring(text.lastIndexOf('\n') + 1);
-  }
-
-  Map<String, String> values() {
-    return Collections.unmodifiableMap(values);
   }
 
   String getString(String name) throws ResponseParseException {

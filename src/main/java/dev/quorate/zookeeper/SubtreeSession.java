@@ -45,14 +45,10 @@ public record SubtreeSession(TreeSession session) implements AutoCloseable {
    */
   public boolean accepts(List<ACL> acl) throws RequestFailedException {
     return connection()
-        .call(() -> {
+        .call(client -> {
           try {
-            connection()
-                .zooKeeper()
-                .multi(
-                    List.of(
-                        Op.create("/acl-test", null, acl, CreateMode.PERSISTENT_SEQUENTIAL),
-                        FAILING_CHECK));
+            var create = Op.create("/acl-test", null, acl, CreateMode.PERSISTENT_SEQUENTIAL);
+            client.multi(List.of(create, FAILING_CHECK));
           } catch (KeeperException.InvalidACLException _) {
             return false;
           } catch (KeeperException.BadVersionException _) {

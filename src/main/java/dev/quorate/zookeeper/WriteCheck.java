@@ -67,7 +67,8 @@ public final class WriteCheck {
   public Optional<String> findFailure(ClientPort server, Login.Anonymous login) {
     var client = login.certificate().isPresent() ? fourLetterClient.overTls() : fourLetterClient;
     var before = mntr(client, server);
-    if (!(before instanceof ParsedResponse.Report<MntrReport>) && !isNotAllowed(before)) {
+    if (!(before instanceof ParsedResponse.Report<MntrReport>)
+        && !before.failedWith(FourLetterResponse.Cause.NOT_ALLOWED)) {
       return Optional.of("it no longer responds as a serving member");
     }
     var writeFailure = write(server, login);
@@ -122,10 +123,5 @@ public final class WriteCheck {
     return mntr instanceof ParsedResponse.Report<MntrReport>(MntrReport report)
         ? report.count(FLUSH_METRIC)
         : OptionalDouble.empty();
-  }
-
-  private static boolean isNotAllowed(ParsedResponse<MntrReport> mntr) {
-    return mntr instanceof ParsedResponse.Unanswered<MntrReport>(FourLetterResponse.Failed failed)
-        && failed.cause() == FourLetterResponse.Cause.NOT_ALLOWED;
   }
 }

@@ -69,15 +69,12 @@ public final class AuthReader {
         .forEach((name, login) -> owners.put(name, login.owner()));
     var sessions = new TreeMap<MemberId, Probed<AuthFacts.Sessions>>();
     if (mayLockOutClients(settings, state)) {
-      state.members().values().stream()
-          .filter(member -> member.serving().isPresent())
-          .forEach(member ->
-              member
-                  .pod()
-                  .filter(pod -> pod.settings().auth().servesSasl())
-                  .ifPresent(pod ->
-                      sessions.put(
-                          member.id(), sessionsOf(resourceNames.namespace(), pod, state.now()))));
+      for (var member : state.members().values()) {
+        var pod = member.pod().filter(facts -> facts.settings().auth().servesSasl());
+        if (pod.isPresent() && member.serving().isPresent()) {
+          sessions.put(member.id(), sessionsOf(resourceNames.namespace(), pod.get(), state.now()));
+        }
+      }
     }
     var revokeAt = NullSafe.annotations(cluster).getOrDefault(Labels.REVOKE_AT, "");
     return new AuthFacts(
@@ -87,54 +84,36 @@ public final class AuthReader {
             secrets,
             state.authStages(),
             revokeAt,
-            state
-                .lastKnownVersion()
-                .map(Probed::known)
-                .orElse(Probed.unknown("no member has run yet")),
+            Probed.of(state.lastKnownVersion(), "no member has run yet"),
             state.now()),
         owners,
         sessions);
   }
 
   private static boolean mayLockOutClients(AuthSettings settings, ObservedState state) {
+    boolean isLoginOptional =
+        state.pods().anyMatch(pod -> pod.settings().auth().sasl() == AuthStage.Sasl.ACCEPTED);
     return !settings.forceSaslChange()
-        && settings
-            .sasl()
-            .map(sasl ->
-                sasl.required()
-                    && state
-                        .pods()
-                        .anyMatch(pod -> pod.settings().auth().sasl() == AuthStage.Sasl.ACCEPTED))
-            .orElse(true);
+        && settings.sasl().map(sasl -> sasl.required() && isLoginOptional).orElse(true);
   }
 
   private Probed<AuthFacts.Sessions> sessionsOf(String namespace, PodFacts pod, Instant now) {
     sessionsByPodUid.values().removeIf(entry -> entry.readAt().plus(CACHE_TTL).isBefore(now));
     var entry = sessionsByPodUid.get(pod.uid());
     if (entry == null) {
-      entry = new CacheEntry(now, parse(logs.tail(namespace, pod.name())));
+      entry = new CacheEntry(now, logs.tail(namespace, pod.name()).flatMap(this::parse));
       sessionsByPodUid.put(pod.uid(), entry);
     }
     return entry.sessions();
   }
 
-  Probed<AuthFacts.Sessions> parse(Probed<String> log) {
-    return switch (log) {
-      case Probed.Unknown<String>(String reason) -> Probed.unknown(reason);
-      case Probed.Known<String>(String lines) ->
-          SESSIONS_LINE
-              .matcher(lines)
-              .results()
-              .reduce((_, last) -> last)
-              .map(line ->
-                  Probed.known(
-                      new AuthFacts.Sessions(
-                          clients(line.group(1), line.group(2)),
-                          clients(line.group(3), line.group(4)))))
-              .orElseGet(() ->
-                  Probed.unknown(
-                      "the member has not logged its sessions yet, which can take two minutes"));
-    };
+  private Probed<AuthFacts.Sessions> parse(String log) {
+    var lastLine = SESSIONS_LINE.matcher(log).results().reduce((_, last) -> last);
+    return Probed.of(
+            lastLine, "the member has not logged its sessions yet, which can take two minutes")
+        .map(line ->
+            new AuthFacts.Sessions(
+                clients(line.group(1), line.group(2)), clients(line.group(3), line.group(4))));
   }
 
   private AuthFacts.Clients clients(String count, String addresses) {

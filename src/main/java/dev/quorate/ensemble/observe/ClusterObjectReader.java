@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -121,20 +122,16 @@ public final class ClusterObjectReader {
                 new RequiredObject(Secret.class, resourceNames.superuserSecret()),
                 new RequiredObject(PodDisruptionBudget.class, resourceNames.pdb()),
                 new RequiredObject(ServiceAccount.class, resourceNames.serviceAccount())));
-    resourceNames
-        .serverIdMapping()
-        .idsOfOrdinalRange(Role.VOTER, 0, request.memberServiceCount())
-        .forEach(voter ->
-            required.add(new RequiredObject(Service.class, resourceNames.memberService(voter))));
-    resourceNames
-        .serverIdMapping()
-        .idsOfOrdinalRange(Role.VOTER, 0, request.externalServiceCount())
-        .forEach(voter ->
-            required.add(new RequiredObject(Service.class, resourceNames.externalService(voter))));
-    resourceNames
-        .origin()
-        .previousServices()
-        .forEach(name -> required.add(new RequiredObject(Service.class, name)));
+    var ids = resourceNames.serverIdMapping();
+    for (var voter : ids.idsOfOrdinalRange(Role.VOTER, 0, request.memberServiceCount())) {
+      required.add(new RequiredObject(Service.class, resourceNames.memberService(voter)));
+    }
+    for (var voter : ids.idsOfOrdinalRange(Role.VOTER, 0, request.externalServiceCount())) {
+      required.add(new RequiredObject(Service.class, resourceNames.externalService(voter)));
+    }
+    for (String name : resourceNames.origin().previousServices()) {
+      required.add(new RequiredObject(Service.class, name));
+    }
     if (request.hasNetworkPolicy()) {
       required.add(new RequiredObject(NetworkPolicy.class, resourceNames.networkPolicy()));
     }
@@ -162,7 +159,7 @@ public final class ClusterObjectReader {
    */
   private static <T extends HasMetadata> List<T> listAdoptedMemberObjects(
       Class<T> type, String prefix, ResourceNames resourceNames, KubernetesClient client) {
-    String namePrefix = prefix + resourceNames.votersStatefulSet() + "-";
+    String namePattern = Pattern.quote(prefix + resourceNames.votersStatefulSet()) + "-\\d{1,3}";
     return client
         .resources(type)
         .inNamespace(resourceNames.namespace())
@@ -173,10 +170,14 @@ public final class ClusterObjectReader {
         .list()
         .getItems()
         .stream()
-        .filter(object -> object.getMetadata().getName().startsWith(namePrefix))
-        .filter(object ->
-            object.getMetadata().getName().substring(namePrefix.length()).matches("\\d{1,3}"))
+        .filter(object -> object.getMetadata().getName().matches(namePattern))
         .toList();
+  }
+
+  private static List<PersistentVolumeClaim> listAdoptedPvcs(
+      MemberMount mount, ResourceNames resourceNames, KubernetesClient client) {
+    return listAdoptedMemberObjects(
+        PersistentVolumeClaim.class, mount.volume() + "-", resourceNames, client);
   }
 
   private static List<? extends HasMetadata> fetchOne(
@@ -201,22 +202,11 @@ public final class ClusterObjectReader {
     if (noStatefulSetYet && resourceNames.isAdopted()) {
       futures.add(
           executor.submit(() -> listAdoptedMemberObjects(Pod.class, "", resourceNames, client)));
-      futures.add(
-          executor.submit(() ->
-              listAdoptedMemberObjects(
-                  PersistentVolumeClaim.class,
-                  MemberMount.DATA.volume() + "-",
-                  resourceNames,
-                  client)));
+      futures.add(executor.submit(() -> listAdoptedPvcs(MemberMount.DATA, resourceNames, client)));
     }
     if (noStatefulSetYet && resourceNames.origin().isAdoptedStatefulSet()) {
       futures.add(
-          executor.submit(() ->
-              listAdoptedMemberObjects(
-                  PersistentVolumeClaim.class,
-                  MemberMount.DATALOG.volume() + "-",
-                  resourceNames,
-                  client)));
+          executor.submit(() -> listAdoptedPvcs(MemberMount.DATALOG, resourceNames, client)));
     }
     if (noStatefulSetYet) {
       futures.add(
@@ -264,13 +254,10 @@ public final class ClusterObjectReader {
             pod.getSpec() != null
                 && !belongsToCluster(resourceNames, pod)
                 && !isInTerminalPhase(pod))
-        .forEach(pod ->
-            pod.getSpec()
-                .getHostAliases()
-                .forEach(alias ->
-                    podsByAddress.put(
-                        alias.getIp(),
-                        pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName())));
+        .forEach(pod -> {
+          String name = pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName();
+          pod.getSpec().getHostAliases().forEach(alias -> podsByAddress.put(alias.getIp(), name));
+        });
     return podsByAddress;
   }
 

@@ -8,7 +8,7 @@ import dev.quorate.model.MemberId;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.TlsStage;
 import dev.quorate.zookeeper.ConfigZnodeReader;
-import dev.quorate.zookeeper.FourLetterResponse;
+import dev.quorate.zookeeper.FourLetterResponse.Cause;
 import dev.quorate.zookeeper.HashReport;
 import dev.quorate.zookeeper.MemberProbe;
 import dev.quorate.zookeeper.MemberReports;
@@ -31,7 +31,6 @@ import java.util.function.Function;
  * IP, because a DNS name may still resolve to the previous pod.
  */
 public final class FourLetterWordProbes implements ServerProbes {
-  private static final Function<String, Probed<ServerFacts>> UNKNOWN = Probed::unknown;
 
   private final MemberProbe probe;
   private final ExecutorService executor;
@@ -45,7 +44,7 @@ public final class FourLetterWordProbes implements ServerProbes {
 
   @Override
   public Map<MemberId, Probed<ServerFacts>> probe(SortedMap<MemberId, PodFacts> pods) {
-    return queryInParallel(pods, (pod, ip) -> toServerFacts(pod, ip, probe(pod, ip)), UNKNOWN);
+    return queryInParallel(pods, (pod, ip) -> probeFully(pod, ip).facts(), Probed::unknown);
   }
 
   @Override
@@ -76,45 +75,35 @@ public final class FourLetterWordProbes implements ServerProbes {
   /** Uses only {@code srvr}, which ZooKeeper's default four-letter word whitelist allows. */
   @Override
   public Map<MemberId, Probed<Boolean>> probeExternalVoters(List<ServerLine> externalServers) {
-    Map<MemberId, Future<Probed<Boolean>>> futures = new LinkedHashMap<>();
-    externalServers.forEach(
-        server -> futures.put(server.id(), executor.submit(() -> probeFollowing(server))));
-    Map<MemberId, Probed<Boolean>> results = new TreeMap<>();
-    futures.forEach((id, future) -> results.put(id, await(future, Probed::unknown)));
-    return results;
+    return queryServers(externalServers, this::probeFollowing);
   }
 
   @Override
   public Map<MemberId, Probed<ServerFacts>> probeSourceServers(List<ServerLine> servers) {
-    Map<MemberId, Future<Probed<ServerFacts>>> futures = new LinkedHashMap<>();
-    for (var server : servers) {
-      var port =
-          server
-              .plaintextEndpoint()
-              .orElse(new ServerLine.ClientPort(server.host(), ServerLine.CLIENT_PORT));
-      futures.put(
-          server.id(),
-          executor.submit(() ->
-              ServerFactsReader.readSourceServer(
-                  server.id(), port, probe.probe(port.host(), port.number(), timeout))));
-    }
-    Map<MemberId, Probed<ServerFacts>> results = new TreeMap<>();
-    futures.forEach((id, future) -> results.put(id, await(future, UNKNOWN)));
-    return results;
+    return queryServers(servers, this::probeSourceServer);
+  }
+
+  private Probed<ServerFacts> probeSourceServer(ServerLine server) {
+    var defaultPort = new ServerLine.ClientPort(server.host(), ServerLine.CLIENT_PORT);
+    var port = server.plaintextEndpoint().orElse(defaultPort);
+    return ServerFactsReader.readSourceServer(
+        server.id(), port, probe.probe(port.host(), port.number(), timeout));
   }
 
   private Probed<Boolean> probeFollowing(ServerLine server) {
-    return server
-        .plaintextEndpoint()
-        .map(port ->
-            ServerFactsReader.readFollowing(port, probe.srvr(port.host(), port.number(), timeout)))
-        .orElseGet(() ->
-            Probed.unknown("its entry in the dynamic configuration has no plaintext client port"));
+    String noPort = "its entry in the dynamic configuration has no plaintext client port";
+    return Probed.of(server.plaintextEndpoint(), noPort)
+        .flatMap(port ->
+            ServerFactsReader.readFollowing(port, probe.srvr(port.host(), port.number(), timeout)));
   }
 
-  private MemberReports probe(PodFacts pod, String ip) {
-    return queryClientPort(
-        pod, (client, port) -> client.probe(ip, port, timeout), MemberReports::srvr);
+  private <T> Map<MemberId, Probed<T>> queryServers(
+      List<ServerLine> servers, Function<ServerLine, Probed<T>> query) {
+    Map<MemberId, Future<Probed<T>>> futures = new LinkedHashMap<>();
+    servers.forEach(server -> futures.put(server.id(), executor.submit(() -> query.apply(server))));
+    Map<MemberId, Probed<T>> results = new TreeMap<>();
+    futures.forEach((id, future) -> results.put(id, await(future, Probed::unknown)));
+    return results;
   }
 
   /**
@@ -127,20 +116,17 @@ public final class FourLetterWordProbes implements ServerProbes {
       BiFunction<MemberProbe, Integer, T> query,
       Function<T, ? extends ParsedResponse<?>> firstReading) {
     T plain = query.apply(probe, ServerLine.CLIENT_PORT);
-    if (pod.tls() != TlsStage.REQUIRED || !isConnectionRefused(firstReading.apply(plain))) {
+    if (pod.tls() != TlsStage.REQUIRED || !firstReading.apply(plain).failedWith(Cause.REFUSED)) {
       return plain;
     }
     T encrypted = query.apply(probe.overTls(), ServerLine.TLS_CLIENT_PORT);
-    return isConnectionRefused(firstReading.apply(encrypted)) ? plain : encrypted;
-  }
-
-  private static boolean isConnectionRefused(ParsedResponse<?> parsedResponse) {
-    return parsedResponse instanceof ParsedResponse.Unanswered<?>(FourLetterResponse.Failed failed)
-        && failed.cause() == FourLetterResponse.Cause.REFUSED;
+    return firstReading.apply(encrypted).failedWith(Cause.REFUSED) ? plain : encrypted;
   }
 
   private MemberProbeResult probeFully(PodFacts pod, String ip) {
-    var reports = probe(pod, ip);
+    var reports =
+        queryClientPort(
+            pod, (client, port) -> client.probe(ip, port, timeout), MemberReports::srvr);
     return new MemberProbeResult(toServerFacts(pod, ip, reports), Optional.of(reports));
   }
 

@@ -22,42 +22,29 @@ import java.util.function.Predicate;
  * Kubernetes reports a rejected pod creation or a failed volume mount only in events. Events are
  * too numerous to watch, so they are listed for a single object and only after a delay. They serve
  * as explanations; no action depends on them.
+ *
+ * @param missingPods names of the pods that were already missing in the previous reconciliation
  */
-final class MemberWarningReader {
+record MemberWarningReader(
+    ResourceNames resourceNames, Set<String> missingPods, KubernetesClient client, Instant now) {
   /**
    * Longer than a pod needs to start if its image is present. The first mount attempt may fail and
    * be retried.
    */
   static final Duration NORMAL_START_TIME = Duration.ofSeconds(10);
 
-  private final ResourceNames resourceNames;
-  private final Set<String> missingPods;
-  private final KubernetesClient client;
-  private final Instant now;
-
-  /**
-   * @param missingPods names of the pods that were already missing in the previous reconciliation
-   */
-  MemberWarningReader(
-      ResourceNames resourceNames, Set<String> missingPods, KubernetesClient client, Instant now) {
-    this.resourceNames = resourceNames;
-    this.missingPods = missingPods;
-    this.client = client;
-    this.now = now;
-  }
-
   Probed<Optional<WarningEvent>> read(
       MemberId id, Optional<PodFacts> pod, Map<Role, StatefulSetFacts> sets) {
     if (pod.isPresent()) {
       return isSlowToStart(pod.get()) ? newestWarning(pod.get().uid(), _ -> true) : noWarning();
     }
-    return Optional.ofNullable(sets.get(id.role()))
-        .filter(set ->
-            resourceNames.serverIdMapping().isWithinReplicas(id, set.replicas())
-                && !set.version().terminating())
-        .filter(_ -> missingPods.contains(resourceNames.pod(id)))
-        .map(set -> newestWarning(set.version().uid(), isAboutPodOf(id)))
-        .orElseGet(MemberWarningReader::noWarning);
+    var set = sets.get(id.role());
+    boolean isOverdue =
+        set != null
+            && resourceNames.serverIdMapping().isWithinReplicas(id, set.replicas())
+            && !set.version().terminating()
+            && missingPods.contains(resourceNames.pod(id));
+    return isOverdue ? newestWarning(set.version().uid(), isAboutPodOf(id)) : noWarning();
   }
 
   private boolean isSlowToStart(PodFacts pod) {

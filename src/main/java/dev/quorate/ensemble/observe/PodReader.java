@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.observe;
 
+import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.Bootstrap;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
@@ -10,7 +11,6 @@ import dev.quorate.ensemble.state.PodFacts.VolumeContent;
 import dev.quorate.model.AdminServerAddress;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Labels;
-import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.TlsStage;
 import io.fabric8.kubernetes.api.model.Container;
@@ -18,10 +18,9 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -88,7 +87,7 @@ final class PodReader {
                     hostAliases.areStaleOn(pod)
                         ? revision + Labels.STALE_ADDRESSES_SUFFIX
                         : revision),
-            configMap(pod),
+            ObservedPodTemplate.configMapName(new PodTemplateSpec(meta, pod.getSpec())),
             annotation(pod, Labels.TLS).flatMap(TlsStage::parse).orElse(TlsStage.PLAIN),
             AuthStage.of(NullSafe.annotations(meta))),
         Optional.ofNullable(pod.getStatus()).map(s -> s.getPodIP()).filter(ip -> !ip.isEmpty()),
@@ -335,14 +334,6 @@ final class PodReader {
         Optional.ofNullable(terminated.getFinishedAt()).map(Instant::parse));
   }
 
-  private static Optional<String> configMap(Pod pod) {
-    return Optional.ofNullable(pod.getSpec()).stream()
-        .flatMap(s -> s.getVolumes().stream())
-        .filter(v -> MemberMount.CONFIG.volume().equals(v.getName()) && v.getConfigMap() != null)
-        .map((Volume v) -> v.getConfigMap().getName())
-        .findFirst();
-  }
-
   private static Optional<String> problem(Pod pod) {
     var status = pod.getStatus();
     if (status == null) {
@@ -353,8 +344,7 @@ final class PodReader {
     }
     return status.getConditions().stream()
         .filter(c -> "PodScheduled".equals(c.getType()) && "False".equals(c.getStatus()))
-        .map(
-            (PodCondition c) -> NullSafe.text(c.getReason()) + ": " + NullSafe.text(c.getMessage()))
+        .map(c -> NullSafe.text(c.getReason()) + ": " + NullSafe.text(c.getMessage()))
         .findFirst();
   }
 }

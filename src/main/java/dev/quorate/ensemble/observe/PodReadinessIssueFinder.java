@@ -18,14 +18,7 @@ import java.util.stream.Stream;
  * priority, this is an init container that has to finish or start first, another unready container,
  * an unready pod condition, or the most recently restarted container.
  */
-final class PodReadinessIssueFinder {
-  private final PodStatus status;
-  private final Set<String> sidecars;
-
-  private PodReadinessIssueFinder(PodStatus status, Set<String> sidecars) {
-    this.status = status;
-    this.sidecars = sidecars;
-  }
+record PodReadinessIssueFinder(PodStatus status, Set<String> sidecars) {
 
   static Optional<PodReadinessIssue> find(Pod pod) {
     return Optional.ofNullable(pod.getStatus())
@@ -108,9 +101,7 @@ final class PodReadinessIssueFinder {
     return otherContainers()
         .map(c -> toIssue(c, false))
         .filter(c -> c.lastExit().isPresent() && c.runningSince().isPresent())
-        .max(
-            Comparator.comparing(
-                (PodReadinessIssue.OtherContainer c) -> c.runningSince().orElse(Instant.MIN)))
+        .max(Comparator.comparing(c -> c.runningSince().orElse(Instant.MIN)))
         .map(c -> c);
   }
 

@@ -11,7 +11,7 @@ import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ServerMode;
 import dev.quorate.zookeeper.ConfReport;
-import dev.quorate.zookeeper.FourLetterResponse;
+import dev.quorate.zookeeper.FourLetterResponse.Cause;
 import dev.quorate.zookeeper.MemberReports;
 import dev.quorate.zookeeper.MntrGauge;
 import dev.quorate.zookeeper.MntrReport;
@@ -40,8 +40,8 @@ public final class ServerFactsReader {
         srvr.mode(),
         srvr.zxid(),
         srvr.version(),
-        sync(mntr),
-        config(conf),
+        mntr.flatMap(ServerFactsReader::sync),
+        conf.flatMap(c -> Probed.of(c.membership(), "the conf response has no membership")),
         mntr.map(m -> load(srvr, m)),
         mntr.map(ServerFactsReader::totals),
         mntr.ifKnown().map(m -> timings(m, conf)).orElse(Timings.NONE));
@@ -62,7 +62,7 @@ public final class ServerFactsReader {
           Probed.unknown(prefix + "the response is not from a ZooKeeper server");
       case ParsedResponse.Unanswered<SrvrReport>(var failure) ->
           Probed.unknown(
-              failure.cause() == FourLetterResponse.Cause.NOT_ALLOWED
+              failure.cause() == Cause.NOT_ALLOWED
                   ? prefix + "the command is not in 4lw.commands.whitelist"
                   : failure.message());
     };
@@ -77,28 +77,17 @@ public final class ServerFactsReader {
    */
   static Probed<ServerFacts> readAdoptedMember(
       MemberReports reports, Supplier<ParsedResponse<QuorumConfig>> configZnode) {
-    return read(reports)
-        .map(facts ->
-            facts instanceof ServerFacts.Serving serving
-                ? new ServerFacts.Serving(
-                    serving.mode(),
-                    serving.zxid(),
-                    serving.version(),
-                    isNotWhitelisted(reports.mntr())
-                        ? Probed.known(Sync.ASSUMED_FROM_SERVING)
-                        : serving.sync(),
-                    isNotWhitelisted(reports.conf()) && serving.mode() == ServerMode.LEADER
-                        ? toProbed("conf is not in 4lw.commands.whitelist: ", configZnode.get())
-                        : serving.config(),
-                    serving.load(),
-                    serving.totals(),
-                    serving.timings())
-                : facts);
-  }
-
-  private static boolean isNotWhitelisted(ParsedResponse<?> parsedResponse) {
-    return parsedResponse instanceof ParsedResponse.Unanswered<?>(FourLetterResponse.Failed failed)
-        && failed.cause() == FourLetterResponse.Cause.NOT_ALLOWED;
+    var facts = read(reports);
+    if (!(facts instanceof Probed.Known<ServerFacts>(ServerFacts.Serving serving))) {
+      return facts;
+    }
+    boolean lacksMntr = reports.mntr().failedWith(Cause.NOT_ALLOWED);
+    var sync = lacksMntr ? Probed.known(Sync.ASSUMED_FROM_SERVING) : serving.sync();
+    var config =
+        reports.conf().failedWith(Cause.NOT_ALLOWED) && serving.mode() == ServerMode.LEADER
+            ? toProbed("conf is not in 4lw.commands.whitelist: ", configZnode.get())
+            : serving.config();
+    return Probed.known(serving.withQuorumState(serving.mode(), sync, config));
   }
 
   /**
@@ -113,38 +102,17 @@ public final class ServerFactsReader {
           "a different server, server.%d, responds at %s"
               .formatted(conf.serverId(), port.address()));
     }
-    if (readFollowing(port, reports.srvr()) instanceof Probed.Unknown<Boolean>(String reason)) {
-      return Probed.unknown(reason);
-    }
-    return read(reports);
+    return readFollowing(port, reports.srvr()).flatMap(_ -> read(reports));
   }
 
-  private static Probed<Sync> sync(Probed<MntrReport> mntr) {
-    return switch (mntr) {
-      case Probed.Unknown<MntrReport>(String reason) -> Probed.unknown(reason);
-      case Probed.Known<MntrReport>(MntrReport report) ->
-          report
-              .peerState()
-              .map(state ->
-                  Probed.known(
-                      new Sync(
-                          state,
-                          report.count(MntrGauge.SYNCED_FOLLOWERS),
-                          report.count(MntrGauge.SYNCED_NON_VOTING_FOLLOWERS),
-                          report.count(MntrGauge.SYNCED_OBSERVERS))))
-              .orElseGet(() -> Probed.unknown("the mntr response has no peer state"));
-    };
-  }
-
-  private static Probed<QuorumConfig> config(Probed<ConfReport> conf) {
-    return switch (conf) {
-      case Probed.Unknown<ConfReport>(String reason) -> Probed.unknown(reason);
-      case Probed.Known<ConfReport>(ConfReport report) ->
-          report
-              .membership()
-              .map(Probed::known)
-              .orElseGet(() -> Probed.unknown("the conf response has no membership"));
-    };
+  private static Probed<Sync> sync(MntrReport report) {
+    return Probed.of(report.peerState(), "the mntr response has no peer state")
+        .map(state ->
+            new Sync(
+                state,
+                report.count(MntrGauge.SYNCED_FOLLOWERS),
+                report.count(MntrGauge.SYNCED_NON_VOTING_FOLLOWERS),
+                report.count(MntrGauge.SYNCED_OBSERVERS)));
   }
 
   private static Load load(SrvrReport srvr, MntrReport mntr) {

@@ -45,25 +45,17 @@ public final class SessionsAtRiskCounter {
     if (cached != null) {
       return cached.sessions();
     }
-    var sessions = parseLog(logs.recent(namespace, pod));
+    var sessions = logs.recent(namespace, pod).flatMap(SessionsAtRiskCounter::parseLog);
     cache.put(name, new CacheEntry(now, sessions));
     return sessions;
   }
 
-  private static Probed<Integer> parseLog(Probed<String> log) {
-    return switch (log) {
-      case Probed.Unknown<String>(String reason) -> Probed.unknown(reason);
-      case Probed.Known<String>(String lines) ->
-          COUNT_LINE
-              .matcher(lines)
-              .results()
-              .map(line -> Probed.known(Integer.parseInt(line.group(1))))
-              .reduce((_, last) -> last)
-              .orElseGet(() ->
-                  Probed.unknown(
-                      lines.contains(INCOMPLETE_COUNT)
-                          ? "the member was started by an earlier operator release, and does not report client certificates; set spec.tls.clients to Accepted, and run kubectl zk restart first"
-                          : "the member has not logged its session count yet, which can take two minutes"));
-    };
+  private static Probed<Integer> parseLog(String log) {
+    var lastLine = COUNT_LINE.matcher(log).results().reduce((_, last) -> last);
+    return Probed.of(
+        lastLine.map(line -> Integer.parseInt(line.group(1))),
+        log.contains(INCOMPLETE_COUNT)
+            ? "the member was started by an earlier operator release, and does not report client certificates; set spec.tls.clients to Accepted, and run kubectl zk restart first"
+            : "the member has not logged its session count yet, which can take two minutes");
   }
 }

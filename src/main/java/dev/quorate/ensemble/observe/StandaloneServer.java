@@ -46,14 +46,9 @@ final class StandaloneServer {
       return facts;
     }
     var line = resourceNames.serverLine(id, Role.VOTER).withWildcardClientAddress();
-    return new ServerFacts.Serving(
+    return serving.withQuorumState(
         ServerMode.LEADER,
-        serving.zxid(),
-        serving.version(),
         Probed.known(ServerFacts.Sync.ASSUMED_FROM_SERVING),
-        Probed.known(new QuorumConfig(0, List.of(line))),
-        serving.load(),
-        serving.totals(),
-        serving.timings());
+        Probed.known(new QuorumConfig(0, List.of(line))));
   }
 }

@@ -219,21 +219,16 @@ public final class StateCollector {
       ResourceNames resourceNames, LiveObjects live, boolean formed) {
     var hostAliases = VoterHostAliases.of(resourceNames, live);
     SortedMap<MemberId, PodFacts> pods = new TreeMap<>();
-    live.all(Pod.class)
-        .forEach(pod ->
-            memberOf(resourceNames, "", pod.getMetadata().getName())
-                .ifPresent(id ->
-                    pods.put(
-                        id,
-                        PodReader.read(
-                            pod,
-                            live.get(StatefulSet.class, resourceNames.statefulSet(id.role())),
-                            hostAliases,
-                            live.get(
-                                    PersistentVolumeClaim.class,
-                                    resourceNames.pvc(MemberMount.DATA.volume(), id))
-                                .filter(_ -> formed)
-                                .flatMap(DataPvcReader::replaceRequestPodUid)))));
+    for (Pod pod : live.all(Pod.class).toList()) {
+      memberOf(resourceNames, "", pod.getMetadata().getName())
+          .ifPresent(id -> {
+            var set = live.get(StatefulSet.class, resourceNames.statefulSet(id.role()));
+            String pvcName = resourceNames.pvc(MemberMount.DATA.volume(), id);
+            var pvc = live.get(PersistentVolumeClaim.class, pvcName).filter(_ -> formed);
+            var replaceRequest = pvc.flatMap(DataPvcReader::replaceRequestPodUid);
+            pods.put(id, PodReader.read(pod, set, hostAliases, replaceRequest));
+          });
+    }
     return pods;
   }
 

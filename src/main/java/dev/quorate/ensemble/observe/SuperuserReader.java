@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
@@ -32,9 +31,6 @@ import java.util.stream.Stream;
 public final class SuperuserReader {
   private final BiFunction<String, Login.Superuser, Optional<Boolean>> acceptsLogin;
   private final SecretCheckCache checkCache;
-
-  /** The superuser Secret and the login that is derived from it. */
-  private record Credentials(Secret secret, Login.Superuser login) {}
 
   /**
    * @param acceptsLogin tries the login on the server at an address; returns empty if the result is
@@ -57,31 +53,24 @@ public final class SuperuserReader {
       LiveObjects live,
       Collection<ObservedMember> members,
       QuorumView quorum) {
-    return live.get(Secret.class, resourceNames.superuserSecret())
-        .map(secret -> {
-          var missing = findMissingKeys(secretData(secret));
-          return new SuperuserFacts(
-              true,
-              missing,
-              missing.isEmpty()
-                  ? findOutdatedMembers(
-                      resourceNames, readCredentials(resourceNames, secret, live), members, quorum)
-                  : noMembers());
-        })
-        .orElse(SuperuserFacts.ABSENT);
-  }
-
-  private static Credentials readCredentials(
-      ResourceNames resourceNames, Secret secret, LiveObjects live) {
+    var secret = live.get(Secret.class, resourceNames.superuserSecret());
+    if (secret.isEmpty()) {
+      return SuperuserFacts.ABSENT;
+    }
+    var data = secretData(secret.get());
+    var missing = findMissingKeys(data);
+    if (!missing.isEmpty()) {
+      return new SuperuserFacts(true, missing);
+    }
     var certificates =
         live.get(Secret.class, resourceNames.tlsSecret()).map(SuperuserReader::secretData);
-    return new Credentials(
-        secret,
-        Login.Superuser.of(secretData(secret), certificates.orElse(Map.of())).orElseThrow());
-  }
-
-  private static SortedSet<MemberId> noMembers() {
-    return new TreeSet<>();
+    var login = Login.Superuser.of(data, certificates.orElse(Map.of())).orElseThrow();
+    var olderPods = findOlderPods(secret.get(), members, quorum);
+    var accepts =
+        checkCache.check(resourceNames, secret.get(), olderPods, pod -> acceptsLogin(pod, login));
+    var outdated = new TreeSet<>(accepts.keySet());
+    outdated.removeIf(accepts::get);
+    return new SuperuserFacts(true, missing, outdated);
   }
 
   static Map<String, String> secretData(Secret secret) {
@@ -110,12 +99,8 @@ public final class SuperuserReader {
         .equals(digest);
   }
 
-  private SortedSet<MemberId> findOutdatedMembers(
-      ResourceNames resourceNames,
-      Credentials credentials,
-      Collection<ObservedMember> members,
-      QuorumView quorum) {
-    var secret = credentials.secret();
+  private static SortedMap<MemberId, PodFacts> findOlderPods(
+      Secret secret, Collection<ObservedMember> members, QuorumView quorum) {
     var secretChangedAt = SecretCheckCache.lastChangedAt(secret.getMetadata());
     SortedMap<MemberId, PodFacts> olderPods = new TreeMap<>();
     members.stream()
@@ -125,15 +110,7 @@ public final class SuperuserReader {
                 .pod()
                 .filter(pod -> !pod.terminating() && !pod.createdAt().isAfter(secretChangedAt))
                 .ifPresent(pod -> olderPods.put(member.id(), pod)));
-    SortedSet<MemberId> outdated = new TreeSet<>();
-    checkCache
-        .check(resourceNames, secret, olderPods, pod -> acceptsLogin(pod, credentials.login()))
-        .forEach((id, accepted) -> {
-          if (!accepted) {
-            outdated.add(id);
-          }
-        });
-    return outdated;
+    return olderPods;
   }
 
   private Optional<Boolean> acceptsLogin(PodFacts pod, Login.Superuser login) {

@@ -28,23 +28,16 @@ final class UserRequestReader {
   static PodFacts.UserRequests read(
       Pod pod, Optional<StatefulSet> statefulSet, Optional<String> replaceRequestPodUid) {
     var podAnnotations = NullSafe.annotations(pod.getMetadata());
+    var template = statefulSet.map(set -> set.getSpec().getTemplate());
     var templateAnnotations =
-        statefulSet
-            .map(s -> s.getSpec().getTemplate())
-            .map(PodTemplateSpec::getMetadata)
-            .map(NullSafe::annotations)
-            .orElse(Map.of());
+        template.map(PodTemplateSpec::getMetadata).map(NullSafe::annotations).orElse(Map.of());
+    boolean isFromEarlierPod =
+        replaceRequestPodUid.filter(uid -> !uid.equals(pod.getMetadata().getUid())).isPresent();
     return new PodFacts.UserRequests(
         isRequested(Labels.REPLACE, podAnnotations, templateAnnotations)
-            || (replaceRequestPodUid
-                    .filter(uid -> !uid.equals(pod.getMetadata().getUid()))
-                    .isPresent()
-                && !NO.equals(podAnnotations.get(Labels.REPLACE))),
+            || (isFromEarlierPod && !NO.equals(podAnnotations.get(Labels.REPLACE))),
         isRequested(Labels.RESTART, podAnnotations, templateAnnotations)
-            || statefulSet
-                .map(set -> set.getSpec().getTemplate())
-                .filter(template -> RestartMarkers.isRestartRequested(template, pod))
-                .isPresent());
+            || (template.isPresent() && RestartMarkers.isRestartRequested(template.get(), pod)));
   }
 
   private static boolean isRequested(

@@ -46,10 +46,7 @@ public record ObservedPodTemplate(PodTemplateSpec pod, Map<String, String> confi
 
   /** The authentication stage of servers that are started from this template. */
   public AuthStage authStage() {
-    return Optional.ofNullable(pod.getMetadata())
-        .map(ObjectMeta::getAnnotations)
-        .map(AuthStage::of)
-        .orElse(AuthStage.NONE);
+    return AuthStage.of(annotations());
   }
 
   /** Whether pods from this template have the init container that restores a backup. */
@@ -60,8 +57,10 @@ public record ObservedPodTemplate(PodTemplateSpec pod, Map<String, String> confi
   }
 
   private Optional<String> annotation(String key) {
-    return Optional.ofNullable(pod.getMetadata())
-        .flatMap(meta -> Optional.ofNullable(meta.getAnnotations()))
-        .flatMap(annotations -> Optional.ofNullable(annotations.get(key)));
+    return Optional.ofNullable(annotations().get(key));
+  }
+
+  private Map<String, String> annotations() {
+    return Optional.ofNullable(pod.getMetadata()).map(ObjectMeta::getAnnotations).orElse(Map.of());
   }
 }

@@ -279,17 +279,15 @@ public record PodFacts(
    * the pod to become unready.
    */
   public Optional<Instant> serverUnreadySince() {
-    return readiness
-        .unreadySince()
-        .filter(since ->
-            readiness.readinessIssue().isEmpty()
-                || (readiness.readinessIssue().get()
-                        instanceof PodReadinessIssue.OtherContainer otherContainer
-                    && otherContainer.ready()
-                    && otherContainer
-                        .runningSince()
-                        .filter(started -> started.isBefore(since))
-                        .isPresent()));
+    var since = readiness.unreadySince();
+    if (since.isEmpty() || readiness.readinessIssue().isEmpty()) {
+      return since;
+    }
+    boolean isIssueOver =
+        readiness.readinessIssue().get() instanceof PodReadinessIssue.OtherContainer other
+            && other.ready()
+            && other.runningSince().filter(since.get()::isAfter).isPresent();
+    return isIssueOver ? since : Optional.empty();
   }
 
   /** How the ZooKeeper container last terminated, whether or not it has been restarted yet. */

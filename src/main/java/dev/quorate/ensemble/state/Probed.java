@@ -28,6 +28,11 @@ public sealed interface Probed<T> {
     return new Unknown<>(reason);
   }
 
+  /** Returns a fact that is unknown for the given reason if there is no value. */
+  static <T> Probed<T> of(Optional<T> value, String reasonIfEmpty) {
+    return value.isPresent() ? known(value.get()) : unknown(reasonIfEmpty);
+  }
+
   /**
    * Returns the value, or empty if it is unknown. Use this only where unknown and absent lead to
    * the same decision.
@@ -41,8 +46,13 @@ public sealed interface Probed<T> {
 
   /** Transforms a known value. An unknown fact stays unknown, with the same reason. */
   default <R> Probed<R> map(Function<T, R> mapper) {
+    return flatMap(value -> known(mapper.apply(value)));
+  }
+
+  /** Like {@link #map}, for a result that may itself be unknown. */
+  default <R> Probed<R> flatMap(Function<T, Probed<R>> mapper) {
     return switch (this) {
-      case Known<T>(T value) -> known(mapper.apply(value));
+      case Known<T>(T value) -> mapper.apply(value);
       case Unknown<T>(String reason) -> unknown(reason);
     };
   }

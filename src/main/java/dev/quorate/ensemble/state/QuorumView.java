@@ -115,7 +115,15 @@ public record QuorumView(
       case Probed.Unknown<ServerReport>(String reason) ->
           withoutLeader(reason + describeUnrelatedServers(allReports, serving));
       case Probed.Known<ServerReport>(ServerReport leader) ->
-          withLeader(resourceNames, leader, serving, reportedFollowing);
+          switch (leader.serving().config()) {
+            case Probed.Unknown<QuorumConfig>(String reason) ->
+                leaderOnly(
+                    Probed.known(leader.id()),
+                    "member %s is the leader, but its dynamic configuration is unknown: %s"
+                        .formatted(leader.id(), reason));
+            case Probed.Known<QuorumConfig>(QuorumConfig config) ->
+                withConfirmedMajority(resourceNames, leader, config, serving, reportedFollowing);
+          };
     };
   }
 
@@ -129,23 +137,11 @@ public record QuorumView(
    * The configuration of such a server contains none of this cluster's host names.
    */
   private static boolean mayBelongToEnsemble(ResourceNames resourceNames, ServerReport report) {
-    return report
-        .serving()
-        .config()
-        .ifKnown()
-        .map(config ->
-            config.servers().stream()
-                .anyMatch(
-                    s -> resourceNames.isManagedInAnyDomain(s) || isSourceServer(resourceNames, s)))
-        .orElse(true);
-  }
-
-  private static boolean isSourceServer(ResourceNames resourceNames, ServerLine server) {
-    return resourceNames
-        .origin()
-        .migration()
-        .filter(migration -> migration.isSourceServer(server))
-        .isPresent();
+    if (!(report.serving().config() instanceof Probed.Known<QuorumConfig>(QuorumConfig config))) {
+      return true;
+    }
+    return config.servers().stream().anyMatch(resourceNames::isManagedInAnyDomain)
+        || config.servers().stream().anyMatch(resourceNames.origin()::isSourceServer);
   }
 
   private static String describeUnrelatedServers(
@@ -165,24 +161,6 @@ public record QuorumView(
   private static QuorumView leaderOnly(Probed<MemberId> leader, String reason) {
     SortedSet<MemberId> none = Collections.emptySortedSet();
     return new QuorumView(leader, Probed.unknown(reason), none, none, none, none);
-  }
-
-  private static QuorumView withLeader(
-      ResourceNames resourceNames,
-      ServerReport leader,
-      List<ServerReport> serving,
-      Map<MemberId, Probed<Boolean>> reportedFollowing) {
-    return switch (leader.serving().config()) {
-      case Probed.Unknown<QuorumConfig>(String reason) ->
-          leaderOnly(
-              Probed.known(leader.id()),
-              "member "
-                  + leader.id()
-                  + " is the leader, but its dynamic configuration is unknown: "
-                  + reason);
-      case Probed.Known<QuorumConfig>(QuorumConfig config) ->
-          withConfirmedMajority(resourceNames, leader, config, serving, reportedFollowing);
-    };
   }
 
   private static QuorumView withConfirmedMajority(
@@ -270,8 +248,8 @@ public record QuorumView(
             .collect(Collectors.toSet());
     return config.servers().stream()
         .filter(server -> !resourceNames.isManaged(server))
-        .filter(
-            server -> !participating.contains(server.id()) || isSourceServer(resourceNames, server))
+        .filter(server ->
+            !participating.contains(server.id()) || resourceNames.origin().isSourceServer(server))
         .map(ServerLine::id)
         .toList();
   }

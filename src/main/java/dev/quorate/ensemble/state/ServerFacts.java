@@ -70,6 +70,12 @@ public sealed interface ServerFacts {
       this(mode, zxid, version, sync, config, load, totals, Timings.NONE);
     }
 
+    /** Returns a copy with a different role and state in the quorum. */
+    public Serving withQuorumState(
+        ServerMode mode, Probed<Sync> sync, Probed<QuorumConfig> config) {
+      return new Serving(mode, zxid, version, sync, config, load, totals, timings);
+    }
+
     /**
      * The epoch of the last transaction. A leader shows the epoch of its own election as soon as it
      * is in the broadcast phase.

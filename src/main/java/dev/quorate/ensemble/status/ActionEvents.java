@@ -44,27 +44,24 @@ record ActionEvents(StatusView before, StatusView after, EventCollector events) 
         Role.OBSERVER.label().equals(set.getSpec().getSelector().getMatchLabels().get(Labels.ROLE))
             ? Role.OBSERVER
             : Role.VOTER;
+    if (observed.statefulSet(role).isEmpty()) {
+      return List.of();
+    }
+    var live = observed.statefulSet(role).get();
+    String field = role == Role.VOTER ? "spec.replicas" : "spec.observers.replicas";
     List<String> messages = new ArrayList<>();
-    observed
-        .statefulSet(role)
-        .ifPresent(live -> {
-          for (var edit : live.edits()) {
-            if (edit.scaled() && live.replicas() != set.getSpec().getReplicas()) {
-              messages.add(
-                  "%s scaled StatefulSet %s to %d; the operator restores the replica count. To scale the ensemble, set %s"
-                      .formatted(
-                          edit.manager(),
-                          name,
-                          live.replicas(),
-                          role == Role.VOTER ? "spec.replicas" : "spec.observers.replicas"));
-            }
-            if (edit.isManual() && !edit.additions().isEmpty()) {
-              messages.add(
-                  "The operator removed what %s had added to StatefulSet %s. To keep it, set it in spec.pod: %s"
-                      .formatted(edit.manager(), name, edit.describeAdditions()));
-            }
-          }
-        });
+    for (var edit : live.edits()) {
+      if (edit.scaled() && live.replicas() != set.getSpec().getReplicas()) {
+        messages.add(
+            "%s scaled StatefulSet %s to %d; the operator restores the replica count. To scale the ensemble, set %s"
+                .formatted(edit.manager(), name, live.replicas(), field));
+      }
+      if (edit.isManual() && !edit.additions().isEmpty()) {
+        messages.add(
+            "The operator removed what %s had added to StatefulSet %s. To keep it, set it in spec.pod: %s"
+                .formatted(edit.manager(), name, edit.describeAdditions()));
+      }
+    }
     return messages;
   }
 

@@ -97,24 +97,20 @@ final class EncryptedCondition {
   /** Describes the next step of a CA rotation and what applications must do before it. */
   private static String caRotationNotice(ConditionInput input) {
     var tls = input.state().tls();
-    return tls.cas()
-        .filter(authorities -> authorities.step() != RotationStep.SETTLED)
-        .flatMap(authorities ->
-            input
-                .effectiveEnsemble()
-                .flatMap(Ensemble::tls)
-                .flatMap(tls::nextCaRotationStepTime)
-                .map(due ->
-                    "; %s %s"
-                        .formatted(
-                            authorities.step() == RotationStep.INTRODUCED
-                                ? "CA rotation: the new CA starts signing certificates"
-                                : "CA rotation: trust in the old CA ends",
-                            due.isAfter(input.state().now())
-                                ? "at %s, so restart your applications before then"
-                                    .formatted(StatusTimestamps.format(due))
-                                : "as soon as every member is ready for that step")))
-        .orElse("");
+    var rotating = tls.cas().filter(authorities -> authorities.step() != RotationStep.SETTLED);
+    var settings = input.effectiveEnsemble().flatMap(Ensemble::tls);
+    var due = rotating.flatMap(_ -> settings.flatMap(tls::nextCaRotationStepTime));
+    if (due.isEmpty()) {
+      return "";
+    }
+    String nextStep =
+        rotating.get().step() == RotationStep.INTRODUCED
+            ? "; CA rotation: the new CA starts signing certificates"
+            : "; CA rotation: trust in the old CA ends";
+    return due.get().isAfter(input.state().now())
+        ? "%s at %s, so restart your applications before then"
+            .formatted(nextStep, StatusTimestamps.format(due.get()))
+        : nextStep + " as soon as every member is ready for that step";
   }
 
   /**
@@ -179,16 +175,12 @@ final class EncryptedCondition {
   /** Returns {@code status.tls}, or empty if no member serves TLS. */
   static Optional<TlsStatus> tlsStatus(ConditionInput input) {
     var stages = memberStages(input);
-    return stages.stream().anyMatch(TlsStage::servesTls)
-        ? input
-            .state()
-            .tls()
-            .clientFacingCertificate()
-            .map(certificate ->
-                new TlsStatus(
-                    Collections.min(stages).text(),
-                    certificate.issuer(),
-                    StatusTimestamps.format(certificate.expiresAt())))
-        : Optional.empty();
+    if (stages.stream().noneMatch(TlsStage::servesTls)) {
+      return Optional.empty();
+    }
+    String stage = Collections.min(stages).text();
+    var certificate = input.state().tls().clientFacingCertificate();
+    return certificate.map(
+        facts -> new TlsStatus(stage, facts.issuer(), StatusTimestamps.format(facts.expiresAt())));
   }
 }

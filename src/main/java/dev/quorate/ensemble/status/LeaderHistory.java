@@ -71,12 +71,11 @@ public final class LeaderHistory {
   private static Optional<Long> nextPlannedEpoch(List<LeaderStatus> history) {
     boolean isStepDownPending =
         !history.isEmpty() && history.getFirst().epoch() == null && isPlanned(history.getFirst());
-    return isStepDownPending
-        ? history.stream()
-            .flatMap(entry -> Optional.ofNullable(entry.epoch()).stream())
-            .findFirst()
-            .map(last -> last + 1)
-        : Optional.empty();
+    return isStepDownPending ? lastEpoch(history).map(last -> last + 1) : Optional.empty();
+  }
+
+  private static Optional<Long> lastEpoch(List<LeaderStatus> history) {
+    return history.stream().map(LeaderStatus::epoch).filter(Objects::nonNull).findFirst();
   }
 
   /** Returns the elections that are in the second status but not in the first. */
@@ -135,8 +134,7 @@ public final class LeaderHistory {
   private static List<LeaderStatus> addUnconfirmedLeader(
       ConditionInput input, List<LeaderStatus> history, Instant now) {
     var withSuccessor = history.stream().filter(entry -> entry.to() != null).toList();
-    var epoch =
-        withSuccessor.stream().map(LeaderStatus::epoch).filter(Objects::nonNull).findFirst();
+    var epoch = lastEpoch(withSuccessor);
     return input.state().members().values().stream()
         .filter(m -> m.serving().filter(s -> s.mode() == ServerMode.LEADER).isPresent())
         .flatMap(m -> findTerm(input, m.id()).stream())

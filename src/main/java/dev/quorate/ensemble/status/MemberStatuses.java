@@ -20,6 +20,7 @@ final class MemberStatuses {
 
   private static MemberStatus of(ConditionInput input, MemberHealth health) {
     var serving = input.state().member(health.id()).serving();
+    var pod = input.pod(health.id());
     boolean ready = input.isReady(health.id());
     return new MemberStatus(
         input.memberName(health.id()),
@@ -27,14 +28,10 @@ final class MemberStatuses {
         serving.map(Serving::mode).map(MemberStatuses::role).orElse(null),
         MemberState.textOf(health.reason()),
         serving.map(Serving::version).orElse(null),
-        input.pod(health.id()).flatMap(PodFacts::revision).orElse(null),
+        pod.flatMap(PodFacts::revision).orElse(null),
         ready,
         ready ? null : BoundedText.truncate(input.notReadyMessage(health.id())),
-        input
-            .pod(health.id())
-            .filter(pod -> !pod.has(PodFacts.Flag.VOTER_HOST_ALIASES))
-            .map(_ -> "DNS")
-            .orElse(null));
+        pod.isPresent() && !pod.get().has(PodFacts.Flag.VOTER_HOST_ALIASES) ? "DNS" : null);
   }
 
   private static String role(ServerMode mode) {

@@ -45,7 +45,7 @@ public record RequestReport(
 
   ConditionValue describeQuorum(ConditionValue quorum) {
     return step.filter(_ -> QuorumEvents.LOSS_REASONS.contains(quorum.reason()))
-        .map(text -> new ConditionValue(quorum.status(), quorum.reason(), text))
+        .map(quorum::withMessage)
         .orElse(quorum);
   }
 
@@ -55,8 +55,7 @@ public record RequestReport(
       return ready;
     }
     if (!QuorumEvents.LOSS_REASONS.contains(ready.reason())) {
-      return new ConditionValue(
-          ready.status(), ready.reason(), step.get() + "; " + ready.message());
+      return ready.withMessage(step.get() + "; " + ready.message());
     }
     return ConditionValue.ofFalse(
         isStalled ? ready.reason() : Reason.RECOVERING,

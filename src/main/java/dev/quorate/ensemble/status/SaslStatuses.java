@@ -8,7 +8,6 @@ import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.KerberosPrincipal;
 import dev.quorate.model.KerberosSettings;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -65,8 +64,7 @@ final class SaslStatuses {
     var pods =
         Stream.concat(ensemble.voterIds().stream(), ensemble.observerIds().stream())
             .map(id -> names.pod(id) + "." + names.membersDomain());
-    var external = new ArrayList<String>();
-    ensemble.access().clientService().externalHosts().forEach(external::add);
-    return Stream.of(services, pods, external.stream()).flatMap(hosts -> hosts);
+    var external = ensemble.access().clientService().externalHosts();
+    return Stream.of(services, pods, external).flatMap(hosts -> hosts);
   }
 }

@@ -14,53 +14,42 @@ import java.util.Optional;
  * Detects that a member's server cannot start because an init container has not completed or
  * started.
  */
-final class InitContainerCheck {
-  private InitContainerCheck() {}
+record InitContainerCheck(
+    MemberId member, PodFacts pod, PodReadinessIssue.OtherContainer otherContainer) {
 
   /** Returns empty if the state of the server container is more informative. */
   static Optional<MemberHealth> findProblem(MemberId member, PodFacts pod) {
-    return pod.readiness()
-        .readinessIssue()
-        .flatMap(o ->
-            o instanceof PodReadinessIssue.OtherContainer otherContainer
-                    && otherContainer.startsBeforeServer()
-                ? findProblem(member, pod, otherContainer)
-                : Optional.empty());
+    var issue = pod.readiness().readinessIssue().orElse(null);
+    return issue instanceof PodReadinessIssue.OtherContainer container
+            && container.startsBeforeServer()
+        ? new InitContainerCheck(member, pod, container).findProblem()
+        : Optional.empty();
   }
 
-  private static Optional<MemberHealth> findProblem(
-      MemberId member, PodFacts pod, PodReadinessIssue.OtherContainer otherContainer) {
+  private Optional<MemberHealth> findProblem() {
     String name = "the init container " + otherContainer.name();
     if (otherContainer.state() instanceof ContainerState.Waiting(String reason, String message)
-        && !isVolumesContainer(otherContainer)
+        && !isVolumesContainer()
         && MemberHealthCheck.IMAGE_PROBLEMS.contains(reason)) {
-      return Optional.of(
-          new MemberHealth(
-              member,
-              Reason.IMAGE_UNAVAILABLE,
-              "the image of %s cannot be pulled (%s): %s"
-                  .formatted(name.substring("the ".length()), reason, message)));
+      return problem(
+          Reason.IMAGE_UNAVAILABLE,
+          "the image of init container %s cannot be pulled (%s): %s"
+              .formatted(otherContainer.name(), reason, message));
     }
-    return otherContainer
-        .latestExit()
-        .map(exit ->
-            new MemberHealth(
-                member,
-                Reason.CRASH_LOOP,
-                "the server is waiting for %s, which %s"
-                    .formatted(name, describeExit(pod, otherContainer, exit))))
-        .or(() ->
-            isVolumesContainer(otherContainer)
-                ? Optional.empty()
-                : findUnfinished(member, pod, otherContainer, name));
+    var exit = otherContainer.latestExit();
+    if (exit.isPresent()) {
+      return problem(
+          Reason.CRASH_LOOP,
+          "the server is waiting for %s, which %s".formatted(name, describeExit(exit.get())));
+    }
+    return isVolumesContainer() ? Optional.empty() : findUnfinished(name);
   }
 
   /**
    * The restore container explains its failure in one line. That line contains the remedy, so it
    * must not be truncated like a log line.
    */
-  private static String describeExit(
-      PodFacts pod, PodReadinessIssue.OtherContainer otherContainer, Exit exit) {
+  private String describeExit(Exit exit) {
     return ResourceKeys.RESTORE_CONTAINER.equals(otherContainer.name())
             && exit.message().lines().count() == 1
         ? "has failed and is restarting: %s. If you change spec.restoreFrom, also delete pod %s"
@@ -68,27 +57,19 @@ final class InitContainerCheck {
         : PodReadiness.describeExit(pod, otherContainer, exit);
   }
 
-  private static Optional<MemberHealth> findUnfinished(
-      MemberId member, PodFacts pod, PodReadinessIssue.OtherContainer otherContainer, String name) {
+  private Optional<MemberHealth> findUnfinished(String name) {
     String protection =
         pod.startDelay().injectedInitContainer().isPresent()
             ? "; it is not from the pod template and may be restoring files, so the operator does not replace the pod until it has finished"
             : "";
     return switch (otherContainer.state()) {
       case ContainerState.Running _ ->
-          Optional.of(
-              new MemberHealth(
-                  member,
-                  Reason.POD_STARTING,
-                  "the server is waiting for %s, which is still running%s"
-                      .formatted(name, protection)));
+          problem(
+              Reason.POD_STARTING,
+              "the server is waiting for %s, which is still running%s".formatted(name, protection));
       case ContainerState.Waiting(String reason, String message)
           when MemberHealthCheck.CONTAINER_PROBLEMS.contains(reason) ->
-          Optional.of(
-              new MemberHealth(
-                  member,
-                  Reason.CRASH_LOOP,
-                  "%s cannot start (%s): %s".formatted(name, reason, message)));
+          problem(Reason.CRASH_LOOP, "%s cannot start (%s): %s".formatted(name, reason, message));
       default -> Optional.empty();
     };
   }
@@ -96,7 +77,11 @@ final class InitContainerCheck {
   /**
    * This container uses the server's image, so whatever blocks it also blocks the server container.
    */
-  private static boolean isVolumesContainer(PodReadinessIssue.OtherContainer otherContainer) {
+  private boolean isVolumesContainer() {
     return ResourceKeys.VOLUMES_CONTAINER.equals(otherContainer.name());
+  }
+
+  private Optional<MemberHealth> problem(Reason reason, String message) {
+    return Optional.of(new MemberHealth(member, reason, message));
   }
 }

@@ -97,33 +97,24 @@ public final class MemberHealthCheck {
     boolean confirmed =
         quorum.synced().contains(member.id()) || quorum.observing().contains(member.id());
     if (confirmed && !terminating) {
-      return new MemberHealth(member.id(), Reason.MEMBER_SYNCED, "");
+      return health(Reason.MEMBER_SYNCED, "");
     }
     if (quorum.joinable().contains(member.id()) && !terminating) {
-      return new MemberHealth(
-          member.id(),
+      return health(
           Reason.MEMBER_WITHOUT_VOTE,
           "the member follows the leader and has its data, but is not in the dynamic configuration");
     }
-    Assessment assessment =
-        member
-            .pod()
-            .map(pod -> findPodProblem(pod).orElseGet(() -> assessServer(pod)))
-            .orElseGet(this::assessMissingPod);
-    return new MemberHealth(member.id(), assessment.reason(), assessment.message());
+    return member.pod().map(this::assessPod).orElseGet(this::assessMissingPod);
   }
 
-  private record Assessment(Reason reason, String message) {}
-
-  private Assessment assessMissingPod() {
+  private MemberHealth assessMissingPod() {
     return switch (member.warningEvent()) {
       case Probed.Known<Optional<WarningEvent>>(Optional<WarningEvent> warning) ->
           warning
-              .map(c ->
-                  new Assessment(Reason.POD_REFUSED, "Kubernetes rejected the pod: " + excerpt(c)))
-              .orElse(new Assessment(Reason.POD_MISSING, "the pod does not exist"));
+              .map(c -> health(Reason.POD_REFUSED, "Kubernetes rejected the pod: " + excerpt(c)))
+              .orElse(health(Reason.POD_MISSING, "the pod does not exist"));
       case Probed.Unknown<Optional<WarningEvent>>(String detail) ->
-          new Assessment(Reason.POD_MISSING, "the pod does not exist; " + detail);
+          health(Reason.POD_MISSING, "the pod does not exist; " + detail);
     };
   }
 
@@ -132,73 +123,62 @@ public final class MemberHealthCheck {
   }
 
   /** The kubelet reports volume problems only in events. */
-  private Assessment assessContainerCreation() {
+  private MemberHealth assessContainerCreation() {
     var warning = member.warningEvent().ifKnown().flatMap(c -> c);
-    return warning
-        .filter(c -> VOLUME_PROBLEMS.contains(c.reason()))
-        .map(c ->
-            new Assessment(
-                Reason.VOLUME_UNAVAILABLE,
-                "a volume cannot be attached or mounted (%s): %s"
-                    .formatted(c.reason(), excerpt(c))))
-        .or(() ->
-            warning.map(c ->
-                new Assessment(
-                    Reason.POD_STARTING,
-                    "the container is being created (%s): %s".formatted(c.reason(), excerpt(c)))))
-        .orElse(new Assessment(Reason.POD_STARTING, "the container is being created"));
+    if (warning.isEmpty()) {
+      return health(Reason.POD_STARTING, "the container is being created");
+    }
+    String cause = "(%s): %s".formatted(warning.get().reason(), excerpt(warning.get()));
+    return VOLUME_PROBLEMS.contains(warning.get().reason())
+        ? health(Reason.VOLUME_UNAVAILABLE, "a volume cannot be attached or mounted " + cause)
+        : health(Reason.POD_STARTING, "the container is being created " + cause);
   }
 
-  private Optional<Assessment> findPodProblem(PodFacts pod) {
+  private MemberHealth assessPod(PodFacts pod) {
     if (pod.terminating()) {
-      return optionalAssessment(
-          Reason.POD_TERMINATING, "the pod is being deleted" + describeLostNode(pod));
+      return health(Reason.POD_TERMINATING, "the pod is being deleted" + describeLostNode(pod));
     }
     if (pod.isInTerminalPhase()) {
-      return optionalAssessment(
+      return health(
           Reason.POD_FAILED,
           "the pod has terminated: " + pod.startDelay().problem().orElse("no reason reported"));
     }
     var initProblem = InitContainerCheck.findProblem(member.id(), pod);
     if (initProblem.isPresent()) {
-      return initProblem.map(h -> new Assessment(h.reason(), h.message()));
+      return initProblem.get();
     }
     if (pod.container() instanceof ContainerState.Waiting waiting) {
       return assessWaitingContainer(pod, waiting);
     }
     if (pod.container() instanceof ContainerState.Terminated(Exit exit)) {
-      return Optional.of(assessExit(exit, "the server has exited: "));
+      return assessExit(exit, "the server has exited: ");
     }
     return pod.phase() == PodFacts.Phase.PENDING
             && !(pod.container() instanceof ContainerState.Running)
-        ? optionalAssessment(
+        ? health(
             Reason.POD_PENDING,
             pod.startDelay().problem().orElse("the pod is waiting to be scheduled on a node"))
-        : Optional.empty();
+        : assessServer(pod);
   }
 
   /** Only the node controller marks a pod with ready containers as not ready, without a reason. */
   private static String describeLostNode(PodFacts pod) {
-    return pod.placement()
-        .node()
-        .filter(_ ->
-            pod.readiness()
-                .readinessIssue()
-                .equals(Optional.of(new PodReadinessIssue.NotReadyCondition("", ""))))
-        .map(node ->
-            ", but its node %s does not respond. Repair the node, or power it off and run %s"
-                .formatted(
-                    node,
-                    ShellLine.format(
-                        "kubectl taint node %s node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
-                        node)))
-        .orElse("");
+    var node = pod.placement().node();
+    var withoutReason = new PodReadinessIssue.NotReadyCondition("", "");
+    if (node.isEmpty() || !pod.readiness().readinessIssue().equals(Optional.of(withoutReason))) {
+      return "";
+    }
+    String taint =
+        ShellLine.format(
+            "kubectl taint node %s node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
+            node.get());
+    return ", but its node %s does not respond. Repair the node, or power it off and run %s"
+        .formatted(node.get(), taint);
   }
 
-  private Optional<Assessment> assessWaitingContainer(
-      PodFacts pod, ContainerState.Waiting waiting) {
+  private MemberHealth assessWaitingContainer(PodFacts pod, ContainerState.Waiting waiting) {
     if (IMAGE_PROBLEMS.contains(waiting.reason())) {
-      return optionalAssessment(
+      return health(
           Reason.IMAGE_UNAVAILABLE,
           "the image cannot be pulled (%s): %s".formatted(waiting.reason(), waiting.message()));
     }
@@ -206,23 +186,23 @@ public final class MemberHealthCheck {
       return pod.process()
           .lastExit()
           .map(exit -> assessExit(exit, "the server exited and is restarting: "))
-          .or(() ->
-              optionalAssessment(
+          .orElseGet(() ->
+              health(
                   Reason.CRASH_LOOP,
                   "the container cannot start (%s%s): %s"
                       .formatted(waiting.reason(), describeCause(waiting), waiting.message())));
     }
     return pod.startDelay()
         .problem()
-        .map(problem -> new Assessment(Reason.POD_PENDING, problem))
-        .or(() -> Optional.of(assessContainerCreation()));
+        .map(problem -> health(Reason.POD_PENDING, problem))
+        .orElseGet(this::assessContainerCreation);
   }
 
   private static String describeCause(ContainerState.Waiting waiting) {
     return CrashCause.of(waiting.message()).map(cause -> ", " + cause.explanation()).orElse("");
   }
 
-  private Assessment assessServer(PodFacts pod) {
+  private MemberHealth assessServer(PodFacts pod) {
     return switch (member.server()) {
       case Probed.Known<ServerFacts>(ServerFacts.NotServing _) -> assessNotServing(pod);
       case Probed.Known<ServerFacts>(ServerFacts.Serving serving) ->
@@ -239,7 +219,7 @@ public final class MemberHealthCheck {
                           .orElse("state unknown")));
       case Probed.Unknown<ServerFacts>(String detail) ->
           hasStarted(pod)
-              ? new Assessment(
+              ? health(
                   Reason.MEMBER_UNREACHABLE,
                   "the server has started but does not respond: " + detail)
               : unlessDiskWasEmpty(
@@ -251,7 +231,7 @@ public final class MemberHealthCheck {
    * A server gives the same response while it is electing a leader and while it is syncing from the
    * leader.
    */
-  private Assessment assessNotServing(PodFacts pod) {
+  private MemberHealth assessNotServing(PodFacts pod) {
     if (!quorum.isAvailable()) {
       return unlessDiskWasEmpty(
           pod, Reason.MEMBER_ELECTING, "the server is running but has not found a leader");
@@ -277,36 +257,36 @@ public final class MemberHealthCheck {
   }
 
   /** Returns the given state of a starting server, unless its last exit reported an empty disk. */
-  private Assessment unlessDiskWasEmpty(PodFacts pod, Reason reason, String message) {
+  private MemberHealth unlessDiskWasEmpty(PodFacts pod, Reason reason, String message) {
     return !pod.process().wasReadySinceStart()
             && pod.process().lastExit().filter(DataLossCheck::isEmptyDiskExit).isPresent()
         ? assessEmptyDisk()
-        : new Assessment(reason, message);
+        : health(reason, message);
   }
 
-  private Assessment assessExit(Exit exit, String prefix) {
+  private MemberHealth assessExit(Exit exit, String prefix) {
     return DataLossCheck.isEmptyDiskExit(exit)
         ? assessEmptyDisk()
-        : new Assessment(Reason.CRASH_LOOP, prefix + describe(exit));
+        : health(Reason.CRASH_LOOP, prefix + describe(exit));
   }
 
   /**
    * A voter that first starts after the others have formed the ensemble also finds its disk empty.
    * Before the ensemble has formed, only a pod that has already started once reports an empty disk.
    */
-  private Assessment assessEmptyDisk() {
+  private MemberHealth assessEmptyDisk() {
     if (!formed) {
-      return new Assessment(
+      return health(
           Reason.DISK_WIPED,
           "the data volume was empty again before the first quorum formed, so the"
               + " member cannot vote; delete the pod to start over");
     }
     return hadData()
-        ? new Assessment(
+        ? health(
             Reason.DISK_WIPED,
             "the data volume was found empty; the member votes again"
                 + " after it has copied the leader's data")
-        : new Assessment(
+        : health(
             Reason.MEMBER_SYNCING,
             "the data volume is empty; the member copies the leader's data before it votes");
   }
@@ -333,7 +313,7 @@ public final class MemberHealthCheck {
         .orElse("");
   }
 
-  private static Optional<Assessment> optionalAssessment(Reason reason, String message) {
-    return Optional.of(new Assessment(reason, message));
+  private MemberHealth health(Reason reason, String message) {
+    return new MemberHealth(member.id(), reason, message);
   }
 }

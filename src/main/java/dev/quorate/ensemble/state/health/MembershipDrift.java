@@ -57,11 +57,7 @@ public record MembershipDrift(List<ServerLine> misaddressed, List<ServerLine> un
 
   /** Returns the message that tells the user how to remove an unmanaged server. */
   public static String removalAdvice(ServerLine server, ResourceNames resourceNames) {
-    if (resourceNames
-        .origin()
-        .migration()
-        .filter(source -> source.isSourceServer(server))
-        .isPresent()) {
+    if (resourceNames.origin().isSourceServer(server)) {
       return "%s is a server of the migration's source, which leaves during the cutover"
           .formatted(server.render());
     }
