@@ -7,6 +7,7 @@ import dev.quorate.model.ConditionType;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
+import java.util.Set;
 
 /**
  * Computes the QuorumAvailable condition: whether writes commit. It is True only if a confirmed
@@ -16,6 +17,9 @@ import dev.quorate.model.Reason;
  * majority.
  */
 final class QuorumCondition {
+  static final Set<Reason> LOSS_REASONS =
+      Set.of(Reason.QUORUM_LOST, Reason.NO_LEADER, Reason.QUORUM_UNKNOWN);
+
   private QuorumCondition() {}
 
   /**
@@ -24,8 +28,7 @@ final class QuorumCondition {
    */
   static ConditionValue evaluate(ConditionInput input, StatusView before) {
     var quorum = input.quorum();
-    boolean wasLost =
-        before.hasAnyReason(ConditionType.QUORUM_AVAILABLE, QuorumEvents.LOSS_REASONS);
+    boolean wasLost = before.hasAnyReason(ConditionType.QUORUM_AVAILABLE, LOSS_REASONS);
     return wasLost && quorum.canCommitWrites() && !quorum.hasSyncedMajority()
         ? ConditionValue.ofUnknown(
             Reason.QUORUM_UNKNOWN,

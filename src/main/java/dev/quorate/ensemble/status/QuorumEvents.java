@@ -4,15 +4,12 @@ import static dev.quorate.model.ConditionType.QUORUM_AVAILABLE;
 
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
-import java.util.Set;
 
 /**
  * Creates Kubernetes events when the quorum forms for the first time, is lost or is restored, and
  * when the leader changes.
  */
 record QuorumEvents(StatusView before, StatusView after, EventCollector events) {
-  static final Set<Reason> LOSS_REASONS =
-      Set.of(Reason.QUORUM_LOST, Reason.NO_LEADER, Reason.QUORUM_UNKNOWN);
 
   void collect() {
     var current = after.condition(QUORUM_AVAILABLE);
@@ -64,7 +61,7 @@ record QuorumEvents(StatusView before, StatusView after, EventCollector events) 
     if (!before.isTrue(QUORUM_AVAILABLE) && after.isTrue(QUORUM_AVAILABLE)) {
       events.add(Reason.QUORUM_RESTORED, message);
     }
-    for (Reason loss : LOSS_REASONS) {
+    for (Reason loss : QuorumCondition.LOSS_REASONS) {
       if (after.hasReason(QUORUM_AVAILABLE, loss) && !before.hasReason(QUORUM_AVAILABLE, loss)) {
         events.add(loss, message);
       }

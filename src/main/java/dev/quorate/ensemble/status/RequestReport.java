@@ -39,12 +39,12 @@ public record RequestReport(
   /** Whether the event only reports the outage that the running request causes. */
   public boolean explains(ClusterEvent event) {
     return step.isPresent()
-        && (QuorumEvents.LOSS_REASONS.contains(event.reason())
+        && (QuorumCondition.LOSS_REASONS.contains(event.reason())
             || EXPECTED_MEMBER_EVENTS.contains(event.reason()));
   }
 
   ConditionValue describeQuorum(ConditionValue quorum) {
-    return step.filter(_ -> QuorumEvents.LOSS_REASONS.contains(quorum.reason()))
+    return step.filter(_ -> QuorumCondition.LOSS_REASONS.contains(quorum.reason()))
         .map(quorum::withMessage)
         .orElse(quorum);
   }
@@ -54,7 +54,7 @@ public record RequestReport(
     if (step.isEmpty() || ready.isTrue()) {
       return ready;
     }
-    if (!QuorumEvents.LOSS_REASONS.contains(ready.reason())) {
+    if (!QuorumCondition.LOSS_REASONS.contains(ready.reason())) {
       return ready.withMessage(step.get() + "; " + ready.message());
     }
     return ConditionValue.ofFalse(
