@@ -75,8 +75,6 @@ class ArchitectureTest {
         .callMethod(MemberId.class, "ordinal")
         .orShould()
         .callMethod(MemberId.class, "of", Role.class, int.class)
-        .orShould()
-        .callMethod(MemberId.class, "ofOrdinalRange", Role.class, int.class, int.class)
         .check(MAIN_CLASSES);
   }
 

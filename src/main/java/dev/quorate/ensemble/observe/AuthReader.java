@@ -77,6 +77,7 @@ public final class AuthReader {
       }
     }
     var revokeAt = NullSafe.annotations(cluster).getOrDefault(Labels.REVOKE_AT, "");
+    var version = state.lastKnownVersion().map(Probed::known);
     return new AuthFacts(
         MemberCredentials.collect(
             resourceNames,
@@ -84,7 +85,7 @@ public final class AuthReader {
             secrets,
             state.authStages(),
             revokeAt,
-            Probed.of(state.lastKnownVersion(), "no member has run yet"),
+            version.orElse(Probed.unknown("no member has run yet")),
             state.now()),
         owners,
         sessions);
@@ -109,11 +110,14 @@ public final class AuthReader {
 
   private Probed<AuthFacts.Sessions> parse(String log) {
     var lastLine = SESSIONS_LINE.matcher(log).results().reduce((_, last) -> last);
-    return Probed.of(
-            lastLine, "the member has not logged its sessions yet, which can take two minutes")
-        .map(line ->
-            new AuthFacts.Sessions(
-                clients(line.group(1), line.group(2)), clients(line.group(3), line.group(4))));
+    if (lastLine.isEmpty()) {
+      return Probed.unknown(
+          "the member has not logged its sessions yet, which can take two minutes");
+    }
+    var line = lastLine.get();
+    return Probed.known(
+        new AuthFacts.Sessions(
+            clients(line.group(1), line.group(2)), clients(line.group(3), line.group(4))));
   }
 
   private AuthFacts.Clients clients(String count, String addresses) {

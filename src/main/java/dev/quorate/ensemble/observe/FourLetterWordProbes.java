@@ -91,10 +91,11 @@ public final class FourLetterWordProbes implements ServerProbes {
   }
 
   private Probed<Boolean> probeFollowing(ServerLine server) {
-    String noPort = "its entry in the dynamic configuration has no plaintext client port";
-    return Probed.of(server.plaintextEndpoint(), noPort)
-        .flatMap(port ->
-            ServerFactsReader.readFollowing(port, probe.srvr(port.host(), port.number(), timeout)));
+    if (server.plaintextEndpoint().isEmpty()) {
+      return Probed.unknown("its entry in the dynamic configuration has no plaintext client port");
+    }
+    var port = server.plaintextEndpoint().get();
+    return ServerFactsReader.readFollowing(port, probe.srvr(port.host(), port.number(), timeout));
   }
 
   private <T> Map<MemberId, Probed<T>> queryServers(

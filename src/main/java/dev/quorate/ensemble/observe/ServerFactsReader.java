@@ -41,7 +41,7 @@ public final class ServerFactsReader {
         srvr.zxid(),
         srvr.version(),
         mntr.flatMap(ServerFactsReader::sync),
-        conf.flatMap(c -> Probed.of(c.membership(), "the conf response has no membership")),
+        conf.flatMap(ServerFactsReader::config),
         mntr.map(m -> load(srvr, m)),
         mntr.map(ServerFactsReader::totals),
         mntr.ifKnown().map(m -> timings(m, conf)).orElse(Timings.NONE));
@@ -106,13 +106,21 @@ public final class ServerFactsReader {
   }
 
   private static Probed<Sync> sync(MntrReport report) {
-    return Probed.of(report.peerState(), "the mntr response has no peer state")
-        .map(state ->
-            new Sync(
-                state,
-                report.count(MntrGauge.SYNCED_FOLLOWERS),
-                report.count(MntrGauge.SYNCED_NON_VOTING_FOLLOWERS),
-                report.count(MntrGauge.SYNCED_OBSERVERS)));
+    if (report.peerState().isEmpty()) {
+      return Probed.unknown("the mntr response has no peer state");
+    }
+    return Probed.known(
+        new Sync(
+            report.peerState().get(),
+            report.count(MntrGauge.SYNCED_FOLLOWERS),
+            report.count(MntrGauge.SYNCED_NON_VOTING_FOLLOWERS),
+            report.count(MntrGauge.SYNCED_OBSERVERS)));
+  }
+
+  private static Probed<QuorumConfig> config(ConfReport conf) {
+    return conf.membership()
+        .map(Probed::known)
+        .orElseGet(() -> Probed.unknown("the conf response has no membership"));
   }
 
   private static Load load(SrvrReport srvr, MntrReport mntr) {

@@ -52,8 +52,10 @@ public final class SessionsAtRiskCounter {
 
   private static Probed<Integer> parseLog(String log) {
     var lastLine = COUNT_LINE.matcher(log).results().reduce((_, last) -> last);
-    return Probed.of(
-        lastLine.map(line -> Integer.parseInt(line.group(1))),
+    if (lastLine.isPresent()) {
+      return Probed.known(Integer.parseInt(lastLine.get().group(1)));
+    }
+    return Probed.unknown(
         log.contains(INCOMPLETE_COUNT)
             ? "the member was started by an earlier operator release, and does not report client certificates; set spec.tls.clients to Accepted, and run kubectl zk restart first"
             : "the member has not logged its session count yet, which can take two minutes");

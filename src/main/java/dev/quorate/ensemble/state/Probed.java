@@ -28,11 +28,6 @@ public sealed interface Probed<T> {
     return new Unknown<>(reason);
   }
 
-  /** Returns a fact that is unknown for the given reason if there is no value. */
-  static <T> Probed<T> of(Optional<T> value, String reasonIfEmpty) {
-    return value.isPresent() ? known(value.get()) : unknown(reasonIfEmpty);
-  }
-
   /**
    * Returns the value, or empty if it is unknown. Use this only where unknown and absent lead to
    * the same decision.
