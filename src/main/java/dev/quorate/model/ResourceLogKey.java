@@ -12,7 +12,8 @@ public final class ResourceLogKey {
   private ResourceLogKey() {}
 
   /**
-   * Returns the short name of a kind.
+   * Returns the short name of a kind. Every kind that the operator reconciles has the prefix. A log
+   * line that names a resource but no kind is attributed to the main one, the cluster.
    *
    * @param kind for example {@code ZookeeperUser}
    */

@@ -71,6 +71,19 @@ public record StatefulSetEdit(String manager, Map<String, Object> additions, boo
         .collect(Collectors.joining(", "));
   }
 
+  /**
+   * Returns the first value in the key of a list item. That is {@code wait} both for an object,
+   * <code>k:{"name":"wait"}</code>, and for a plain value, {@code v:"wait"}.
+   */
+  private static String itemName(String key) {
+    String json = key.substring("k:".length());
+    String value = json.startsWith("{") ? json.substring(json.indexOf(':') + 1) : json;
+    return value.replaceFirst("^\"", "").split("[\",}]", 2)[0];
+  }
+
+  /**
+   * In a field set, the key "f:name" is a field, "." is the parent itself, and others are items.
+   */
   private static Stream<String> paths(Map<?, ?> fields) {
     return fields.entrySet().stream()
         .filter(field -> !field.getKey().equals("."))
@@ -78,10 +91,7 @@ public record StatefulSetEdit(String manager, Map<String, Object> additions, boo
           String key = (String) field.getKey();
           var children = (Map<?, ?>) field.getValue();
           boolean isItem = !key.startsWith("f:");
-          String step =
-              isItem
-                  ? key.replaceFirst("^[^:]*:(?:\\{[^:]*:)?\"?([^\",}]*).*", "[$1]")
-                  : "." + key.substring(2);
+          String step = isItem ? "[" + itemName(key) + "]" : "." + key.substring(2);
           boolean isWhole = children.containsKey(".") && (isItem || children.size() == 1);
           return children.isEmpty() || isWhole
               ? Stream.of(step)

@@ -111,7 +111,8 @@ class DigestMd5ClientsIT extends EnsembleTestBase {
 
     cluster.await(() -> {
       var log = String.join("\n", liveMembers.log("zk-0"));
-      assertThat(LogEvidence.of(log).of(LogSignature.UNKNOWN_LOGIN).orElseThrow().excerpt())
+      assertThat(
+              LogEvidence.scan(log).matchesOf(LogSignature.UNKNOWN_LOGIN).orElseThrow().excerpt())
           .contains("nobody");
       assertThat(log).doesNotContain("not-the-password", orders.read("password"));
     });

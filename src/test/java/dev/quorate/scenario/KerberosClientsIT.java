@@ -111,7 +111,11 @@ class KerberosClientsIT extends EnsembleTestBase {
           liveMembers.pods().stream()
               .flatMap(pod -> liveMembers.log(pod).stream())
               .collect(Collectors.joining("\n"));
-      assertThat(LogEvidence.of(logs).of(LogSignature.KEY_VERSION_MISSING).orElseThrow().excerpt())
+      assertThat(
+              LogEvidence.scan(logs)
+                  .matchesOf(LogSignature.KEY_VERSION_MISSING)
+                  .orElseThrow()
+                  .excerpt())
           .endsWith(PRINCIPAL + ", key version 3");
     });
   }

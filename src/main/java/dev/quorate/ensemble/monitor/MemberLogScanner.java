@@ -79,7 +79,7 @@ record MemberLogScanner(SortedMap<MemberId, LogScan> scans) {
     var last = scans.get(id);
     var signs =
         switch (logs.tail(resourceNames.namespace(), resourceNames.pod(id))) {
-          case Probed.Known<String>(String tail) -> LogEvidence.of(tail);
+          case Probed.Known<String>(String tail) -> LogEvidence.scan(tail);
           case Probed.Unknown<String> _ -> LogEvidence.NONE;
         };
     if (problems.equals(Set.of(RejectedRequest.RULE))) {

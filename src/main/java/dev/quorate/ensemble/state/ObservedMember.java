@@ -101,4 +101,9 @@ public record ObservedMember(
   public String volumeUid() {
     return pvc.map(DataPvcFacts::uid).or(() -> pod.map(PodFacts::uid)).orElse("");
   }
+
+  /** Returns empty both if there is no warning event, and if the events could not be read. */
+  public Optional<WarningEvent> knownWarning() {
+    return warningEvent.ifKnown().orElse(Optional.empty());
+  }
 }

@@ -136,7 +136,7 @@ final class EnsembleSampleBuilder {
 
   /** Sets the tail of the member's log. */
   EnsembleSampleBuilder withLog(int id, String... lines) {
-    logs.put(new MemberId(id), LogEvidence.of(String.join("\n", lines)));
+    logs.put(new MemberId(id), LogEvidence.scan(String.join("\n", lines)));
     return this;
   }
 

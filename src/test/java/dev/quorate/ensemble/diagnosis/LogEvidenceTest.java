@@ -48,7 +48,7 @@ class LogEvidenceTest {
         "NOT_LISTED | java.lang.RuntimeException: My id 7 not in the peer list",
       })
   void zooKeeperLogLineMatchesItsSignature(LogSignature signature, String line) {
-    assertThat(LogEvidence.of("INFO [main] Something - else\n" + line).matches())
+    assertThat(LogEvidence.scan("INFO [main] Something - else\n" + line).matches())
         .containsOnlyKeys(signature);
   }
 
@@ -66,38 +66,38 @@ class LogEvidenceTest {
         2026-11-22T15:56:08.850Z INFO  [main] QuorumPeer - Peer state changed: following - broadcast
         2026-11-22T15:56:09.000Z INFO  [main] Learner - Learner received UPTODATE message
         """;
-    assertThat(LogEvidence.of(log)).isEqualTo(LogEvidence.NONE);
-    assertThat(LogEvidence.of("")).isEqualTo(LogEvidence.NONE);
+    assertThat(LogEvidence.scan(log)).isEqualTo(LogEvidence.NONE);
+    assertThat(LogEvidence.scan("")).isEqualTo(LogEvidence.NONE);
   }
 
   @Test
   void idsOfUnreachablePeersAreExtracted() {
-    var evidence = LogEvidence.of(NO_CHANNEL.formatted(2) + "\n" + NO_CHANNEL.formatted(3));
-    var matches = evidence.of(LogSignature.PEER_UNREACHABLE).orElseThrow();
+    var evidence = LogEvidence.scan(NO_CHANNEL.formatted(2) + "\n" + NO_CHANNEL.formatted(3));
+    var matches = evidence.matchesOf(LogSignature.PEER_UNREACHABLE).orElseThrow();
     assertThat(matches.lineCount()).isEqualTo(2);
     assertThat(matches.numbers()).containsExactly(2, 3);
   }
 
   @Test
   void laterElectionClearsUnreachablePeerEvidence() {
-    assertThat(LogEvidence.of(NO_CHANNEL.formatted(2)).canBeCleared()).isTrue();
-    assertThat(LogEvidence.of(PAUSE).canBeCleared()).isFalse();
+    assertThat(LogEvidence.scan(NO_CHANNEL.formatted(2)).canBeCleared()).isTrue();
+    assertThat(LogEvidence.scan(PAUSE).canBeCleared()).isFalse();
     var elected = "QuorumPeer[myid=1] Learner - FOLLOWING - LEADER ELECTION TOOK - 270 MS";
-    assertThat(LogEvidence.of(NO_CHANNEL.formatted(2) + "\n" + elected))
+    assertThat(LogEvidence.scan(NO_CHANNEL.formatted(2) + "\n" + elected))
         .isEqualTo(LogEvidence.NONE);
   }
 
   @Test
   void numberTooLongForAServerIdIsIgnored() {
-    var matches = LogEvidence.of("Cannot open channel to 99999999999999 at election address x");
-    assertThat(matches.of(LogSignature.PEER_UNREACHABLE).orElseThrow().numbers()).isEmpty();
+    var matches = LogEvidence.scan("Cannot open channel to 99999999999999 at election address x");
+    assertThat(matches.matchesOf(LogSignature.PEER_UNREACHABLE).orElseThrow().numbers()).isEmpty();
   }
 
   @Test
   void matchCountIsDescribedInThreeCoarseSteps() {
     Set<String> descriptions =
         IntStream.rangeClosed(1, 40)
-            .mapToObj(n -> LogEvidence.of((PAUSE + "\n").repeat(n)).evidenceFor("LongPauses"))
+            .mapToObj(n -> LogEvidence.scan((PAUSE + "\n").repeat(n)).evidenceFor("LongPauses"))
             .map(matches -> matches.orElseThrow().describe().replaceAll(":.*", ""))
             .collect(Collectors.toSet());
     assertThat(descriptions)
@@ -106,8 +106,8 @@ class LogEvidenceTest {
 
   @Test
   void firstReportedExcerptIsKept() {
-    var first = LogEvidence.of(PAUSE);
-    var later = LogEvidence.of(PAUSE.replace("17675", "9"));
+    var first = LogEvidence.scan(PAUSE);
+    var later = LogEvidence.scan(PAUSE.replace("17675", "9"));
     assertThat(later.keepingExcerptsOf(first)).isEqualTo(first);
     assertThat(LogEvidence.NONE.keepingExcerptsOf(first)).isEqualTo(LogEvidence.NONE);
   }
@@ -115,13 +115,14 @@ class LogEvidenceTest {
   @Test
   void secretsAreMaskedInExcerpts() {
     var matches =
-        LogEvidence.of(PAUSE + " password=hunter2").evidenceFor("LongPauses").orElseThrow();
+        LogEvidence.scan(PAUSE + " password=hunter2").evidenceFor("LongPauses").orElseThrow();
     assertThat(matches.describe()).contains("password=***").doesNotContain("hunter2");
   }
 
   @Test
   void longExcerptIsTruncated() {
-    var matches = LogEvidence.of(PAUSE + "x".repeat(1000)).evidenceFor("LongPauses").orElseThrow();
+    var matches =
+        LogEvidence.scan(PAUSE + "x".repeat(1000)).evidenceFor("LongPauses").orElseThrow();
     assertThat(matches.excerpt()).hasSize(400).endsWith("…");
   }
 

@@ -30,6 +30,12 @@ public record ClientTracker(Map<String, Client> clients, Instant lastInterruptio
   private static final Duration MISSING_RETENTION = Duration.ofHours(6);
 
   /**
+   * Each interruption gives absent clients more time, so repeated elections could hide one forever.
+   * After this many session timeouts it counts as missing anyway. The number is only a wide margin.
+   */
+  private static final int MAX_TIMEOUTS = 10;
+
+  /**
    * The sessions on all members at one point in time.
    *
    * @param connected the number of connected sessions by client address
@@ -123,13 +129,10 @@ public record ClientTracker(Map<String, Client> clients, Instant lastInterruptio
    * session timeouts.
    */
   private boolean isOverdue(Client client, SessionSample sample) {
+    var timeout = sample.maxSessionTimeout();
     return (sample.allConnected() && sample.sessions() < client.ensembleSessions())
-        || sample
-            .at()
-            .isAfter(lastInterruption.plus(sample.maxSessionTimeout()).plus(REPORTING_DELAY))
-        || sample
-            .at()
-            .isAfter(client.lastCompleteAt().plus(sample.maxSessionTimeout().multipliedBy(10)));
+        || sample.at().isAfter(lastInterruption.plus(timeout).plus(REPORTING_DELAY))
+        || sample.at().isAfter(client.lastCompleteAt().plus(timeout.multipliedBy(MAX_TIMEOUTS)));
   }
 
   /**

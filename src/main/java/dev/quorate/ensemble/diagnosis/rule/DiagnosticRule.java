@@ -47,6 +47,12 @@ public record DiagnosticRule(
     return RUNBOOK_DIRECTORY + name + ".md";
   }
 
+  /** Names the rules that can fire as a result of this problem. */
+  DiagnosticRule causing(String... rules) {
+    return new DiagnosticRule(
+        id, name, problemArea, severity, advice, consecutiveSamples, check, Set.of(rules));
+  }
+
   static AdviceStep rule(String id, String name, ProblemArea problemArea, Severity severity) {
     return new AdviceStep(id, name, problemArea, severity);
   }
@@ -58,10 +64,9 @@ public record DiagnosticRule(
     }
   }
 
-  /** The last step of building a rule, which adds the check and the consequences. */
+  /** The last step of building a rule, which adds the check. */
   record CheckStep(AdviceStep header, Advice advice) {
-    DiagnosticRule firesWhen(
-        ConsecutiveSamples consecutiveSamples, RuleCheck check, String... consequences) {
+    DiagnosticRule firesWhen(ConsecutiveSamples consecutiveSamples, RuleCheck check) {
       return new DiagnosticRule(
           header.id,
           header.name,
@@ -70,7 +75,7 @@ public record DiagnosticRule(
           advice,
           consecutiveSamples,
           check,
-          Set.of(consequences));
+          Set.of());
     }
   }
 }

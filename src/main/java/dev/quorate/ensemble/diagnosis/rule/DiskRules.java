@@ -53,7 +53,8 @@ public final class DiskRules {
                                   WINDOW,
                                   MIN_FSYNCS))
                       .above(20)
-                      .criticalAbove(100),
+                      .criticalAbove(100))
+              .causing(
                   "SlowWrites",
                   "ProbeSlow",
                   "RequestQueue",
@@ -90,11 +91,8 @@ public final class DiskRules {
               .firesWhen(
                   ConsecutiveSamples.FIRST_SAMPLE,
                   new PerMember(
-                      (_, member) -> PodProblemRules.checkCrashCause(member, CrashCause.NO_SPACE)),
-                  "ContainerRestarted",
-                  "MemberMissing",
-                  "OneFailureFromOutage",
-                  "NoQuorum"),
+                      (_, member) -> PodProblemRules.checkCrashCause(member, CrashCause.NO_SPACE)))
+              .causing("ContainerRestarted", "MemberMissing", "OneFailureFromOutage", "NoQuorum"),
           rule("D56", "DiskHangs", ProblemArea.DISK, Severity.WARNING)
               .withAdvice(
                   "cannot write its transaction log, because its disk does not respond",
@@ -103,11 +101,8 @@ public final class DiskRules {
                       + " voters are synced, delete the pod but keep its PVC",
                   SuggestedCommands.VOLUMES)
               .firesWhen(
-                  ConsecutiveSamples.FIRST_SAMPLE,
-                  new PerMember(GrayFailures::checkHungDisk),
-                  "PeerUnreachable",
-                  "MemberMissing",
-                  "OneFailureFromOutage"),
+                  ConsecutiveSamples.FIRST_SAMPLE, new PerMember(GrayFailures::checkHungDisk))
+              .causing("PeerUnreachable", "MemberMissing", "OneFailureFromOutage"),
           rule("D22", "DataTooLarge", ProblemArea.DISK, Severity.WARNING)
               .withAdvice(
                   "holds more data than ZooKeeper is designed for",
@@ -121,11 +116,8 @@ public final class DiskRules {
                   ThresholdMeasure.perMember(
                           "total data size", "MiB", DiskRules::dataSizeInMebibytes)
                       .above(512)
-                      .criticalAbove(1024),
-                  "HeapPressure",
-                  "SlowSnapshots",
-                  "SlowSync",
-                  "SyncLoops"),
+                      .criticalAbove(1024))
+              .causing("HeapPressure", "SlowSnapshots", "SlowSync", "SyncLoops"),
           rule("D23", "SlowSync", ProblemArea.DISK, Severity.WARNING)
               .withAdvice(
                   "needs most of the time that initLimit allows to sync with the leader",
@@ -141,9 +133,8 @@ public final class DiskRules {
                           DiskRules::syncTimePercentOfInitLimit)
                       .above(50)
                       .criticalAbove(80)
-                      .withDetail(DiskRules::recommendInitLimit),
-                  "SyncLoops",
-                  "MemberMissing"),
+                      .withDetail(DiskRules::recommendInitLimit))
+              .causing("SyncLoops", "MemberMissing"),
           rule("D24", "SlowSnapshots", ProblemArea.DISK, Severity.WARNING)
               .withAdvice(
                   "takes a long time to write a snapshot",

@@ -81,11 +81,11 @@ final class GrayFailures {
   }
 
   private static boolean hasReadOnlyVolume(MemberSample member) {
-    return member.log().of(LogSignature.VOLUME_READ_ONLY).isPresent();
+    return member.log().matchesOf(LogSignature.VOLUME_READ_ONLY).isPresent();
   }
 
   private static boolean hangsInShutdown(MemberSample member) {
-    return member.log().of(LogSignature.LEAVING_LEADER).isPresent();
+    return member.log().matchesOf(LogSignature.LEAVING_LEADER).isPresent();
   }
 
   private static boolean isDetached(EnsembleSample now, MemberSample member) {

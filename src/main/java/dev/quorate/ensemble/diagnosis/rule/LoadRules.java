@@ -48,12 +48,9 @@ public final class LoadRules {
                           "",
                           (_, m) -> m.metric(DiagnosticMetric.OUTSTANDING_REQUESTS))
                       .above(10)
-                      .criticalAbove(100),
-                  "SlowReads",
-                  "SlowWrites",
-                  "ProbeSlow",
-                  "SessionsExpiring",
-                  "ThrottlingActive"),
+                      .criticalAbove(100))
+              .causing(
+                  "SlowReads", "SlowWrites", "ProbeSlow", "SessionsExpiring", "ThrottlingActive"),
           rule("D12", "SlowWrites", ProblemArea.CLIENTS, Severity.WARNING)
               .withAdvice(
                   "has high write latency",
@@ -74,8 +71,8 @@ public final class LoadRules {
                                   DiagnosticMetric.UPDATE_P99,
                                   DiagnosticMetric.UPDATE_COUNT))
                       .above(100)
-                      .criticalAbove(1000),
-                  "ProbeSlow"),
+                      .criticalAbove(1000))
+              .causing("ProbeSlow"),
           rule("D13", "SlowReads", ProblemArea.CLIENTS, Severity.WARNING)
               .withAdvice(
                   "has high read latency",
@@ -106,9 +103,8 @@ public final class LoadRules {
                   ThresholdMeasure.perMember(
                           "znodes", "", (_, m) -> m.metric(DiagnosticMetric.ZNODES))
                       .above(1_000_000)
-                      .criticalAbove(5_000_000),
-                  "HeapPressure",
-                  "SlowSnapshots"),
+                      .criticalAbove(5_000_000))
+              .causing("HeapPressure", "SlowSnapshots"),
           rule("D25", "TooManyWatches", ProblemArea.CLIENTS, Severity.WARNING)
               .withAdvice(
                   "has too many watches",
@@ -121,8 +117,8 @@ public final class LoadRules {
                   ThresholdMeasure.perMember(
                           "watches", "", (_, m) -> m.metric(DiagnosticMetric.WATCHES))
                       .above(100_000)
-                      .criticalAbove(1_000_000),
-                  "HeapPressure"),
+                      .criticalAbove(1_000_000))
+              .causing("HeapPressure"),
           rule("D32", "OversizeData", ProblemArea.CLIENTS, Severity.WARNING)
               .withAdvice(
                   "handles packets that are close to or above the size limit (jute.maxbuffer)",
@@ -139,9 +135,8 @@ public final class LoadRules {
                           LoadRules::percentOfMaxBuffer)
                       .above(70)
                       .criticalAbove(100)
-                      .withDetail(m -> m.log().rejected().map(RejectedRequest::describe)),
-                  "SlowReads",
-                  "SlowWrites"),
+                      .withDetail(m -> m.log().rejected().map(RejectedRequest::describe)))
+              .causing("SlowReads", "SlowWrites"),
           rule("D57", "RecordTooLarge", ProblemArea.POD, Severity.CRITICAL)
               .withAdvice(
                   RECORD_TOO_LARGE_SYMPTOM,
@@ -152,7 +147,8 @@ public final class LoadRules {
                   SuggestedCommands.LOG)
               .firesWhen(
                   ConsecutiveSamples.FIRST_SAMPLE.clearingImmediately(),
-                  new PerMember((_, member) -> checkRecordTooLarge(member)),
+                  new PerMember((_, member) -> checkRecordTooLarge(member)))
+              .causing(
                   "ContainerRestarted",
                   "MemberMissing",
                   "OneFailureFromOutage",

@@ -31,11 +31,8 @@ public final class NetworkRules {
                   SuggestedCommands.ENDPOINTS)
               .firesWhen(
                   ConsecutiveSamples.of(4).criticalAfter(20),
-                  new PerMember(NetworkRules::checkOwnName),
-                  "ContainerRestarted",
-                  "MemberMissing",
-                  "OneFailureFromOutage",
-                  "NoQuorum"),
+                  new PerMember(NetworkRules::checkOwnName))
+              .causing("ContainerRestarted", "MemberMissing", "OneFailureFromOutage", "NoQuorum"),
           rule("D53", "PeerUnreachable", ProblemArea.NETWORK, Severity.WARNING)
               .withAdvice(
                   "cannot reach another running member",
@@ -44,9 +41,8 @@ public final class NetworkRules {
                       + " kube-proxy masquerades traffic, add the node addresses to"
                       + " spec.networkPolicy.members. Then check the network between the nodes",
                   SuggestedCommands.POLICIES)
-              .firesWhen(
-                  ConsecutiveSamples.of(2),
-                  new PerMember(NetworkRules::checkPeers),
+              .firesWhen(ConsecutiveSamples.of(2), new PerMember(NetworkRules::checkPeers))
+              .causing(
                   "MemberMissing",
                   "OneFailureFromOutage",
                   "NoQuorum",
@@ -77,7 +73,7 @@ public final class NetworkRules {
    * has responded has resolved its name.
    */
   private static boolean isWaitingForOwnName(MemberSample member) {
-    return member.isStarting() && member.log().of(LogSignature.WAITS_FOR_NAME).isPresent();
+    return member.isStarting() && member.log().matchesOf(LogSignature.WAITS_FOR_NAME).isPresent();
   }
 
   private static boolean isUnresolvedNameExit(Exit exit) {
@@ -90,7 +86,7 @@ public final class NetworkRules {
    */
   private static Evaluation checkPeers(RecentSamples samples, MemberSample member) {
     var runningPeers =
-        member.log().of(LogSignature.PEER_UNREACHABLE).stream()
+        member.log().matchesOf(LogSignature.PEER_UNREACHABLE).stream()
             .map(Matches::numbers)
             .flatMap(ids -> ids.stream())
             .flatMap(id -> findPeer(samples, id).stream())

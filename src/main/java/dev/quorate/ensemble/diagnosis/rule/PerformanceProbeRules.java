@@ -25,10 +25,8 @@ public final class PerformanceProbeRules {
                   "Check the NetworkPolicies for port 2181, the connection limits and the"
                       + " superuser password",
                   SuggestedCommands.LOG)
-              .firesWhen(
-                  ConsecutiveSamples.of(4),
-                  new PerMember((_, m) -> checkProbeFailures(m)),
-                  "ProbeSlow"),
+              .firesWhen(ConsecutiveSamples.of(4), new PerMember((_, m) -> checkProbeFailures(m)))
+              .causing("ProbeSlow"),
           rule("D54", "ProbeSlow", ProblemArea.CLIENTS, Severity.WARNING)
               .withAdvice(
                   "responds slowly to the performance probe",

@@ -46,8 +46,8 @@ public final class PodProblemRules {
                   SuggestedCommands.EVENTS)
               .firesWhen(
                   ConsecutiveSamples.of(8).clearingImmediately(),
-                  new PerMember(PodProblemRules::checkMissingMember),
-                  "OneFailureFromOutage"),
+                  new PerMember(PodProblemRules::checkMissingMember))
+              .causing("OneFailureFromOutage"),
           rule("D18", "ContainerRestarted", ProblemArea.POD, Severity.WARNING)
               .withAdvice(
                   "restarted because its ZooKeeper process exited",
@@ -62,11 +62,8 @@ public final class PodProblemRules {
                           "restarts in 10 minutes", "", PodProblemRules::recentRestarts)
                       .above(0)
                       .criticalAbove(2)
-                      .withDetail(PodProblemRules::describeLastExit),
-                  "MemberMissing",
-                  "OneFailureFromOutage",
-                  "NoQuorum",
-                  "LeaderFlapping"),
+                      .withDetail(PodProblemRules::describeLastExit))
+              .causing("MemberMissing", "OneFailureFromOutage", "NoQuorum", "LeaderFlapping"),
           rule("D51", "KilledForMemory", ProblemArea.POD, Severity.WARNING)
               .withAdvice(
                   "ran out of memory (OOM)",
@@ -76,7 +73,8 @@ public final class PodProblemRules {
                   SuggestedCommands.POD)
               .firesWhen(
                   ConsecutiveSamples.FIRST_SAMPLE.endingWithPod(),
-                  new PerMember(PodProblemRules::checkOutOfMemory),
+                  new PerMember(PodProblemRules::checkOutOfMemory))
+              .causing(
                   "ContainerRestarted",
                   "MemberMissing",
                   "OneFailureFromOutage",
@@ -90,12 +88,8 @@ public final class PodProblemRules {
                       + " corrupt data aside, and the member copies the data from the leader",
                   SuggestedCommands.PREVIOUS_LOG)
               .firesWhen(
-                  ConsecutiveSamples.FIRST_SAMPLE,
-                  new PerMember(PodProblemRules::checkCorruptData),
-                  "ContainerRestarted",
-                  "MemberMissing",
-                  "OneFailureFromOutage",
-                  "NoQuorum"),
+                  ConsecutiveSamples.FIRST_SAMPLE, new PerMember(PodProblemRules::checkCorruptData))
+              .causing("ContainerRestarted", "MemberMissing", "OneFailureFromOutage", "NoQuorum"),
           rule("D42", "NotInPeerList", ProblemArea.POD, Severity.CRITICAL)
               .withAdvice(
                   "was started with a server list that does not include it",
@@ -105,11 +99,8 @@ public final class PodProblemRules {
                   SuggestedCommands.PREVIOUS_LOG)
               .firesWhen(
                   ConsecutiveSamples.FIRST_SAMPLE,
-                  new PerMember((_, member) -> checkCrashCause(member, CrashCause.NOT_LISTED)),
-                  "ContainerRestarted",
-                  "MemberMissing",
-                  "OneFailureFromOutage",
-                  "NoQuorum"),
+                  new PerMember((_, member) -> checkCrashCause(member, CrashCause.NOT_LISTED)))
+              .causing("ContainerRestarted", "MemberMissing", "OneFailureFromOutage", "NoQuorum"),
           rule("D40", "DataDivergence", ProblemArea.POD, Severity.CRITICAL)
               .withAdvice(
                   "has data that differs from the majority of the voters",
@@ -125,9 +116,8 @@ public final class PodProblemRules {
                           "transactions with a different result",
                           "",
                           (_, member) -> member.divergentTransactions())
-                      .above(0),
-                  "ConnectionLimit",
-                  "ProbeFails"),
+                      .above(0))
+              .causing("ConnectionLimit", "ProbeFails"),
           rule("D44", "UnrecoverableError", ProblemArea.POD, Severity.CRITICAL)
               .withAdvice(
                   "has repeated unrecoverable errors in critical ZooKeeper threads",
@@ -143,10 +133,8 @@ public final class PodProblemRules {
                           "unrecoverable errors in 10 minutes",
                           "",
                           PodProblemRules::unrecoverableErrors)
-                      .above(2),
-                  "MemberMissing",
-                  "RequestQueue",
-                  "LaggingMember"),
+                      .above(2))
+              .causing("MemberMissing", "RequestQueue", "LaggingMember"),
           rule("D47", "ConfigDrift", ProblemArea.POD, Severity.WARNING)
               .withAdvice(
                   "runs with settings that differ from spec.config",

@@ -35,7 +35,8 @@ public final class ProcessRules {
                   ThresholdMeasure.perMember(
                           "CPU usage relative to the limit", "%", ProcessRules::cpuPercentOfLimit)
                       .asPercentage()
-                      .above(80),
+                      .above(80))
+              .causing(
                   "LongPauses",
                   "LaggingMember",
                   "RequestQueue",
@@ -65,7 +66,8 @@ public final class ProcessRules {
                                   DiagnosticMetric.OLD_HEAP_LARGEST))
                       .asPercentage()
                       .above(75)
-                      .criticalAbove(90),
+                      .criticalAbove(90))
+              .causing(
                   "ProcessorLimit",
                   "LongPauses",
                   "KilledForMemory",
@@ -89,10 +91,8 @@ public final class ProcessRules {
                           HeapForecast::percentOfHeap)
                       .above(65)
                       .criticalAbove(90)
-                      .withDetail(HeapForecast::recommendMemory),
-                  "HeapPressure",
-                  "LongPauses",
-                  "KilledForMemory"),
+                      .withDetail(HeapForecast::recommendMemory))
+              .causing("HeapPressure", "LongPauses", "KilledForMemory"),
           rule("D60", "MemoryLimit", ProblemArea.PROCESS, Severity.WARNING)
               .withAdvice(
                   "has a memory limit that is too low for its JVM heap",
@@ -102,8 +102,8 @@ public final class ProcessRules {
                   SuggestedCommands.POD)
               .firesWhen(
                   ConsecutiveSamples.FIRST_SAMPLE.endingWithPod(),
-                  new RuleCheck.PerMember((_, member) -> checkMemoryLimit(member)),
-                  "KilledForMemory"),
+                  new RuleCheck.PerMember((_, member) -> checkMemoryLimit(member)))
+              .causing("KilledForMemory"),
           rule("D17", "LongPauses", ProblemArea.PROCESS, Severity.WARNING)
               .withAdvice(
                   "had long pauses, caused by garbage collection (GC) or by its node",
@@ -117,7 +117,8 @@ public final class ProcessRules {
                   ThresholdMeasure.perMember(
                           "total pause time in 5 minutes", "ms", ProcessRules::pauseMillis)
                       .above(1000)
-                      .criticalAbove(5000),
+                      .criticalAbove(5000))
+              .causing(
                   "LaggingMember",
                   "LeaderFlapping",
                   "MemberMissing",
@@ -148,8 +149,8 @@ public final class ProcessRules {
                                   m, DiagnosticMetric.OPEN_FILES, DiagnosticMetric.MOST_FILES))
                       .asPercentage()
                       .above(70)
-                      .criticalAbove(85),
-                  "ConnectionLimit"));
+                      .criticalAbove(85))
+              .causing("ConnectionLimit"));
 
   private ProcessRules() {}
 

@@ -48,11 +48,9 @@ public final class QuorumRules {
                   SuggestedCommands.PODS)
               .firesWhen(
                   ConsecutiveSamples.of(2).clearingImmediately(),
-                  new OfEnsemble(QuorumRules::checkNoQuorum),
-                  "MemberMissing",
-                  "OneFailureFromOutage",
-                  "SessionsExpiring",
-                  "ReadOnlyMember"),
+                  new OfEnsemble(QuorumRules::checkNoQuorum))
+              .causing(
+                  "MemberMissing", "OneFailureFromOutage", "SessionsExpiring", "ReadOnlyMember"),
           rule("D02", "DivergingViews", ProblemArea.QUORUM, Severity.CRITICAL)
               .withAdvice(
                   "has members that disagree about the leader or the membership",
@@ -61,10 +59,8 @@ public final class QuorumRules {
                   "Find the member that disagrees with the majority, check that no other server"
                       + " uses its server ID, and restart that member",
                   SuggestedCommands.STATUS)
-              .firesWhen(
-                  ConsecutiveSamples.of(4),
-                  new OfEnsemble(QuorumRules::checkDivergingViews),
-                  "NoQuorum"),
+              .firesWhen(ConsecutiveSamples.of(4), new OfEnsemble(QuorumRules::checkDivergingViews))
+              .causing("NoQuorum"),
           rule("D03", "OneFailureFromOutage", ProblemArea.QUORUM, Severity.WARNING)
               .withAdvice(
                   "cannot lose another voter without an outage",
@@ -102,8 +98,8 @@ public final class QuorumRules {
                           "SNAP syncs in 10 minutes, excluding those for restarts and backups",
                           "",
                           QuorumRules::unexpectedSnapSyncs)
-                      .above(2),
-                  "LaggingMember"),
+                      .above(2))
+              .causing("LaggingMember"),
           rule("D07", "LeaderFlapping", ProblemArea.QUORUM, Severity.WARNING)
               .withAdvice(
                   "has repeated unplanned leader elections",
@@ -116,7 +112,8 @@ public final class QuorumRules {
                   ThresholdMeasure.ofEnsemble(
                           "unplanned elections in 10 minutes", "", QuorumRules::unplannedElections)
                       .above(1)
-                      .criticalAbove(3),
+                      .criticalAbove(3))
+              .causing(
                   "SessionsExpiring",
                   "OneFailureFromOutage",
                   "MemberMissing",
@@ -175,9 +172,8 @@ public final class QuorumRules {
                       + " restart --member. If its volume cannot move, replace the follower instead",
                   SuggestedCommands.PODS)
               .firesWhen(
-                  ConsecutiveSamples.of(40),
-                  new OfEnsemble(FewVotersCheck::evaluateAfterSpread),
-                  "FewVoters"));
+                  ConsecutiveSamples.of(40), new OfEnsemble(FewVotersCheck::evaluateAfterSpread))
+              .causing("FewVoters"));
 
   private QuorumRules() {}
 

@@ -72,8 +72,8 @@ public final class SessionRules {
                           "",
                           (samples, m) ->
                               samples.rate(m, DiagnosticMetric.SESSIONS_EXPIRED, MINUTE))
-                      .above(1),
-                  "EphemeralSurge"),
+                      .above(1))
+              .causing("EphemeralSurge"),
           rule("D29", "ConnectionChurn", ProblemArea.CLIENTS, Severity.WARNING)
               .withAdvice(
                   "receives far more new connections than in the previous minutes",
@@ -87,8 +87,8 @@ public final class SessionRules {
                           "connection rate relative to the previous minutes",
                           "times",
                           SessionRules::connectionSurge)
-                      .above(10),
-                  "ConnectionLimit"),
+                      .above(10))
+              .causing("ConnectionLimit"),
           rule("D30", "ConnectionLimit", ProblemArea.CLIENTS, Severity.WARNING)
               .withAdvice(
                   "rejects client connections because a connection limit is reached",
@@ -101,8 +101,8 @@ public final class SessionRules {
                   ConsecutiveSamples.FIRST_SAMPLE.criticalAfter(20),
                   ThresholdMeasure.perMember(
                           "rejected connections per minute", "", SessionRules::rejectedConnections)
-                      .above(0),
-                  "ProbeFails"),
+                      .above(0))
+              .causing("ProbeFails"),
           rule("D31", "ConnectionImbalance", ProblemArea.CLIENTS, Severity.WARNING)
               .withAdvice(
                   "has most client connections on one member",

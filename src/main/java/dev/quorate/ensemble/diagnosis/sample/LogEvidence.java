@@ -62,7 +62,7 @@ public record LogEvidence(
   }
 
   /** Scans the tail of a log. Matches that a later line makes obsolete are left out. */
-  public static LogEvidence of(String tail) {
+  public static LogEvidence scan(String tail) {
     Map<LogSignature, Matches> found = new EnumMap<>(LogSignature.class);
     tail.lines()
         .forEach(line -> {
@@ -71,7 +71,7 @@ public record LogEvidence(
               .ifPresent(hit ->
                   found.merge(
                       hit.signature(),
-                      new Matches(1, LogExcerpt.of(line), evidenceFor(hit)),
+                      new Matches(1, LogExcerpt.of(line), numbersIn(hit)),
                       Matches::merge));
         });
     return new LogEvidence(
@@ -83,7 +83,7 @@ public record LogEvidence(
     return new LogEvidence(Map.of(), Optional.empty(), rejected);
   }
 
-  private static SortedSet<Integer> evidenceFor(LogSignature.Hit hit) {
+  private static SortedSet<Integer> numbersIn(LogSignature.Hit hit) {
     return new TreeSet<>(hit.number().stream().toList());
   }
 
@@ -92,13 +92,13 @@ public record LogEvidence(
     return oversized.isPresent() || matches.keySet().stream().anyMatch(LogSignature::canBeCleared);
   }
 
-  public Optional<Matches> of(LogSignature signature) {
+  public Optional<Matches> matchesOf(LogSignature signature) {
     return Optional.ofNullable(matches.get(signature));
   }
 
   /** Returns the evidence for the diagnostic rule with the given name. */
   public Optional<Matches> evidenceFor(String rule) {
-    return signatureFor(rule).flatMap(this::of);
+    return signatureFor(rule).flatMap(this::matchesOf);
   }
 
   /** Returns the first signature of the named rule that has matching lines. */
@@ -119,7 +119,7 @@ public record LogEvidence(
         kept.put(
             signature,
             earlier
-                .of(signature)
+                .matchesOf(signature)
                 .map(old ->
                     new Matches(
                         Math.max(old.lineCount, current.lineCount), old.excerpt, current.numbers))

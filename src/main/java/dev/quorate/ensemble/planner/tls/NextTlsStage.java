@@ -54,8 +54,9 @@ public final class NextTlsStage {
     if (usesPreviousCa || ensemble.auth().previousServers().isPresent()) {
       return Optional.of(target);
     }
-    return Optional.of(TlsStage.ACCEPTING)
-        .filter(_ -> ensemble.auth().previousTlsPort().isPresent());
+    return ensemble.auth().previousTlsPort().isPresent()
+        ? Optional.of(TlsStage.ACCEPTING)
+        : Optional.empty();
   }
 
   private static TlsStage next(
@@ -71,10 +72,18 @@ public final class NextTlsStage {
         : stepTowards(target, currentStages);
   }
 
+  /**
+   * Returns the stage nearest to the target that is at most one step away from every current stage.
+   * The pod that is furthest behind therefore limits a step forward, and the one furthest ahead
+   * limits a step back.
+   */
   static TlsStage stepTowards(TlsStage target, List<TlsStage> currentStages) {
     var highest = Collections.min(currentStages).next();
     var lowest = Collections.max(currentStages).previous();
-    return target.compareTo(highest) > 0 ? highest : target.compareTo(lowest) < 0 ? lowest : target;
+    if (target.compareTo(highest) > 0) {
+      return highest;
+    }
+    return target.compareTo(lowest) < 0 ? lowest : target;
   }
 
   /**
@@ -104,7 +113,7 @@ public final class NextTlsStage {
                 .map(pod ->
                     pod.createdAt().isAfter(since)
                         || (pod.isInTerminalPhase() && pod.terminating()))
-                .orElseGet(() -> member.warningEvent().ifKnown().flatMap(c -> c).isEmpty()));
+                .orElseGet(() -> member.knownWarning().isEmpty()));
   }
 
   private static Optional<ZooKeeperVersion> runningVersion(ObservedMember member) {

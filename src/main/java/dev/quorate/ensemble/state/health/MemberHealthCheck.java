@@ -124,7 +124,7 @@ public final class MemberHealthCheck {
 
   /** The kubelet reports volume problems only in events. */
   private MemberHealth assessContainerCreation() {
-    var warning = member.warningEvent().ifKnown().flatMap(c -> c);
+    var warning = member.knownWarning();
     if (warning.isEmpty()) {
       return health(Reason.POD_STARTING, "the container is being created");
     }
