@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -13,8 +11,7 @@ import java.util.List;
  * Settings for adoption ({@code spec.adopt}): the operator takes over an ensemble that runs without
  * Quorate, in place, with its pods, volumes and Services.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record AdoptSpec(
     @JsonPropertyDescription(
             "What manages the existing ensemble. PravegaOperator: the pravega or adobe"

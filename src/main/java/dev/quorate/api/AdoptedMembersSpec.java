@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 
@@ -9,8 +7,7 @@ import io.fabric8.generator.annotation.Size;
  * The credentials with which the servers of an adopted ensemble authenticate each other ({@code
  * spec.adopt.members}).
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record AdoptedMembersSpec(
     @JsonPropertyDescription(
             "Name of a Secret with the certificate that the previous servers present to each other:"

@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -11,8 +9,7 @@ import java.util.List;
  * The namespaces, besides the ensemble's own, whose ZookeeperUsers and ZookeeperZnodes may refer to
  * an ensemble ({@code spec.applications}).
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record ApplicationsSpec(
     @JsonPropertyDescription(
             "Other namespaces whose ZookeeperUsers and ZookeeperZnodes may refer to this"

@@ -1,14 +1,11 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import java.util.Map;
 
 /** The identity of the pods that access a backup storage ({@code storage.pod}). */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record BackupPodSpec(
     @JsonPropertyDescription(
             "Existing ServiceAccount of backup, log, subtree restore and check pods. A full restore runs in a member, and ignores this field. Default: the members' ServiceAccount.")

@@ -1,14 +1,11 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /**
  * A reference to the Secret with the connection details for applications, in the form that the
  * Service Binding specification requires.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record BindingStatus(
     @JsonPropertyDescription("Name of the Secret with the credentials.") String name) {}

@@ -1,12 +1,9 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /** One reason why the operator is waiting before its next step ({@code status.blocked}). */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record BlockedStatus(
     @JsonPropertyDescription("Machine-readable reason for the wait.") String reason,
     @JsonPropertyDescription("Pod name of the affected member, if any.") String member,

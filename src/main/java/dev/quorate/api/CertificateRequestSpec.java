@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 
@@ -9,8 +7,7 @@ import io.fabric8.generator.annotation.Size;
  * Adjusts the certificate that is requested from cert-manager, for issuers that do not sign the
  * default request.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record CertificateRequestSpec(
     @JsonPropertyDescription(
             "Common name (CN) of the certificate, for issuers that require one, such as"

@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -10,8 +8,7 @@ import io.fabric8.generator.annotation.ValidationRule;
  * The source of the server certificate that clients see: a Secret or a cert-manager issuer ({@code
  * spec.tls.certificate}).
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 @ValidationRule(
     value =
         "!(has(self.secretName) && has(self.issuerRef)) || oldSelf.hasValue() &&"

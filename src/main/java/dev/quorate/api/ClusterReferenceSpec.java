@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -11,8 +9,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
  * A reference from a ZookeeperUser, ZookeeperZnode, ZookeeperBackup or ZookeeperBackupSchedule to
  * its ZookeeperCluster.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record ClusterReferenceSpec(
     @JsonPropertyDescription("Name of the ZookeeperCluster.") @Required @Size(min = 1, max = 63)
         String name,

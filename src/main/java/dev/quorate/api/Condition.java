@@ -1,12 +1,9 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /** A status condition, in the standard form that Kubernetes tools read. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record Condition(
     @JsonPropertyDescription("Type of the condition, for example Ready.") String type,
     @JsonPropertyDescription("True, False or Unknown.") String status,

@@ -1,15 +1,12 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 
 /**
  * One change of the members' configuration or pod template ({@code status.configurationHistory}).
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record ConfigurationChangeStatus(
     @JsonPropertyDescription("Time when the change was applied (RFC 3339).") String time,
     @JsonPropertyDescription("Revision after the change.") String revision,

@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -11,8 +9,7 @@ import java.util.Map;
  * The thresholds of an ensemble's diagnostic rules, and the settings of the performance probe,
  * which measures each member with client requests ({@code spec.diagnosis}).
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record DiagnosisSpec(
     @JsonPropertyDescription(
             "Overrides the thresholds of diagnostic rules, by rule name. For example,"

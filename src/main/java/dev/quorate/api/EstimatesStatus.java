@@ -1,15 +1,12 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /**
  * How long changes of the ensemble are expected to take with its current data, and how long writes
  * pause ({@code status.estimates}).
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record EstimatesStatus(
     @JsonPropertyDescription("How long writes pause when the leader restarts, in milliseconds.")
         Long writePauseMillis,

@@ -1,14 +1,11 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /**
  * Records when the ensemble formed, that is, when it first had a quorum ({@code status.formed}).
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record FormedStatus(
     @JsonPropertyDescription(
             "Version of the first committed dynamic configuration, in hexadecimal.")

@@ -1,12 +1,9 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /** One change of the leader ({@code status.leaderHistory}). */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record LeaderStatus(
     @JsonPropertyDescription("Time when the operator saw the change (RFC 3339).") String time,
     @JsonPropertyDescription("Pod name of the previous leader.") String from,

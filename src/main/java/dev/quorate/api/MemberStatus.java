@@ -1,12 +1,9 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /** The state of one member ({@code status.members}). */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record MemberStatus(
     @JsonPropertyDescription("Pod name of the member, for example zk-0.") String name,
     @JsonPropertyDescription("ZooKeeper server ID (myid).") Integer id,

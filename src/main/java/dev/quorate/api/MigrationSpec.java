@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -11,8 +9,7 @@ import java.util.List;
  * Settings for migrating an external ensemble to new members and volumes ({@code
  * spec.migrateFrom}).
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record MigrationSpec(
     @JsonPropertyDescription(
             "Server lines from the configuration of the source ensemble, for example"

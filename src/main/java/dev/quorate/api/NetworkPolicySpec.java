@@ -1,15 +1,12 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import java.util.List;
 
 /** The peers that may connect to the members ({@code spec.networkPolicy}). */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record NetworkPolicySpec(
     @JsonPropertyDescription(
             "NetworkPolicy peers that may connect as clients, for example podSelector:"

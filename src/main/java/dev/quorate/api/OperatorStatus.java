@@ -1,15 +1,12 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /**
  * Which installation of the operator manages the resource, in case more than one watches it ({@code
  * status.operator}).
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record OperatorStatus(
     @JsonPropertyDescription(
             "The installation that manages this resource: namespace and name of its Lease, or"

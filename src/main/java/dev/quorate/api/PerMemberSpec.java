@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -12,8 +10,7 @@ import java.util.Map;
  * Settings of the per-voter Services, through which clients outside of the Kubernetes cluster reach
  * individual voters.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 @ValidationRule(
     value = "self.type == 'LoadBalancer' || self.type == 'NodePort' && has(self.host)",
     message =

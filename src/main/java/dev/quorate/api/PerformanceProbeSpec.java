@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -11,8 +9,7 @@ import io.fabric8.generator.annotation.Min;
  * member. At every interval it creates, reads and deletes a znode, to measure the latency and
  * availability that applications see.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record PerformanceProbeSpec(
     @JsonPropertyDescription(
             "If true, the operator measures the latency and availability of each member. Per"

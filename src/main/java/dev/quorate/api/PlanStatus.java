@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 
@@ -9,8 +7,7 @@ import java.util.List;
  * The pending steps of a change, as far as they are known, and whether a user has approved them
  * ({@code status.plan}).
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record PlanStatus(
     @JsonPropertyDescription(
             "ID of the plan. To approve the plan, set the annotation"

@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
@@ -22,8 +20,7 @@ import java.util.Map;
  * Settings of the members' pods, such as resources, scheduling and the security context ({@code
  * spec.pod}).
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record PodSettingsSpec(
     @JsonPropertyDescription(
             "CPU and memory requests and limits of the ZooKeeper container. The default heap"

@@ -1,12 +1,9 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /** One problem that a diagnostic rule has found ({@code status.problems}). */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record ProblemStatus(
     @JsonPropertyDescription("Name of the diagnostic rule that found the problem.") String rule,
     @JsonPropertyDescription("Severity: Critical, Warning or Info.") String level,

@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -10,8 +8,7 @@ import io.fabric8.generator.annotation.ValidationRule;
  * The backup from which a new ensemble gets its initial data ({@code spec.restoreFrom}). A restore
  * that is requested for an existing ensemble also uses its storage and target time.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record RestoreSpec(
     @JsonPropertyDescription(
             "Name of the backup to restore. Default: the newest backup in the storage.")

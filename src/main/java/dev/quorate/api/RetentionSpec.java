@@ -1,12 +1,9 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /** Whether PVCs are kept or deleted when the ZookeeperCluster is deleted or a member leaves. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record RetentionSpec(
     @JsonPropertyDescription(
             "What happens to the PVCs when you delete the ZookeeperCluster: Retain keeps them,"

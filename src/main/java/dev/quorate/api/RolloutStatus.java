@@ -1,15 +1,12 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /**
  * The progress of the rollout of the current revision ({@code status.rollout}). A revision is one
  * version of the members' configuration and pod template.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record RolloutStatus(
     @JsonPropertyDescription("Desired revision of the configuration and pod template.")
         String revision,

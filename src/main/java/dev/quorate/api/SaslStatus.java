@@ -1,13 +1,10 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 
 /** The SASL settings that all members have reached ({@code status.sasl}). */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record SaslStatus(
     @JsonPropertyDescription(
             "Stage of enabling SASL that all members have reached: Off, Accepted or Required."

@@ -1,12 +1,9 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /** One pending step of a plan ({@code status.plan.steps}). */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record StepStatus(
     @JsonPropertyDescription("Position in the plan, starting at 1.") Integer number,
     @JsonPropertyDescription("Remove, Restart, Add, Replace or GrowVolume.") String action,

@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -9,8 +7,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 
 /** TLS between the members, and between members and clients ({@code spec.tls}). */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record TlsSpec(
     @JsonPropertyDescription(
             "Whether clients must use TLS. Required: clients need TLS and a client certificate"

@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /**
@@ -9,8 +7,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
  * status.tls}). A running ensemble enables TLS in stages (Plain, Accepting, Dialling, Required), so
  * that its members can always reach each other.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record TlsStatus(
     @JsonPropertyDescription(
             "Stage of enabling TLS that all members have reached: Plain, Accepting, Dialling or"

@@ -1,14 +1,11 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
 /** An additional CA of client certificates (an item of {@code spec.tls.trustedCAs}). */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 public record TrustedCaSpec(
     @JsonPropertyDescription("Name of a Secret whose key ca.crt has the CA certificates as PEM.")
         @Required

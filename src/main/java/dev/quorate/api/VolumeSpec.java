@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -9,8 +7,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.Map;
 
 /** The size and StorageClass of a volume that each member has. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 @ValidationRule(
     value =
         "!has(self.maxSize) || !isQuantity(string(self.size)) || isQuantity(self.maxSize) &&"

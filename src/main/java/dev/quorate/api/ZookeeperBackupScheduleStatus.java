@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import java.util.List;
@@ -9,8 +7,7 @@ import java.util.List;
 /**
  * The status of a {@link ZookeeperBackupSchedule}: its latest backup and when the next one is due.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 @JsonDeserialize(using = ZookeeperBackupScheduleStatus.Reader.class)
 public record ZookeeperBackupScheduleStatus(
     @JsonPropertyDescription("The metadata.generation that this status describes.")

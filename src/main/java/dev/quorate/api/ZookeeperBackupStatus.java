@@ -1,14 +1,11 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import java.util.List;
 
 /** The status of a {@link ZookeeperBackup}: whether it has completed, and what it contains. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 @JsonDeserialize(using = ZookeeperBackupStatus.Reader.class)
 public record ZookeeperBackupStatus(
     @JsonPropertyDescription("The metadata.generation that this status describes.")

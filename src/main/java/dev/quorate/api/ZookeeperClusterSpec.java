@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.fabric8.generator.annotation.Default;
@@ -19,8 +17,7 @@ import java.util.Map;
  *     message; null if there are none. Not part of the CRD: {@link SpecReader} fills it in, and it
  *     is preserved when the resource is copied.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 @JsonDeserialize(using = ZookeeperClusterSpec.Reader.class)
 @ValidationRule(
     value = "has(self.storage)",

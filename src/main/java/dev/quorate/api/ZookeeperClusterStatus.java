@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import java.util.List;
@@ -10,8 +8,7 @@ import java.util.List;
  * The status of a {@link ZookeeperCluster}: what the operator observes and does. It is compared by
  * value and written only when it differs, so it must contain nothing that changes on its own.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 @JsonDeserialize(using = ZookeeperClusterStatus.Reader.class)
 public record ZookeeperClusterStatus(
     @JsonPropertyDescription("The metadata.generation that this status describes.")

@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.fabric8.generator.annotation.Required;
@@ -13,8 +11,7 @@ import java.util.List;
  *
  * @param unreadable the values of the wrong type; not part of the CRD
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 @JsonDeserialize(using = ZookeeperUserSpec.Reader.class)
 public record ZookeeperUserSpec(
     @JsonPropertyDescription("The ZookeeperCluster to which the user authenticates.") @Required

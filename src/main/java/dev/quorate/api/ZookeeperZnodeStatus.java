@@ -1,7 +1,5 @@
 package dev.quorate.api;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import java.util.List;
@@ -9,8 +7,7 @@ import java.util.List;
 /**
  * The status of a {@link ZookeeperZnode}: its path and the ConfigMap with the connection settings.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonIgnoreProperties(ignoreUnknown = true)
+@ResourcePart
 @JsonDeserialize(using = ZookeeperZnodeStatus.Reader.class)
 public record ZookeeperZnodeStatus(
     @JsonPropertyDescription("The metadata.generation that this status describes.")
