@@ -7,6 +7,7 @@ import dev.quorate.model.ServerPort;
 import dev.quorate.model.Topology;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,20 +35,15 @@ final class ClientServices {
    * its address when the pod is replaced.
    */
   static List<Service> externalServices(Ensemble ensemble, Topology topology) {
-    var resourceNames = ensemble.names();
-    return ensemble.access().clientService().external().entrySet().stream()
-        .map(entry ->
-            new ServiceBuilder(
-                    service(
-                        entry.getValue().service(),
-                        resourceNames.externalService(entry.getKey()),
-                        ensemble,
-                        topology))
-                .editSpec()
-                .addToSelector(Labels.POD_NAME, resourceNames.pod(entry.getKey()))
-                .endSpec()
-                .build())
-        .toList();
+    var services = new ArrayList<Service>();
+    var external = ensemble.access().clientService().external();
+    external.forEach((id, settings) -> {
+      var service =
+          service(settings.service(), ensemble.names().externalService(id), ensemble, topology);
+      service.getSpec().getSelector().put(Labels.POD_NAME, ensemble.names().pod(id));
+      services.add(service);
+    });
+    return services;
   }
 
   private static Service service(

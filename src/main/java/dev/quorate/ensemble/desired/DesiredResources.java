@@ -214,17 +214,13 @@ public record DesiredResources(
   }
 
   private static Service buildAdoptedService(Ensemble ensemble, String name) {
+    var ports = ensemble.access().clientService().adoptedPorts();
     return new ServiceBuilder()
         .withMetadata(ObjectMetadata.builder(ensemble, name).build())
         .withNewSpec()
         .withSelector(Labels.roleSelector(ensemble.names().cluster(), Role.VOTER))
         .addNewPort()
-        .withPort(
-            ensemble
-                .access()
-                .clientService()
-                .adoptedPorts()
-                .getOrDefault(name, ServerLine.CLIENT_PORT))
+        .withPort(ports.getOrDefault(name, ServerLine.CLIENT_PORT))
         .withProtocol(ServerPort.PROTOCOL)
         .withNewTargetPort(ServerLine.CLIENT_PORT)
         .endPort()

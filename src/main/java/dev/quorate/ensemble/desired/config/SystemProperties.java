@@ -32,14 +32,8 @@ public final class SystemProperties {
     var properties = new TreeMap<String, String>();
     // Disabled by default before 3.10, so container znodes that never had a child would accumulate.
     properties.put("znode.container.maxNeverUsedIntervalMs", "300000");
-    ensemble.config().forEach((key, value) -> putIfUnprefixed(properties, key, value));
+    properties.putAll(ensemble.config());
+    properties.keySet().retainAll(WITHOUT_PREFIX);
     return properties;
-  }
-
-  private static void putIfUnprefixed(
-      SortedMap<String, String> properties, String key, String value) {
-    if (isUnprefixedProperty(key)) {
-      properties.put(key, value);
-    }
   }
 }

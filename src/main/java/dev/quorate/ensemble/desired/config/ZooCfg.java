@@ -12,7 +12,6 @@ import dev.quorate.model.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -53,14 +52,6 @@ public final class ZooCfg {
   private static final BigDecimal SMALL_VOLUME_BYTES = new Quantity("4Gi").getNumericalAmount();
 
   private static final ZooKeeperVersion V3_9 = new ZooKeeperVersion(3, 9, 0);
-  private static final List<VersionedDefault> VERSIONED_DEFAULTS =
-      List.of(
-          // Both AdminServer commands accept any digest user while the ACL of / is world:anyone,
-          // which is the default.
-          new VersionedDefault(V3_9, "admin.snapshot.enabled", "false"),
-          new VersionedDefault(V3_9, "admin.restore.enabled", "false"));
-
-  private record VersionedDefault(ZooKeeperVersion version, String key, String value) {}
 
   private ZooCfg() {}
 
@@ -286,10 +277,10 @@ public final class ZooCfg {
 
   /** Returns the defaults for keys that exist only from a certain ZooKeeper version on. */
   private static Map<String, String> versionDefaults(Ensemble ensemble) {
-    var keys = new TreeMap<String, String>();
-    VERSIONED_DEFAULTS.stream()
-        .filter(entry -> entry.version().compareTo(ensemble.version()) <= 0)
-        .forEach(entry -> keys.put(entry.key(), entry.value()));
-    return keys;
+    // Both AdminServer commands accept any digest user while the ACL of / is world:anyone, which is
+    // the default. They exist since ZooKeeper 3.9.
+    return ensemble.version().compareTo(V3_9) >= 0
+        ? Map.of("admin.snapshot.enabled", "false", "admin.restore.enabled", "false")
+        : Map.of();
   }
 }

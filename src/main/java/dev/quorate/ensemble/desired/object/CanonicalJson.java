@@ -1,6 +1,5 @@
 package dev.quorate.ensemble.desired.object;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -44,11 +43,7 @@ public final class CanonicalJson {
   }
 
   static String toJson(Object value) {
-    try {
-      return MAPPER.writeValueAsString(toTree(value));
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(e);
-    }
+    return toTree(value).toString();
   }
 
   /**

@@ -42,10 +42,7 @@ final class AdminServerTemplate {
     return new PodTemplateSpecBuilder(template)
         .editSpec()
         .editMatchingContainer(ServerContainer::isServer)
-        .addNewEnv()
-        .withName(AdminServerAddress.ENV_VAR)
-        .withValue(address)
-        .endEnv()
+        .addToEnv(PodParts.envVar(AdminServerAddress.ENV_VAR, address))
         .endContainer()
         .endSpec();
   }

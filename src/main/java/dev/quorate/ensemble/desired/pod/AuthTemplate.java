@@ -4,14 +4,12 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.Topology;
-import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -42,8 +40,9 @@ public final class AuthTemplate {
     var mounts = new ArrayList<VolumeMount>();
     if (topology.auth().servesSasl()) {
       variables.put("QUORATE_SASL_USERS_DIR", USERS_PATH);
-      volumes.add(volume(USERS_VOLUME, ensemble.names().saslUsersSecret()));
-      mounts.add(mount(USERS_VOLUME, USERS_PATH));
+      volumes.add(
+          PodParts.secretVolume(USERS_VOLUME, ensemble.names().saslUsersSecret(), List.of()));
+      mounts.add(PodParts.mount(USERS_VOLUME, USERS_PATH));
     }
     if (mountsCredentials(ensemble, topology)) {
       variables.put("QUORATE_CREDENTIALS_DIR", CREDENTIALS_PATH);
@@ -61,7 +60,7 @@ public final class AuthTemplate {
         .editMatchingContainer(ServerContainer::isServer)
         .addAllToEnv(
             variables.entrySet().stream()
-                .map(entry -> new EnvVar(entry.getKey(), entry.getValue(), null))
+                .map(entry -> PodParts.envVar(entry.getKey(), entry.getValue()))
                 .toList())
         .addAllToVolumeMounts(mounts)
         .endContainer()
@@ -85,23 +84,10 @@ public final class AuthTemplate {
   }
 
   static Volume credentialsVolume(ResourceNames resourceNames) {
-    return volume(CREDENTIALS_VOLUME, resourceNames.credentialsSecret());
+    return PodParts.secretVolume(CREDENTIALS_VOLUME, resourceNames.credentialsSecret(), List.of());
   }
 
   static VolumeMount credentialsMount() {
-    return mount(CREDENTIALS_VOLUME, CREDENTIALS_PATH);
-  }
-
-  private static Volume volume(String name, String secret) {
-    return new VolumeBuilder()
-        .withName(name)
-        .withNewSecret()
-        .withSecretName(secret)
-        .endSecret()
-        .build();
-  }
-
-  private static VolumeMount mount(String name, String path) {
-    return new VolumeMountBuilder().withName(name).withMountPath(path).build();
+    return PodParts.mount(CREDENTIALS_VOLUME, CREDENTIALS_PATH);
   }
 }

@@ -50,8 +50,8 @@ public final class BackupPvcAffinity {
    */
   static Affinity of(String pvcName, Optional<String> memberPod) {
     List<WeightedPodAffinityTerm> terms = new ArrayList<>();
-    terms.add(preferSameNode(label(pvcName)));
-    memberPod.ifPresent(name -> terms.add(preferSameNode(Map.of(Labels.POD_NAME, name))));
+    terms.add(weightedByNode(label(pvcName)));
+    memberPod.ifPresent(name -> terms.add(weightedByNode(Map.of(Labels.POD_NAME, name))));
     return new AffinityBuilder()
         .withNewPodAffinity()
         .withPreferredDuringSchedulingIgnoredDuringExecution(terms)
@@ -77,7 +77,7 @@ public final class BackupPvcAffinity {
         .build();
   }
 
-  private static WeightedPodAffinityTerm preferSameNode(Map<String, String> labels) {
+  static WeightedPodAffinityTerm weightedByNode(Map<String, String> labels) {
     return new WeightedPodAffinityTerm(term(labels, HOSTNAME_LABEL), 100);
   }
 

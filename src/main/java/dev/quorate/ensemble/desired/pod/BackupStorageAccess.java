@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +39,7 @@ public final class BackupStorageAccess {
   private BackupStorageAccess() {}
 
   private static EnvVar envVar(BackupEnvVar name, String value) {
-    return new EnvVarBuilder().withName(name.variableName()).withValue(value).build();
+    return PodParts.envVar(name.variableName(), value);
   }
 
   /** Returns the location of the backups as seen from inside the container. */
@@ -90,18 +89,9 @@ public final class BackupStorageAccess {
   }
 
   public static List<VolumeMount> mounts(BackupStorage storage) {
-    var pvc =
-        storage
-            .pvcName()
-            .map(_ -> new VolumeMountBuilder().withName(VOLUME).withMountPath(MOUNT_PATH).build());
+    var pvc = storage.pvcName().map(_ -> PodParts.mount(VOLUME, MOUNT_PATH));
     var secret =
-        s3SecretName(storage)
-            .map(_ ->
-                new VolumeMountBuilder()
-                    .withName(SECRET_VOLUME)
-                    .withMountPath(SECRET_MOUNT_PATH)
-                    .withReadOnly(true)
-                    .build());
+        s3SecretName(storage).map(_ -> PodParts.readOnlyMount(SECRET_VOLUME, SECRET_MOUNT_PATH));
     return Stream.of(pvc, secret).flatMap(Optional::stream).toList();
   }
 
@@ -120,22 +110,12 @@ public final class BackupStorageAccess {
 
   /** Also mounts the encryption key as a file, so that a long-running pod sees a rotated key. */
   static PodBuilder withKeyAsFile(PodBuilder pod, String secret) {
+    var keys = List.of(BackupStorage.ENCRYPTION_KEY_ENTRY);
     return pod.editSpec()
-        .addNewVolume()
-        .withName(KEY_VOLUME)
-        .withNewSecret()
-        .withSecretName(secret)
-        .withOptional(true)
-        .withItems(MemberVolumes.keyAsFile(BackupStorage.ENCRYPTION_KEY_ENTRY))
-        .endSecret()
-        .endVolume()
+        .addToVolumes(PodParts.optionalSecretVolume(KEY_VOLUME, secret, keys))
         .editFirstContainer()
         .addToEnv(envVar(BackupEnvVar.KEY_SECRET, KEY_MOUNT_PATH))
-        .addNewVolumeMount()
-        .withName(KEY_VOLUME)
-        .withMountPath(KEY_MOUNT_PATH)
-        .withReadOnly(true)
-        .endVolumeMount()
+        .addToVolumeMounts(PodParts.readOnlyMount(KEY_VOLUME, KEY_MOUNT_PATH))
         .endContainer()
         .endSpec();
   }
@@ -145,14 +125,7 @@ public final class BackupStorageAccess {
    * missing volume.
    */
   private static Volume s3SecretVolume(String secret) {
-    return new VolumeBuilder()
-        .withName(SECRET_VOLUME)
-        .withNewSecret()
-        .withSecretName(secret)
-        .withOptional(true)
-        .withItems(
-            Stream.of(S3SecretKey.values()).map(key -> MemberVolumes.keyAsFile(key.key())).toList())
-        .endSecret()
-        .build();
+    var keys = Stream.of(S3SecretKey.values()).map(S3SecretKey::key).toList();
+    return PodParts.optionalSecretVolume(SECRET_VOLUME, secret, keys);
   }
 }

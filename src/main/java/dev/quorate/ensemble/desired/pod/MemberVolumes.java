@@ -7,8 +7,6 @@ import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.Role;
 import dev.quorate.model.StorageSettings;
-import io.fabric8.kubernetes.api.model.KeyToPath;
-import io.fabric8.kubernetes.api.model.KeyToPathBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -117,17 +115,7 @@ public final class MemberVolumes {
 
   /** Mounts only the digest, because a member does not need the password. */
   private static Volume superuserDigestVolume(String secret) {
-    return new VolumeBuilder()
-        .withName(MemberMount.SUPERUSER.volume())
-        .withNewSecret()
-        .withSecretName(secret)
-        .addToItems(keyAsFile(ResourceKeys.DIGEST))
-        .endSecret()
-        .build();
-  }
-
-  /** Mounts a key of a Secret as a file of the same name. */
-  static KeyToPath keyAsFile(String key) {
-    return new KeyToPathBuilder().withKey(key).withPath(key).build();
+    return PodParts.secretVolume(
+        MemberMount.SUPERUSER.volume(), secret, List.of(ResourceKeys.DIGEST));
   }
 }

@@ -53,17 +53,11 @@ final class PodPlacement {
   }
 
   private static Affinity defaultAntiAffinity(Ensemble ensemble, Role role) {
+    var peers =
+        BackupPvcAffinity.weightedByNode(Labels.roleSelector(ensemble.names().cluster(), role));
     return new AffinityBuilder()
         .withNewPodAntiAffinity()
-        .addNewPreferredDuringSchedulingIgnoredDuringExecution()
-        .withWeight(100)
-        .withNewPodAffinityTerm()
-        .withTopologyKey("kubernetes.io/hostname")
-        .withNewLabelSelector()
-        .withMatchLabels(Labels.roleSelector(ensemble.names().cluster(), role))
-        .endLabelSelector()
-        .endPodAffinityTerm()
-        .endPreferredDuringSchedulingIgnoredDuringExecution()
+        .withPreferredDuringSchedulingIgnoredDuringExecution(peers)
         .endPodAntiAffinity()
         .build();
   }

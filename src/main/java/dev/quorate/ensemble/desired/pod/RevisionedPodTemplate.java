@@ -8,6 +8,7 @@ import dev.quorate.ensemble.desired.object.Fingerprint;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
+import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.Role;
 import dev.quorate.model.Topology;
@@ -34,32 +35,17 @@ public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
       Ensemble ensemble, Role role, ConfigFiles files, Topology topology) {
     boolean formed = topology.formed();
     var resourceNames = ensemble.names();
-    String revision =
-        Fingerprint.of(
-            withOverlay(
-                ensemble,
-                AdminServerTemplate.forRevision(
-                    baseTemplate(
-                        ensemble,
-                        role,
-                        resourceNames.revisionConfigMap(files.revisionHash()),
-                        topology,
-                        false),
-                    ensemble,
-                    topology)));
-    var podTemplate =
-        AdminServerTemplate.applyTo(
-            baseTemplate(ensemble, role, files.configMapName(ensemble), topology, !formed),
-            ensemble,
-            topology);
-    var tree =
-        withOverlay(
-            ensemble,
-            HostAliasesTemplate.applyTo(
-                KubeletProbes.applyTo(
-                    ServerEnvironment.withToolConfiguration(podTemplate), ensemble),
-                resourceNames,
-                topology.addresses()));
+    String hashedConfig = resourceNames.revisionConfigMap(files.revisionHash());
+    var hashed =
+        AdminServerTemplate.forRevision(
+            baseTemplate(ensemble, role, hashedConfig, topology, false), ensemble, topology);
+    String revision = Fingerprint.of(withOverlay(ensemble, hashed));
+    var pod = baseTemplate(ensemble, role, files.configMapName(ensemble), topology, !formed);
+    pod = AdminServerTemplate.applyTo(pod, ensemble, topology);
+    pod = ServerEnvironment.withToolConfiguration(pod);
+    pod = KubeletProbes.applyTo(pod, ensemble);
+    pod = HostAliasesTemplate.applyTo(pod, resourceNames, topology.addresses());
+    var tree = withOverlay(ensemble, pod);
     PodPlacement.fillMissingSelectors(tree, ensemble, role);
     var annotations = tree.withObject("/metadata/annotations");
     annotations.put(Labels.REVISION, revision);
@@ -88,25 +74,17 @@ public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
 
   private static PodTemplateSpec withRestoreContainer(
       PodTemplateSpec template, Ensemble ensemble, Topology topology) {
-    if (!topology.formed()) {
-      return ensemble
-          .requests()
-          .restore()
-          .map(backup ->
-              RestoreTemplate.applyTo(template, ensemble, topology, backup, Optional.empty()))
-          .orElse(template);
+    var request = ensemble.requests().newHistory();
+    var initial = ensemble.requests().restore();
+    if (!topology.formed() && initial.isPresent()) {
+      return RestoreTemplate.applyTo(template, ensemble, topology, initial.get(), Optional.empty());
     }
-    return ensemble
-        .requests()
-        .newHistory()
-        .filter(_ -> topology.data().restoring())
-        .flatMap(request ->
-            request
-                .backup()
-                .map(backup ->
-                    RestoreTemplate.applyTo(
-                        template, ensemble, topology, backup, Optional.of(request.marker()))))
-        .orElse(template);
+    var backup = request.flatMap(NewHistoryRequest::backup);
+    if (topology.formed() && topology.data().restoring() && backup.isPresent()) {
+      var history = request.map(NewHistoryRequest::marker);
+      return RestoreTemplate.applyTo(template, ensemble, topology, backup.get(), history);
+    }
+    return template;
   }
 
   private static PodTemplateSpec baseTemplate(

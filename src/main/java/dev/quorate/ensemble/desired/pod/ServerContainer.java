@@ -48,7 +48,7 @@ final class ServerContainer {
     return ResourceKeys.SERVER_CONTAINER.equals(container.getName());
   }
 
-  private static ContainerPort port(ServerPort port) {
+  static ContainerPort port(ServerPort port) {
     return new ContainerPortBuilder()
         .withName(port.name())
         .withContainerPort(port.number())

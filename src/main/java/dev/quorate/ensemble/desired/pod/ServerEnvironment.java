@@ -1,5 +1,7 @@
 package dev.quorate.ensemble.desired.pod;
 
+import static dev.quorate.ensemble.desired.pod.PodParts.envVar;
+
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceKeys;
@@ -70,20 +72,11 @@ final class ServerEnvironment {
         .build();
   }
 
-  private static EnvVar envVar(String name, String value) {
-    return new EnvVarBuilder().withName(name).withValue(value).build();
-  }
-
   private static EnvVar fieldRefEnvVar(String name, String path) {
     return new EnvVarBuilder()
         .withName(name)
         .withNewValueFrom()
-        .withNewFieldRef()
-        // Server-side apply owns a field reference as a whole, so a default that the API server
-        // adds would look like drift.
-        .withApiVersion("v1")
-        .withFieldPath(path)
-        .endFieldRef()
+        .withFieldRef(PodParts.fieldRef(path))
         .endValueFrom()
         .build();
   }

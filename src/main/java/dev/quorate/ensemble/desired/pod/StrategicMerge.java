@@ -51,13 +51,11 @@ final class StrategicMerge {
         base.isObject() && !"replace".equals(directive(patch))
             ? ((ObjectNode) base).deepCopy()
             : JsonNodeFactory.instance.objectNode();
-    patch
-        .properties()
-        .forEach(field -> {
-          if (!field.getKey().equals(DIRECTIVE)) {
-            merge(merged, field.getKey(), field.getValue(), path);
-          }
-        });
+    patch.forEachEntry((name, value) -> {
+      if (!name.equals(DIRECTIVE)) {
+        merge(merged, name, value, path);
+      }
+    });
     return merged;
   }
 

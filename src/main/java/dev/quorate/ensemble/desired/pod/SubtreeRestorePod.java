@@ -13,14 +13,11 @@ import dev.quorate.model.job.SubtreeTask;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Builds the pod of a {@code ZookeeperRestore}. The pod reads the backup storage, and is a client
@@ -111,22 +108,11 @@ public final class SubtreeRestorePod {
   }
 
   private static VolumeMount mount(String name) {
-    return new VolumeMountBuilder()
-        .withName("quorate-" + name)
-        .withMountPath(mountPath(name))
-        .withReadOnly(true)
-        .build();
+    return PodParts.readOnlyMount("quorate-" + name, mountPath(name));
   }
 
   /** The volume is optional, because not every Secret has all of the keys. */
   private static Volume volume(String name, String secret, String... keys) {
-    return new VolumeBuilder()
-        .withName("quorate-" + name)
-        .withNewSecret()
-        .withSecretName(secret)
-        .withOptional(true)
-        .withItems(Stream.of(keys).map(MemberVolumes::keyAsFile).toList())
-        .endSecret()
-        .build();
+    return PodParts.optionalSecretVolume("quorate-" + name, secret, List.of(keys));
   }
 }

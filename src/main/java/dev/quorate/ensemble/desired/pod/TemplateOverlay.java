@@ -56,20 +56,12 @@ final class TemplateOverlay {
       }
     }
     if (base.path("env").valueStream().noneMatch(TemplateOverlay::isBootstrap)) {
-      removeBootstrap(container.withArray("/env"));
+      // The bootstrap flag must never return after the ensemble has formed.
+      container.withArray("/env").removeIf(TemplateOverlay::isBootstrap);
     }
     restoreElements(container.withArray("/env"), base.path("env"), "name");
     restoreElements(container.withArray("/ports"), base.path("ports"), "containerPort");
     restoreElements(container.withArray("/volumeMounts"), base.path("volumeMounts"), "mountPath");
-  }
-
-  /** The bootstrap flag must never return after the ensemble has formed. */
-  private static void removeBootstrap(ArrayNode env) {
-    for (int i = env.size() - 1; i >= 0; i--) {
-      if (isBootstrap(env.get(i))) {
-        env.remove(i);
-      }
-    }
   }
 
   private static boolean isBootstrap(JsonNode variable) {

@@ -7,15 +7,12 @@ import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ServerPort;
 import dev.quorate.model.Topology;
-import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Extends the members' pod template while TLS is enabled, with the certificate volume and the TLS
@@ -44,15 +41,8 @@ final class TlsTemplate {
         .endMetadata()
         .editSpec()
         .editMatchingContainer(ServerContainer::isServer)
-        .addNewPort()
-        .withName(ServerPort.TLS_CLIENT.name())
-        .withContainerPort(ServerPort.TLS_CLIENT.number())
-        .withProtocol(ServerPort.PROTOCOL)
-        .endPort()
-        .addNewEnv()
-        .withName("QUORATE_TLS_DIR")
-        .withValue(MOUNT_PATH)
-        .endEnv()
+        .addToPorts(ServerContainer.port(ServerPort.TLS_CLIENT))
+        .addToEnv(PodParts.envVar("QUORATE_TLS_DIR", MOUNT_PATH))
         .addToVolumeMounts(mount())
         .endContainer()
         .addToVolumes(volume(ensemble.names(), topology.security().hasServerCertificate()))
@@ -73,7 +63,7 @@ final class TlsTemplate {
   }
 
   static VolumeMount mount() {
-    return new VolumeMountBuilder().withName(VOLUME).withMountPath(MOUNT_PATH).build();
+    return PodParts.mount(VOLUME, MOUNT_PATH);
   }
 
   /**
@@ -82,20 +72,10 @@ final class TlsTemplate {
    * @param serverCertificate whether members present a separate certificate to clients
    */
   static Volume volume(ResourceNames resourceNames, boolean serverCertificate) {
-    return new VolumeBuilder()
-        .withName(VOLUME)
-        .withNewSecret()
-        .withSecretName(resourceNames.tlsSecret())
-        .withItems(items(serverCertificate))
-        .endSecret()
-        .build();
-  }
-
-  private static List<KeyToPath> items(boolean serverCertificate) {
-    return Stream.concat(
-            MOUNTED_KEYS.stream(),
-            serverCertificate ? Stream.of(ResourceKeys.SERVER_PEM) : Stream.empty())
-        .map(MemberVolumes::keyAsFile)
-        .toList();
+    var keys = new ArrayList<>(MOUNTED_KEYS);
+    if (serverCertificate) {
+      keys.add(ResourceKeys.SERVER_PEM);
+    }
+    return PodParts.secretVolume(VOLUME, resourceNames.tlsSecret(), keys);
   }
 }
