@@ -41,6 +41,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -160,12 +161,7 @@ final class KubernetesWriter implements ClusterWriter {
   @Override
   public WriteResult createSuperuser(Action.CreateSuperuser action) {
     var secret = SuperuserSecret.of(ensemble, passwords.get());
-    return attempt(
-        action,
-        () -> {
-          client.resource(secret).create();
-          return WriteResult.changed();
-        });
+    return attemptChange(action, () -> client.resource(secret).create());
   }
 
   @Override
@@ -180,13 +176,8 @@ final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public WriteResult copyCredentials(Action.CopyCredentials action) {
-    return attempt(
-        action,
-        () -> {
-          new ObjectWriter(client)
-              .apply(AuthSecrets.credentials(ensemble, state.auth().credentials().data()));
-          return WriteResult.changed();
-        });
+    var secret = AuthSecrets.credentials(ensemble, state.auth().credentials().data());
+    return attemptChange(action, () -> new ObjectWriter(client).apply(secret));
   }
 
   private WriteResult sign(Action action, CertificateWriter.SigningOperation operation) {
@@ -239,12 +230,9 @@ final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public WriteResult retryStart(Action.RetryStart action) {
-    return attempt(
+    return attemptChange(
         action,
-        () -> {
-          annotatePod(action.pod(), action.uid(), Labels.START_WAIT_TIME, action.elapsed());
-          return WriteResult.changed();
-        });
+        () -> annotatePod(action.pod(), action.uid(), Labels.START_WAIT_TIME, action.elapsed()));
   }
 
   @Override
@@ -321,28 +309,17 @@ final class KubernetesWriter implements ClusterWriter {
   @Override
   public WriteResult scaleStatefulSet(Action action, StatefulSet set) {
     var current = live(set);
-    return attempt(
-        action,
-        () ->
-            disruptive.send(noRetryClient -> applier.apply(set, current, noRetryClient, matcher)));
+    return attemptOnce(action, once -> applier.apply(set, current, once, matcher));
   }
 
   @Override
   public WriteResult expandPvc(Action.GrowClaim action) {
-    return attempt(
-        action,
-        () ->
-            disruptive.send(
-                noRetryClient -> new VolumeWriter(noRetryClient, namespace()).expand(action)));
+    return attemptOnce(action, once -> new VolumeWriter(once, namespace()).expand(action));
   }
 
   @Override
   public WriteResult orphanPods(Action.OrphanPods action) {
-    return attempt(
-        action,
-        () ->
-            disruptive.send(
-                noRetryClient -> new VolumeWriter(noRetryClient, namespace()).orphanPods(action)));
+    return attemptOnce(action, once -> new VolumeWriter(once, namespace()).orphanPods(action));
   }
 
   private Optional<HasMetadata> live(HasMetadata object) {
@@ -500,6 +477,20 @@ final class KubernetesWriter implements ClusterWriter {
                 .get())
         .filter(resource -> owner.uid().equals(resource.getMetadata().getUid()))
         .filter(resource -> !resource.isMarkedForDeletion());
+  }
+
+  private WriteResult attemptChange(Action action, Runnable write) {
+    return attempt(
+        action,
+        () -> {
+          write.run();
+          return WriteResult.changed();
+        });
+  }
+
+  /** Gives the write a client that does not retry. */
+  private WriteResult attemptOnce(Action action, Function<KubernetesClient, WriteResult> write) {
+    return attempt(action, () -> disruptive.send(write));
   }
 
   private String namespace() {

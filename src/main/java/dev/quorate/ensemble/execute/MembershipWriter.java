@@ -41,24 +41,19 @@ final class MembershipWriter {
   }
 
   private static WriteResult reconfigure(Action.Reconfigure action, AdminSession session) {
+    String description = ActionDescription.of(action);
     return switch (session.committedConfig()) {
       case Done<QuorumConfig>(QuorumConfig committed) when !committed.equals(action.from()) ->
           new Failed(
               Reason.SITUATION_CHANGED,
               ("%s: skipped, because the dynamic configuration has version %s instead"
                       + " of the expected %s; the operator will plan again")
-                  .formatted(
-                      ActionDescription.of(action),
-                      committed.versionHex(),
-                      action.from().versionHex()));
+                  .formatted(description, committed.versionHex(), action.from().versionHex()));
       case Done<QuorumConfig> _ ->
-          toWriteResult(
-              ActionDescription.of(action), session.reconfigure(action.change(), action.from()));
-      case Rejected<QuorumConfig> rejected -> toWriteResult(ActionDescription.of(action), rejected);
-      case Unreachable<QuorumConfig> unreachable ->
-          toWriteResult(ActionDescription.of(action), unreachable);
-      case OutcomeUnknown<QuorumConfig>(String cause) ->
-          configNotRead(ActionDescription.of(action), cause);
+          toWriteResult(description, session.reconfigure(action.change(), action.from()));
+      case Rejected<QuorumConfig> rejected -> toWriteResult(description, rejected);
+      case Unreachable<QuorumConfig> unreachable -> toWriteResult(description, unreachable);
+      case OutcomeUnknown<QuorumConfig>(String cause) -> configNotRead(description, cause);
     };
   }
 

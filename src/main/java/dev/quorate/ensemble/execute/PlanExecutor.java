@@ -6,7 +6,6 @@ import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.WriteResult;
 import dev.quorate.model.Reason;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -118,23 +117,24 @@ public final class PlanExecutor {
       case Action.BeginHistory begin ->
           withPreconditions(begin, writer, () -> beginHistory(begin, writer));
       case Action.DeleteVolumes delete ->
-          asFailure(writer.commitBarrier(delete, delete.contacts()))
-              .orElseGet(
+          writer
+              .commitBarrier(delete, delete.contacts())
+              .andThen(
                   () -> withPreconditions(delete, writer, () -> deleteVolumes(delete, writer)));
       case Action.RemovePods remove -> removePods(remove, writer);
       case Action.ReplaceVolumes replace ->
-          asFailure(writer.commitBarrier(replace, replace.contacts()))
-              .orElseGet(
+          writer
+              .commitBarrier(replace, replace.contacts())
+              .andThen(
                   () -> withPreconditions(replace, writer, () -> writer.replaceVolumes(replace)));
     };
   }
 
   private static WriteResult beginHistory(Action.BeginHistory begin, ClusterWriter writer) {
-    return begin
-        .pvcRecord()
-        .flatMap(record -> asFailure(writer.annotatePvc(record)))
-        .or(() -> asFailure(writer.apply(new Action.Apply(begin.membership()))))
-        .orElseGet(() -> writer.scaleStatefulSet(begin, begin.statefulSet()));
+    var recorded = begin.pvcRecord().map(writer::annotatePvc).orElse(WriteResult.unchanged());
+    return recorded
+        .andThen(() -> writer.apply(new Action.Apply(begin.membership())))
+        .andThen(() -> writer.scaleStatefulSet(begin, begin.statefulSet()));
   }
 
   private static WriteResult deleteVolumes(Action.DeleteVolumes delete, ClusterWriter writer) {
@@ -148,23 +148,18 @@ public final class PlanExecutor {
 
   /** The uncached precondition check is the last step before the pods are removed. */
   private static WriteResult removePods(Action.RemovePods remove, ClusterWriter writer) {
-    return remove
-        .fence()
-        .flatMap(fence -> asFailure(writer.reconfigure(fence)))
-        .or(() -> asFailure(writer.commitBarrier(remove, remove.contacts())))
-        .orElseGet(() ->
-            withPreconditions(
-                remove, writer, () -> writer.scaleStatefulSet(remove, remove.statefulSet())));
-  }
-
-  private static Optional<WriteResult> asFailure(WriteResult result) {
-    return result instanceof WriteResult.Failed ? Optional.of(result) : Optional.empty();
+    var fenced = remove.fence().map(writer::reconfigure).orElse(WriteResult.unchanged());
+    Supplier<WriteResult> scale = () -> writer.scaleStatefulSet(remove, remove.statefulSet());
+    return fenced
+        .andThen(() -> writer.commitBarrier(remove, remove.contacts()))
+        .andThen(() -> withPreconditions(remove, writer, scale));
   }
 
   private static WriteResult withQuorumCheck(
       Action action, ClusterWriter writer, Supplier<WriteResult> write) {
-    return asFailure(writer.checkRemainingVoters(action))
-        .orElseGet(() -> withPreconditions(action, writer, write));
+    return writer
+        .checkRemainingVoters(action)
+        .andThen(() -> withPreconditions(action, writer, write));
   }
 
   private static WriteResult withPreconditions(

@@ -55,16 +55,7 @@ public record Plan(
   }
 
   public Plan withoutActions() {
-    return new Plan(
-        stage,
-        List.of(),
-        blockers,
-        health,
-        revisions,
-        formedVersion,
-        pendingSteps,
-        requeueDelay,
-        Plan.RejectionPolicy.STOP);
+    return copy(stage, List.of(), blockers).with(RejectionPolicy.STOP);
   }
 
   public Plan withPendingSteps(Probed<Optional<PendingSteps>> steps) {
@@ -107,23 +98,23 @@ public record Plan(
 
   /** Returns a copy with the action appended. */
   public Plan withAction(Action last) {
-    return copy(Stream.concat(actions.stream(), Stream.of(last)).toList(), blockers);
+    return copy(stage, Stream.concat(actions.stream(), Stream.of(last)).toList(), blockers);
   }
 
   /** Returns a copy that starts with the given actions. */
   public Plan withFirstActions(List<Action> first) {
-    return copy(Stream.concat(first.stream(), actions.stream()).toList(), blockers);
+    return copy(stage, Stream.concat(first.stream(), actions.stream()).toList(), blockers);
   }
 
   /** Returns a copy that also reports the given problems, which hold no action back. */
   public Plan withProblems(List<Blocker> problems) {
     var added = problems.stream().filter(problem -> !blockers.contains(problem));
-    return copy(actions, Stream.concat(blockers.stream(), added).toList());
+    return copy(stage, actions, Stream.concat(blockers.stream(), added).toList());
   }
 
-  private Plan copy(List<Action> newActions, List<Blocker> newBlockers) {
+  private Plan copy(Stage newStage, List<Action> newActions, List<Blocker> newBlockers) {
     return new Plan(
-        stage,
+        newStage,
         newActions,
         newBlockers,
         health,
@@ -138,16 +129,7 @@ public record Plan(
   public Plan withReadyNote(String note) {
     var newStage =
         stage.isReady() ? new Stage(stage.reason(), stage.message() + "; " + note) : stage;
-    return new Plan(
-        newStage,
-        actions,
-        blockers,
-        health,
-        revisions,
-        formedVersion,
-        pendingSteps,
-        requeueDelay,
-        rejectionPolicy);
+    return copy(newStage, actions, blockers);
   }
 
   /** Whether the plan sets the PDB to {@code maxUnavailable: 0}. */

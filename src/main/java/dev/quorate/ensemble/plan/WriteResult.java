@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.plan;
 
 import dev.quorate.model.Reason;
+import java.util.function.Supplier;
 
 /** The result of one write to Kubernetes or ZooKeeper: changed, unchanged or failed. */
 public sealed interface WriteResult {
@@ -24,5 +25,10 @@ public sealed interface WriteResult {
 
   static WriteResult unchanged() {
     return new Unchanged();
+  }
+
+  /** Makes the next write, unless this one has failed. */
+  default WriteResult andThen(Supplier<WriteResult> next) {
+    return this instanceof Failed ? this : next.get();
   }
 }

@@ -4,6 +4,8 @@ import dev.quorate.ensemble.desired.object.ObjectMetadata;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.WriteResult;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.MergePatch;
+import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -12,8 +14,6 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -45,11 +45,7 @@ public record ObjectAdopter(KubernetesClient client, Ensemble ensemble) {
     }
     // With only a name, the client would first read the object, for which the operator has no
     // permission.
-    client
-        .resource(target)
-        .patch(
-            PatchContext.of(PatchType.JSON_MERGE),
-            client.getKubernetesSerialization().asJson(Map.of("metadata", metadata)));
+    new ObjectWriter(client).mergePatch(target, MergePatch.of("metadata", metadata));
     return WriteResult.changed();
   }
 }
