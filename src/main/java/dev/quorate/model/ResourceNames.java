@@ -301,4 +301,9 @@ public record ResourceNames(
   public String pvc(String template, MemberId id) {
     return template + "-" + pod(id);
   }
+
+  /** Returns the IDs of the voters with the lowest ordinals. */
+  public List<MemberId> firstVoterIds(int count) {
+    return serverIdMapping().idsOfOrdinalRange(Role.VOTER, 0, count);
+  }
 }

@@ -10,12 +10,7 @@ import java.util.concurrent.Future;
  * Sends one member all four-letter word commands that a reconciliation needs. They are sent in
  * quick succession, so that the responses describe the same state as closely as ZooKeeper allows.
  */
-public final class MemberProbe {
-  private final FourLetterClient client;
-
-  public MemberProbe(FourLetterClient client) {
-    this.client = client;
-  }
+public record MemberProbe(FourLetterClient client) {
 
   /** Returns a probe for members without a plaintext port. */
   public MemberProbe overTls() {

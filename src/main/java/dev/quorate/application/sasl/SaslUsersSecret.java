@@ -9,7 +9,6 @@ import dev.quorate.model.Reason;
 import dev.quorate.model.SaslLogin;
 import dev.quorate.model.SecretData;
 import dev.quorate.runtime.write.ObjectWriter;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -139,16 +138,9 @@ record SaslUsersSecret(KubernetesClient client, CachedEnsemble ensemble, Secret 
    * a minute.
    */
   private void promptKubelet(String pod, long revision) {
-    var target =
-        new PodBuilder()
-            .withNewMetadata()
-            .withNamespace(secret.getMetadata().getNamespace())
-            .withName(pod)
-            .endMetadata()
-            .build();
     try {
       var patch = MergePatch.EMPTY.withAnnotation(Labels.SASL_REVISION, Long.toString(revision));
-      new ObjectWriter(client).mergePatch(target, patch);
+      new ObjectWriter(client).patchPod(secret.getMetadata().getNamespace(), pod, patch);
     } catch (KubernetesClientException _) {
       // The pod was deleted, or it gets the Secret later.
     }

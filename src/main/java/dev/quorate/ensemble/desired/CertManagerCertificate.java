@@ -24,8 +24,7 @@ public final class CertManagerCertificate {
     var certificate = new GenericKubernetesResource();
     certificate.setApiVersion(CertificateSource.CERT_MANAGER_GROUP + "/v1");
     certificate.setKind("Certificate");
-    certificate.setMetadata(
-        ObjectMetadata.builder(ensemble, resourceNames.serverCertificate()).build());
+    certificate.setMetadata(ObjectMetadata.of(ensemble, resourceNames.serverCertificate()));
     certificate.setAdditionalProperty("spec", spec(ensemble, resourceNames, issuer));
     return certificate;
   }

@@ -2,7 +2,6 @@ package dev.quorate.ensemble.desired;
 
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceNames;
-import dev.quorate.model.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,8 +52,7 @@ public final class CertificateHostNames {
                 resourceNames.clientService(),
                 resourceNames.observerClientService()));
     resourceNames
-        .serverIdMapping()
-        .idsOfOrdinalRange(Role.VOTER, 0, Ensemble.MAX_VOTERS)
+        .firstVoterIds(Ensemble.MAX_VOTERS)
         .forEach(id -> services.add(resourceNames.memberService(id)));
     return services;
   }

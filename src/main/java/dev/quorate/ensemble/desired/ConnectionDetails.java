@@ -61,8 +61,7 @@ public final class ConnectionDetails {
     }
     return Optional.of(
         new ConfigMapBuilder()
-            .withMetadata(
-                ObjectMetadata.builder(ensemble, ensemble.names().connectionConfigMap()).build())
+            .withMetadata(ObjectMetadata.of(ensemble, ensemble.names().connectionConfigMap()))
             .withData(entries(ensemble, topology, NO_CHROOT))
             .build());
   }

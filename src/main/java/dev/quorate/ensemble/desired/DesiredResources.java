@@ -176,7 +176,7 @@ public record DesiredResources(
    */
   private static ServiceAccount buildServiceAccount(Ensemble ensemble) {
     return new ServiceAccountBuilder()
-        .withMetadata(ObjectMetadata.builder(ensemble, ensemble.names().serviceAccount()).build())
+        .withMetadata(ObjectMetadata.of(ensemble, ensemble.names().serviceAccount()))
         .withAutomountServiceAccountToken(false)
         .build();
   }
@@ -191,7 +191,7 @@ public record DesiredResources(
    */
   private static PodDisruptionBudget buildVotersPdb(Ensemble ensemble, Topology topology) {
     return new PodDisruptionBudgetBuilder()
-        .withMetadata(ObjectMetadata.builder(ensemble, ensemble.names().pdb()).build())
+        .withMetadata(ObjectMetadata.of(ensemble, ensemble.names().pdb()))
         .withNewSpec()
         .withNewMaxUnavailable(topology.maxUnavailable())
         .withNewSelector()
@@ -216,7 +216,7 @@ public record DesiredResources(
   private static Service buildAdoptedService(Ensemble ensemble, String name) {
     var ports = ensemble.access().clientService().adoptedPorts();
     return new ServiceBuilder()
-        .withMetadata(ObjectMetadata.builder(ensemble, name).build())
+        .withMetadata(ObjectMetadata.of(ensemble, name))
         .withNewSpec()
         .withSelector(Labels.roleSelector(ensemble.names().cluster(), Role.VOTER))
         .addNewPort()

@@ -26,7 +26,7 @@ final class HeadlessService {
 
   static Service of(Ensemble ensemble, Topology topology) {
     return new ServiceBuilder()
-        .withMetadata(ObjectMetadata.builder(ensemble, ensemble.names().membersService()).build())
+        .withMetadata(ObjectMetadata.of(ensemble, ensemble.names().membersService()))
         .withNewSpec()
         .withClusterIP("None")
         .withPublishNotReadyAddresses(true)

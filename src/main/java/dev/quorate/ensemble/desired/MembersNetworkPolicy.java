@@ -68,7 +68,7 @@ final class MembersNetworkPolicy {
       rules.add(rule(access.monitoring(), ServerPort.METRICS));
     }
     return new NetworkPolicyBuilder()
-        .withMetadata(ObjectMetadata.builder(ensemble, resourceNames.networkPolicy()).build())
+        .withMetadata(ObjectMetadata.of(ensemble, resourceNames.networkPolicy()))
         .withNewSpec()
         .withNewPodSelector()
         .withMatchLabels(members)

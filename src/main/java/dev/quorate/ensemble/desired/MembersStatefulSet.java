@@ -24,7 +24,7 @@ final class MembersStatefulSet {
   static StatefulSet of(
       Ensemble ensemble, Role role, Topology topology, RevisionedPodTemplate pods) {
     return new StatefulSetBuilder()
-        .withMetadata(ObjectMetadata.builder(ensemble, ensemble.names().statefulSet(role)).build())
+        .withMetadata(ObjectMetadata.of(ensemble, ensemble.names().statefulSet(role)))
         .withNewSpec()
         .withServiceName(ensemble.names().membersService())
         .withReplicas(topology.replicas(role))

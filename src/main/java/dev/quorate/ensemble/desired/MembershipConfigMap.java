@@ -46,8 +46,7 @@ final class MembershipConfigMap {
       data.put(PodSecurityDefaults.MEMBERSHIP_KEY, PodSecurityDefaults.ASSIGNED);
     }
     return new ConfigMapBuilder()
-        .withMetadata(
-            ObjectMetadata.builder(ensemble, ensemble.names().membershipConfigMap()).build())
+        .withMetadata(ObjectMetadata.of(ensemble, ensemble.names().membershipConfigMap()))
         .withData(data)
         .build();
   }

@@ -40,8 +40,7 @@ public record ObserverResources(StatefulSet statefulSet, Service clientService, 
 
   private static Service clientService(Ensemble ensemble, Topology topology) {
     return new ServiceBuilder()
-        .withMetadata(
-            ObjectMetadata.builder(ensemble, ensemble.names().observerClientService()).build())
+        .withMetadata(ObjectMetadata.of(ensemble, ensemble.names().observerClientService()))
         .withNewSpec()
         .withSelector(Labels.roleSelector(ensemble.names().cluster(), Role.OBSERVER))
         .withPorts(HeadlessService.ports(List.of(ServerPort.CLIENT), ensemble, topology))

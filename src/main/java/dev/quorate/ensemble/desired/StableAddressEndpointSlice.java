@@ -4,7 +4,6 @@ import dev.quorate.ensemble.desired.object.ObjectMetadata;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.PodDnsMode;
-import dev.quorate.model.Role;
 import dev.quorate.model.ServerPort;
 import dev.quorate.model.Topology;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -42,10 +41,7 @@ final class StableAddressEndpointSlice {
                     .build())
             .withAddressType(addresses.firstEntry().getValue().contains(":") ? "IPv6" : "IPv4")
             .withEndpoints(
-                resourceNames
-                    .serverIdMapping()
-                    .idsOfOrdinalRange(Role.VOTER, 0, topology.voterReplicas())
-                    .stream()
+                resourceNames.firstVoterIds(topology.voterReplicas()).stream()
                     .filter(addresses::containsKey)
                     .map(id -> endpoint(resourceNames.pod(id), addresses.get(id)))
                     .toList())

@@ -15,7 +15,7 @@ final class TextSecret {
 
   static Secret of(Ensemble ensemble, String name, String type, Map<String, String> entries) {
     return new SecretBuilder()
-        .withMetadata(ObjectMetadata.builder(ensemble, name).build())
+        .withMetadata(ObjectMetadata.of(ensemble, name))
         .withType(type)
         .withData(SecretData.encode(entries))
         .build();

@@ -5,7 +5,6 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.PodDnsMode;
-import dev.quorate.model.Role;
 import dev.quorate.model.ServerPort;
 import dev.quorate.model.Topology;
 import io.fabric8.kubernetes.api.model.Service;
@@ -28,11 +27,7 @@ final class VoterService {
    * pods know that address.
    */
   static List<Service> all(Ensemble ensemble, Topology topology) {
-    return ensemble
-        .names()
-        .serverIdMapping()
-        .idsOfOrdinalRange(Role.VOTER, 0, Ensemble.stableAddressCount(ensemble.voters()))
-        .stream()
+    return ensemble.names().firstVoterIds(Ensemble.stableAddressCount(ensemble.voters())).stream()
         .map(id -> of(ensemble, topology, id))
         .toList();
   }
@@ -46,7 +41,7 @@ final class VoterService {
     // If the pod's DNS name resolves to this Service, the Service must expose all ports of the pod.
     var ports = topology.podDnsMode() == PodDnsMode.POD_ADDRESS ? PORTS : ServerPort.ALL;
     return new ServiceBuilder()
-        .withMetadata(ObjectMetadata.builder(ensemble, resourceNames.memberService(id)).build())
+        .withMetadata(ObjectMetadata.of(ensemble, resourceNames.memberService(id)))
         .withNewSpec()
         .withClusterIP(topology.addresses().get(id))
         .withPublishNotReadyAddresses(true)

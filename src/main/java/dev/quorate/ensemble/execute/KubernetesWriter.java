@@ -22,7 +22,6 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -535,14 +534,7 @@ final class KubernetesWriter implements ClusterWriter {
 
   /** A changed annotation also makes the kubelet sync the pod. */
   private void annotatePod(String pod, String uid, String key, String value) {
-    var target =
-        new PodBuilder()
-            .withNewMetadata()
-            .withNamespace(namespace())
-            .withName(pod)
-            .endMetadata()
-            .build();
     var patch = MergePatch.of("metadata.uid", uid).withAnnotation(key, value);
-    new ObjectWriter(client).mergePatch(target, patch);
+    new ObjectWriter(client).patchPod(namespace(), pod, patch);
   }
 }

@@ -24,12 +24,7 @@ import java.util.function.Function;
  * before a removed member's pod or volumes are deleted. This class never retries: anything except a
  * clear success is a failure, and the next reconciliation reads the configuration again.
  */
-final class MembershipWriter {
-  private final ZooKeeperAdmin admin;
-
-  MembershipWriter(ZooKeeperAdmin admin) {
-    this.admin = admin;
-  }
+record MembershipWriter(ZooKeeperAdmin admin) {
 
   /**
    * Changes the dynamic configuration if it still equals the one that the plan was based on.

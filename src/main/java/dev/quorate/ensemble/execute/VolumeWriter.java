@@ -8,6 +8,7 @@ import dev.quorate.model.MergePatch;
 import dev.quorate.model.Reason;
 import dev.quorate.runtime.write.ApiRejection;
 import dev.quorate.runtime.write.ObjectWriter;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -48,15 +49,8 @@ record VolumeWriter(KubernetesClient client, String namespace) {
    * manages.
    */
   WriteResult annotate(Action.AnnotatePvc action) {
-    PersistentVolumeClaim desired =
-        new PersistentVolumeClaimBuilder()
-            .withNewMetadata()
-            .withNamespace(namespace)
-            .withName(action.pvc())
-            .withUid(action.uid())
-            .withAnnotations(new TreeMap<>(action.annotations()))
-            .endMetadata()
-            .build();
+    var desired = pvc(action.pvc(), action.uid());
+    desired.getMetadata().setAnnotations(new TreeMap<>(action.annotations()));
     var pvc =
         client.resource(desired).fieldManager(Labels.MANAGER).forceConflicts().serverSideApply();
     Set<String> outdated = new TreeSet<>(pvc.getMetadata().getAnnotations().keySet());
@@ -93,15 +87,8 @@ record VolumeWriter(KubernetesClient client, String namespace) {
                 changes(
                     action.from().annotationsWithRecord(), action.to().annotationsWithRecord()));
     var spec = action.to().attributesClass().map(name -> Map.of("volumeAttributesClassName", name));
-    new ObjectWriter(client)
-        .mergePatch(
-            new PersistentVolumeClaimBuilder()
-                .withNewMetadata()
-                .withNamespace(namespace)
-                .withName(action.pvc())
-                .endMetadata()
-                .build(),
-            MergePatch.of("metadata", metadata).with("spec", spec.orElse(Map.of())));
+    var patch = MergePatch.of("metadata", metadata).with("spec", spec.orElse(Map.of()));
+    new ObjectWriter(client).mergePatch(pvc(action.pvc(), action.uid()), patch);
     return WriteResult.changed();
   }
 
@@ -117,11 +104,8 @@ record VolumeWriter(KubernetesClient client, String namespace) {
    */
   WriteResult expand(Action.GrowClaim action) {
     PersistentVolumeClaim larger =
-        new PersistentVolumeClaimBuilder()
-            .withNewMetadata()
-            .withNamespace(namespace)
-            .withName(action.pvc())
-            .withUid(action.uid())
+        new PersistentVolumeClaimBuilder(pvc(action.pvc(), action.uid()))
+            .editMetadata()
             .withResourceVersion(action.resourceVersion())
             .endMetadata()
             .withNewSpec()
@@ -153,5 +137,10 @@ record VolumeWriter(KubernetesClient client, String namespace) {
             client,
             "/apis/apps/v1/namespaces/%s/statefulsets/%s"
                 .formatted(namespace, action.statefulSet()));
+  }
+
+  private PersistentVolumeClaim pvc(String name, String uid) {
+    var metadata = new ObjectMetaBuilder().withNamespace(namespace).withName(name).withUid(uid);
+    return new PersistentVolumeClaimBuilder().withMetadata(metadata.build()).build();
   }
 }

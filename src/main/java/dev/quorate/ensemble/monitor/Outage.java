@@ -76,7 +76,7 @@ record Outage(Optional<String> reason, boolean hasFormed, PlannedRestarts restar
 
   private boolean restartsAllVoters(ObservedState state) {
     var voters =
-        state.membership().ifKnown().flatMap(recorded -> recorded).stream()
+        state.knownMembership().stream()
             .flatMap(recorded -> recorded.servers().stream())
             .filter(server -> server.role() == Role.VOTER)
             .map(ServerLine::id)

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * existing record has not reached the cache yet. In steady state everything is cached and no
  * request is sent.
  */
-public final class ClusterObjectReader {
+public record ClusterObjectReader(ExecutorService executor) {
   /** The types that every operator installation creates or watches. Each has an informer. */
   public static final List<Class<? extends HasMetadata>> TYPES =
       List.of(
@@ -53,12 +53,6 @@ public final class ClusterObjectReader {
   private static final Set<String> TERMINAL_PHASES = Set.of("Succeeded", "Failed");
 
   private record RequiredObject(Class<? extends HasMetadata> type, String name) {}
-
-  private final ExecutorService executor;
-
-  ClusterObjectReader(ExecutorService executor) {
-    this.executor = executor;
-  }
 
   LiveObjects read(ResourceNames resourceNames, ObservationRequest request, Context<?> context) {
     var all =

@@ -30,17 +30,8 @@ import java.util.function.Function;
  * Probes ZooKeeper servers in parallel with four-letter word commands. Members are addressed by pod
  * IP, because a DNS name may still resolve to the previous pod.
  */
-public final class FourLetterWordProbes implements ServerProbes {
-
-  private final MemberProbe probe;
-  private final ExecutorService executor;
-  private final Duration timeout;
-
-  public FourLetterWordProbes(MemberProbe probe, ExecutorService executor, Duration timeout) {
-    this.probe = probe;
-    this.executor = executor;
-    this.timeout = timeout;
-  }
+public record FourLetterWordProbes(MemberProbe probe, ExecutorService executor, Duration timeout)
+    implements ServerProbes {
 
   @Override
   public Map<MemberId, Probed<ServerFacts>> probe(SortedMap<MemberId, PodFacts> pods) {

@@ -12,14 +12,8 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /** Reads member logs through the Kubernetes pod log API, with one request per call. */
-public final class KubernetesMemberLogs implements MemberLogs {
+public record KubernetesMemberLogs(KubernetesClient client) implements MemberLogs {
   private static final String UNREADABLE = "the pod log could not be read";
-
-  private final KubernetesClient client;
-
-  public KubernetesMemberLogs(KubernetesClient client) {
-    this.client = client;
-  }
 
   @Override
   public Probed<String> tail(String namespace, String pod) {

@@ -3,7 +3,6 @@ package dev.quorate.ensemble.observe;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.ResourceNames;
-import dev.quorate.model.Role;
 import io.fabric8.kubernetes.api.model.HostAlias;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
@@ -29,10 +28,7 @@ record VoterHostAliases(Map<String, String> addresses) {
             .map(StatefulSetReader::replicaCount)
             .orElse(0);
     var addresses = new TreeMap<String, String>();
-    for (MemberId voter :
-        resourceNames
-            .serverIdMapping()
-            .idsOfOrdinalRange(Role.VOTER, 0, Math.min(pods, Ensemble.MAX_VOTERS))) {
+    for (MemberId voter : resourceNames.firstVoterIds(Math.min(pods, Ensemble.MAX_VOTERS))) {
       live.get(Service.class, resourceNames.memberService(voter))
           .flatMap(LiveObjects::clusterIp)
           .ifPresent(address -> addresses.put(resourceNames.host(voter), address));

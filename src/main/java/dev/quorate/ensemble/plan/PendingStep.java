@@ -87,8 +87,7 @@ public record PendingStep(
     return switch (action) {
       case Action.GrowClaim a -> Optional.of(a.uid() + " " + a.to());
       case Action.AddPod _ -> Optional.empty();
-      default ->
-          targetMember(action).flatMap(id -> input.state().member(id).pod()).map(PodFacts::uid);
+      default -> targetMember(action).flatMap(id -> input.pod(id)).map(PodFacts::uid);
     };
   }
 

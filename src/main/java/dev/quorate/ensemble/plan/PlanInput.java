@@ -3,6 +3,7 @@ package dev.quorate.ensemble.plan;
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.ensemble.state.health.MemberHealth;
 import dev.quorate.ensemble.state.health.MembershipDrift;
@@ -12,6 +13,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
 import dev.quorate.model.ShellLine;
 import dev.quorate.model.Topology;
@@ -91,5 +93,13 @@ public record PlanInput(
   /** Returns a stage whose message ends with the state of the quorum. */
   public Stage stage(Reason reason, String message) {
     return new Stage(reason, message + "; " + QuorumSummary.format(state.quorum()));
+  }
+
+  public QuorumView quorum() {
+    return state.quorum();
+  }
+
+  public ResourceNames names() {
+    return ensemble.names();
   }
 }

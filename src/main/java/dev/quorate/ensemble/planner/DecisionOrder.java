@@ -217,7 +217,7 @@ final class DecisionOrder {
     }
     if (desired.observers().isEmpty() && input.ensemble().observers().replicas() > 0) {
       // The observers are rendered only after the first quorum, but their name must be free.
-      String name = input.ensemble().names().observersStatefulSet();
+      String name = input.names().observersStatefulSet();
       objects.add(new StatefulSetBuilder().withNewMetadata().withName(name).endMetadata().build());
     }
     if (input.ensemble().tls().isPresent()) {

@@ -33,7 +33,7 @@ record PasswordRotationRule(PlanningRule rollingRestart) implements PlanningRule
     }
     boolean mayGoFirst =
         areAllVotersSynced(input)
-            && input.state().quorum().observing().containsAll(input.committedConfig().observers())
+            && input.quorum().observing().containsAll(input.committedConfig().observers())
             && !input.ensemble().rollout().paused();
     return mayGoFirst ? rollingRestart.evaluate(input) : RuleResult.notApplicable();
   }
@@ -53,10 +53,10 @@ record PasswordRotationRule(PlanningRule rollingRestart) implements PlanningRule
    * The request to add it is then sent to that member itself.
    */
   private static Optional<RuleResult> restartJoiner(PlanInput input) {
-    for (var id : input.state().quorum().joinable()) {
+    for (var id : input.quorum().joinable()) {
       var pod = input.pod(id);
       if (pod.isPresent() && !pod.get().terminating()) {
-        String cause = RestartReason.outdatedPasswordMessage(input.ensemble().names());
+        String cause = RestartReason.outdatedPasswordMessage(input.names());
         String message = "restarting %s before it joins: %s".formatted(pod.get().name(), cause);
         var delete = Action.DeletePod.of(id, pod.get(), Reason.RESTARTING_MEMBERS, message);
         return Optional.of(new RuleResult.Act(input.stage(Reason.ADDING_MEMBER, message), delete));
@@ -66,7 +66,7 @@ record PasswordRotationRule(PlanningRule rollingRestart) implements PlanningRule
   }
 
   private static boolean areAllVotersSynced(PlanInput input) {
-    return input.state().quorum().areAllVotersSynced() && input.areManagedVotersSynced();
+    return input.quorum().areAllVotersSynced() && input.areManagedVotersSynced();
   }
 
   /**
@@ -109,7 +109,7 @@ record PasswordRotationRule(PlanningRule rollingRestart) implements PlanningRule
   }
 
   private static RuleResult waitForPassword(PlanInput input) {
-    String secret = input.ensemble().names().superuserSecret();
+    String secret = input.names().superuserSecret();
     return input.state().superuser().exists()
         ? RuleResult.waitFor(
             Reason.SUPERUSER_REFUSED,
@@ -117,7 +117,7 @@ record PasswordRotationRule(PlanningRule rollingRestart) implements PlanningRule
                     + " the one in Secret %s. The rolling restart that loads the new password waits until"
                     + " every voter is synced (%s). If a voter cannot sync, restore the old Secret,"
                     + " or delete a member's pod when a short outage is acceptable")
-                .formatted(secret, QuorumSummary.format(input.state().quorum())))
+                .formatted(secret, QuorumSummary.format(input.quorum())))
         : RuleResult.waitFor(
             Reason.SITUATION_CHANGED,
             ("the superuser Secret %s is missing; members cannot be added or"

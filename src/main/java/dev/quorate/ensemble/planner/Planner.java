@@ -85,19 +85,15 @@ public final class Planner {
   /**
    * Plans the next step.
    *
-   * @param recentObservations what earlier reconciliations and samples have shown, such as a recent
-   *     election
+   * @param recent what earlier reconciliations and samples have shown, such as a recent election
    */
   public Plan plan(
-      Ensemble requested,
-      ObservedState state,
-      ChangeSlot slot,
-      RecentObservations recentObservations) {
+      Ensemble requested, ObservedState state, ChangeSlot slot, RecentObservations recent) {
     var ensemble = withTemporaryThirdVoter(requested, state);
     var formationState = FormationState.of(ensemble, state);
     var records =
         new MemberRecords(
-            NextQuarantine.of(ensemble, state, recentObservations.dataComparison()),
+            NextQuarantine.of(ensemble, state, recent.dataComparison()),
             NextSpread.of(ensemble, state));
     var topology = TopologyResolver.resolve(ensemble, state, formationState, records);
     var builder = new PlanBuilder(ensemble, state, formationState, topology, intervals);
@@ -105,26 +101,15 @@ public final class Planner {
     if (earlyPlan.isPresent()) {
       return earlyPlan.get();
     }
-    var input =
-        new PlanInput(
-            ensemble,
-            state,
-            formationState,
-            topology.orElseThrow(),
-            render.apply(ensemble, topology.orElseThrow()),
-            builder.health(),
-            slot,
-            recentObservations);
+    var input = input(builder, slot, recent);
     var blockers = DecisionOrder.failedPrecondition(input);
     if (blockers.isEmpty()) {
-      return decide(input, evaluation.evaluate(input), builder, recentObservations);
+      return decide(input, evaluation.evaluate(input), builder);
     }
     var repairs = new RepairsOnly(input, blockers);
     return repairs.areAllowed()
         ? repairs
-            .restrict(
-                decide(
-                    input, repairs.select(evaluation.evaluate(input)), builder, recentObservations))
+            .restrict(decide(input, repairs.select(evaluation.evaluate(input)), builder))
             .withProblems(PlanBuilder.findProblems(input))
         : builder.buildBlocked(blockers);
   }
@@ -149,16 +134,7 @@ public final class Planner {
       return Optional.of(
           builder.buildBlocked(rejection).withProblems(builder.buildPaused().blockers()));
     }
-    var input =
-        new PlanInput(
-            accepted,
-            state,
-            formationState,
-            topology.get(),
-            render.apply(accepted, topology.get()),
-            builder.health(),
-            ChangeSlot.granted(),
-            recent);
+    var input = input(builder, ChangeSlot.granted(), recent);
     boolean pausesEvictions =
         EvictionPause.findReason(input, RuleResult.notApplicable(), recent).isPresent();
     return Optional.of(
@@ -176,12 +152,9 @@ public final class Planner {
                     && object.controllerUid().stream().allMatch(ensemble.owner().uid()::equals));
   }
 
-  private Plan decide(
-      PlanInput input,
-      RuleResult result,
-      PlanBuilder builder,
-      RecentObservations recentObservations) {
-    var evictionPause = EvictionPause.findReason(input, result, recentObservations);
+  private Plan decide(PlanInput input, RuleResult result, PlanBuilder builder) {
+    var recent = input.recent();
+    var evictionPause = EvictionPause.findReason(input, result, recent);
     var effectiveInput =
         result.removesVoter() || evictionPause.isPresent() ? withoutEvictions(input) : input;
     var plan =
@@ -189,7 +162,7 @@ public final class Planner {
             .buildFromResult(effectiveInput, result)
             .withPendingSteps(DecisionOrder.PREVIEW.pendingSteps(effectiveInput));
     return AutomaticExpansion.addTo(
-        evictionPause.map(plan::withReadyNote).orElse(plan), input, recentObservations);
+        evictionPause.map(plan::withReadyNote).orElse(plan), input, recent);
   }
 
   /**
@@ -229,5 +202,18 @@ public final class Planner {
             && state.superuser().outdatedMembers().containsAll(state.quorum().synced())
         ? desired.withVoters(3)
         : desired;
+  }
+
+  private PlanInput input(PlanBuilder builder, ChangeSlot slot, RecentObservations recent) {
+    var topology = builder.topology().orElseThrow();
+    return new PlanInput(
+        builder.ensemble(),
+        builder.state(),
+        builder.formationState(),
+        topology,
+        render.apply(builder.ensemble(), topology),
+        builder.health(),
+        slot,
+        recent);
   }
 }

@@ -119,7 +119,7 @@ final class RoutineActions {
     var state = input.state();
     List<Action> actions = new ArrayList<>();
     if (input.topology().auth().servesSasl()
-        && state.findObject("Secret", input.ensemble().names().saslUsersSecret()).isEmpty()) {
+        && state.findObject("Secret", input.names().saslUsersSecret()).isEmpty()) {
       actions.add(new Action.Apply(AuthSecrets.emptyUsers(input.ensemble())));
     }
     if (!state.auth().credentials().isWritten()) {
@@ -133,7 +133,7 @@ final class RoutineActions {
    * after {@code kubectl delete --cascade=orphan} or a restore, and would outlive the ensemble.
    */
   private static Stream<Action> ownerlessObjects(PlanInput input) {
-    var names = input.ensemble().names();
+    var names = input.names();
     var secrets =
         Set.of(
             names.superuserSecret(),
@@ -144,7 +144,7 @@ final class RoutineActions {
             names.credentialsSecret(),
             names.rollbackSecret());
     var services =
-        names.serverIdMapping().idsOfOrdinalRange(Role.VOTER, 0, Ensemble.MAX_VOTERS).stream()
+        names.firstVoterIds(Ensemble.MAX_VOTERS).stream()
             .flatMap(id -> Stream.of(names.memberService(id), names.externalService(id)))
             .toList();
     return input.state().objects().stream()
@@ -168,12 +168,12 @@ final class RoutineActions {
 
   private static boolean isRevisionConfigMap(PlanInput input, LiveObject object) {
     return object.kind().equals("ConfigMap")
-        && object.name().startsWith(input.ensemble().names().revisionConfigMapPrefix());
+        && object.name().startsWith(input.names().revisionConfigMapPrefix());
   }
 
   /** A NetworkPolicy would cut unmanaged servers off from the ensemble. */
   private static boolean hasUnmanagedServers(PlanInput input) {
-    return !input.state().quorum().external().isEmpty();
+    return !input.quorum().external().isEmpty();
   }
 
   /**
@@ -213,8 +213,7 @@ final class RoutineActions {
     if (!(object instanceof StatefulSet set)) {
       return object;
     }
-    boolean observers =
-        set.getMetadata().getName().equals(input.ensemble().names().observersStatefulSet());
+    boolean observers = set.getMetadata().getName().equals(input.names().observersStatefulSet());
     return PvcTemplates.withApplicableTemplates(
         observers ? Role.OBSERVER : Role.VOTER, set, input.state());
   }
@@ -237,18 +236,10 @@ final class RoutineActions {
 
   /** Unused external Services are deleted because a load balancer costs money. */
   private static Stream<Action> pruneExternalServices(PlanInput input) {
-    return input
-        .ensemble()
-        .names()
-        .serverIdMapping()
-        .idsOfOrdinalRange(Role.VOTER, 0, Ensemble.MAX_VOTERS)
-        .stream()
+    return input.names().firstVoterIds(Ensemble.MAX_VOTERS).stream()
         .filter(id -> !input.ensemble().access().clientService().external().containsKey(id))
-        .flatMap(id ->
-            input
-                .state()
-                .findObject("Service", input.ensemble().names().externalService(id))
-                .stream())
+        .flatMap(
+            id -> input.state().findObject("Service", input.names().externalService(id)).stream())
         .filter(service -> isOwnedByCluster(input, service))
         .map(service -> new Action.Prune(service.kind(), service.name(), service.uid()));
   }
@@ -256,7 +247,7 @@ final class RoutineActions {
   private static Stream<Action> pruneNetworkPolicy(PlanInput input) {
     return input
         .state()
-        .findObject("NetworkPolicy", input.ensemble().names().networkPolicy())
+        .findObject("NetworkPolicy", input.names().networkPolicy())
         .filter(
             policy -> input.desired().networkPolicy().isEmpty() && isOwnedByCluster(input, policy))
         .map(policy -> (Action) new Action.Prune(policy.kind(), policy.name(), policy.uid()))

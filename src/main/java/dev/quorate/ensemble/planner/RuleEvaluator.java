@@ -61,7 +61,7 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
    * one and three voters therefore never stops at two.
    */
   private static boolean scalesAwayFromTwoVoters(PlanInput input, RuleResult.Disrupt disruption) {
-    return input.state().quorum().hasTwoManagedVoters()
+    return input.quorum().hasTwoManagedVoters()
         && SCALING.contains(disruption.stage().reason())
         && PendingStep.targetMember(disruption.action())
             .filter(id -> id.role() == Role.VOTER)

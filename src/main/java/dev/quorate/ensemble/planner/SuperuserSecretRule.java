@@ -36,8 +36,6 @@ final class SuperuserSecretRule implements PlanningRule {
                 ("the superuser Secret %s has no %s, so the operator starts no changes."
                         + " Restore the Secret, or delete it: the operator then generates a"
                         + " new password and performs a rolling restart")
-                    .formatted(
-                        input.ensemble().names().superuserSecret(),
-                        String.join(" and no ", missing))));
+                    .formatted(input.names().superuserSecret(), String.join(" and no ", missing))));
   }
 }

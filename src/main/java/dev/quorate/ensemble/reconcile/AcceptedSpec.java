@@ -60,8 +60,7 @@ record AcceptedSpec(ZookeeperCluster cluster, Optional<ConfigMap> stored) {
     }
     var configMap =
         new ConfigMapBuilder()
-            .withMetadata(
-                ObjectMetadata.builder(ensemble, ensemble.names().acceptedSpecConfigMap()).build())
+            .withMetadata(ObjectMetadata.of(ensemble, ensemble.names().acceptedSpecConfigMap()))
             .addToData(KEY, JSON.valueToTree(cluster.getSpec()).toString())
             .build();
     return plan.withFirstActions(List.of(new Action.Apply(configMap)));

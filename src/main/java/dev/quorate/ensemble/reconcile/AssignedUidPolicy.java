@@ -6,7 +6,6 @@ import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.model.PodSecurityDefaults;
 import dev.quorate.model.Role;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Decides whether member pods run with Unix user IDs (UIDs) that the Kubernetes cluster assigns, as
@@ -29,7 +28,7 @@ final class AssignedUidPolicy {
 
   /** Reads the setting from the membership ConfigMap or, if that is lost, from the pod template. */
   private static Optional<Boolean> currentSetting(ObservedState state) {
-    var recorded = state.membership().ifKnown().flatMap(Function.identity());
+    var recorded = state.knownMembership();
     return recorded.isPresent()
         ? recorded.filter(RecordedMembership::formed).map(RecordedMembership::assignedUsers)
         : state

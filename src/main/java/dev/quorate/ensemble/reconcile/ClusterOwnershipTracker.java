@@ -106,28 +106,22 @@ final class ClusterOwnershipTracker {
     if (fresh == null || !fresh.getMetadata().getUid().equals(cached.getMetadata().getUid())) {
       return new Ownership.NotOwned(RECHECK_DELAY, false);
     }
+    var writer = new OwnershipStatusWriter(context.getClient());
     var decision = decide(id, fresh);
     return switch (decision.step()) {
       case Step.Manage _ when hasChallengerDisappeared(id, fresh) ->
-          owned(
-              id,
-              writeOperatorStatus(fresh, new OperatorStatus(installation, null, null), context),
-              Optional.empty());
+          owned(id, writer.write(fresh, installation, null, null), Optional.empty());
       case Step.Manage _ -> owned(id, fresh, Optional.empty());
       case Step.Wait(Duration minWait) -> notOwned(id, fresh, minWait);
       case Step.AnswerChallenge(String challenger) ->
-          answerChallenge(id, fresh, challenger, context);
+          answerChallenge(id, fresh, challenger, writer);
       case Step.SendChallenge _ -> {
-        writeOperatorStatus(
-            fresh,
-            new OperatorStatus(owner(fresh), installation, otherInstallation(fresh)),
-            context);
+        writer.write(fresh, owner(fresh), installation, otherInstallation(fresh));
         challenges.put(id, decision.challenge());
         yield notOwned(id, fresh, OperatorOwnership.CHALLENGE_TIMEOUT);
       }
       case Step.TakeOver _ -> {
-        var updated =
-            writeOperatorStatus(fresh, new OperatorStatus(installation, null, null), context);
+        var updated = writer.write(fresh, installation, null, null);
         LOG.atInfo()
             .addKeyValue("reason", "TakenOver")
             .log(
@@ -141,16 +135,13 @@ final class ClusterOwnershipTracker {
   }
 
   private Ownership answerChallenge(
-      ResourceID id, ZookeeperCluster fresh, String challenger, Context<ZookeeperCluster> context) {
+      ResourceID id, ZookeeperCluster fresh, String challenger, OwnershipStatusWriter writer) {
     if (challenger.equals(installation)) {
-      var updated =
-          writeOperatorStatus(
-              fresh, new OperatorStatus(installation, null, otherInstallation(fresh)), context);
+      var updated = writer.write(fresh, installation, null, otherInstallation(fresh));
       return owned(id, updated, Optional.empty());
     }
     lastChallengedAt.put(id, nanoTime.getAsLong());
-    var updated =
-        writeOperatorStatus(fresh, new OperatorStatus(installation, null, challenger), context);
+    var updated = writer.write(fresh, installation, null, challenger);
     if (challenger.equals(otherInstallation(fresh))) {
       return owned(id, updated, Optional.empty());
     }
@@ -217,12 +208,6 @@ final class ClusterOwnershipTracker {
               "the ZookeeperCluster CRD is older than this operator. Upgrade the CRDs; otherwise two"
                   + " operator installations that watch the same cluster cannot detect each other");
     }
-  }
-
-  private static ZookeeperCluster writeOperatorStatus(
-      ZookeeperCluster recorded, OperatorStatus operator, Context<ZookeeperCluster> context) {
-    return new OwnershipStatusWriter(context.getClient())
-        .write(recorded, operator.name(), operator.askedBy(), operator.other());
   }
 
   private static Optional<OperatorStatus> operatorStatus(ZookeeperCluster cluster) {

@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.reconcile;
 
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.ensemble.reconcile.ClusterOwnershipTracker.Ownership;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.Reason;
 import dev.quorate.runtime.write.EventPublisher;
@@ -52,14 +53,12 @@ final class ReconcileGuard {
     }
     try {
       return switch (ownership.resolve(cluster, context)) {
-        case ClusterOwnershipTracker.Ownership.Owned(
-                ZookeeperCluster latest,
-                Optional<String> otherOperator) -> {
+        case Ownership.Owned(ZookeeperCluster latest, Optional<String> otherOperator) -> {
           otherOperator.ifPresent(
               name -> events.publish(latest, List.of(otherOperatorEvent(name))));
           yield reconcile.apply(latest);
         }
-        case ClusterOwnershipTracker.Ownership.NotOwned(Duration delay, boolean ownerChanged) -> {
+        case Ownership.NotOwned(Duration delay, boolean ownerChanged) -> {
           if (ownerChanged) {
             onOwnedElsewhere.accept(id);
           }

@@ -38,12 +38,7 @@ record RequestStore(
 
   /** Reads without a cache, which may not have the last write yet. */
   Optional<RequestHistory> read() {
-    var configMap =
-        client
-            .configMaps()
-            .inNamespace(names.namespace())
-            .withName(names.requestsConfigMap())
-            .get();
+    var configMap = get(ConfigMap.class, names.requestsConfigMap());
     if (configMap != null
         && !names.cluster().equals(configMap.getMetadata().getLabels().get(Labels.CLUSTER))) {
       throw new KubernetesClientException("a ConfigMap of this name belongs to something else");
@@ -53,14 +48,9 @@ record RequestStore(
 
   /** Whether a restore or recovery has begun a history that the cached membership does not show. */
   boolean isObservedHistoryOutdated() {
-    var live =
-        client
-            .configMaps()
-            .inNamespace(names.namespace())
-            .withName(names.membershipConfigMap())
-            .get();
+    var live = get(ConfigMap.class, names.membershipConfigMap());
     return live != null
-        && observation.state().membership().ifKnown().flatMap(recorded -> recorded).isPresent()
+        && observation.state().knownMembership().isPresent()
         && !observation
             .state()
             .history()
@@ -112,12 +102,7 @@ record RequestStore(
                 .list()
                 .getItems()
                 .stream()
-            : Stream.ofNullable(
-                client
-                    .resources(ZookeeperCluster.class)
-                    .inNamespace(names.namespace())
-                    .withName(names.cluster())
-                    .get());
+            : Stream.ofNullable(get(ZookeeperCluster.class, names.cluster()));
     return annotated
         .flatMap(object -> object.getMetadata().getManagedFields().stream())
         .filter(entry -> ownsAnnotation(entry, request.kind().annotation()))
@@ -153,5 +138,9 @@ record RequestStore(
   private void annotateReplace(HasMetadata object, String value) {
     new ObjectWriter(client)
         .mergePatch(object, MergePatch.EMPTY.withAnnotation(Labels.REPLACE, value));
+  }
+
+  private <T extends HasMetadata> T get(Class<T> type, String name) {
+    return client.resources(type).inNamespace(names.namespace()).withName(name).get();
   }
 }

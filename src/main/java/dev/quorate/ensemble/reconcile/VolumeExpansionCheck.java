@@ -86,20 +86,18 @@ final class VolumeExpansionCheck {
         .flatMap(role -> state.statefulSet(role).stream())
         .flatMap(set -> set.volumes().stream())
         .filter(volume -> volume.capacity().isPresent())
-        .filter(volume ->
-            ensemble
-                .forRole(volume.member().role())
-                .storage()
-                .maxSize(volume.template())
-                .isPresent())
+        .filter(volume -> maxSize(ensemble, volume).isPresent())
         .toList();
   }
 
   /** Twice the current size, up to {@code maxSize}. */
   private static long nextSize(Ensemble ensemble, VolumeFacts volume) {
-    var maxSize = ensemble.forRole(volume.member().role()).storage().maxSize(volume.template());
-    return Math.min(
-        2 * size(volume), new Quantity(maxSize.orElseThrow()).getNumericalAmount().longValue());
+    var limit = new Quantity(maxSize(ensemble, volume).orElseThrow());
+    return Math.min(2 * size(volume), limit.getNumericalAmount().longValue());
+  }
+
+  private static Optional<String> maxSize(Ensemble ensemble, VolumeFacts volume) {
+    return ensemble.forRole(volume.member().role()).storage().maxSize(volume.template());
   }
 
   private static long size(VolumeFacts volume) {

@@ -12,7 +12,6 @@ import dev.quorate.model.HostName;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
-import dev.quorate.model.Role;
 import dev.quorate.model.ServiceClientPort;
 import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.Service;
@@ -43,10 +42,7 @@ record ClientServiceMapper(
   ClientServiceSettings toClientService(int voters) {
     SortedMap<MemberId, ClientServiceSettings.ExternalService> external = new TreeMap<>();
     if (spec.perMember() != null) {
-      resourceNames
-          .serverIdMapping()
-          .idsOfOrdinalRange(Role.VOTER, 0, voters)
-          .forEach(id -> external.put(id, externalService(id)));
+      resourceNames.firstVoterIds(voters).forEach(id -> external.put(id, externalService(id)));
     }
     var shared = service(spec.type(), SpecValues.sortedMapOrEmpty(spec.annotations()));
     shared.getSpec().setTrafficDistribution(trafficDistribution());

@@ -44,7 +44,7 @@ import java.util.List;
  * Validates a {@link ZookeeperCluster} and returns either an {@link Ensemble} or all violations. It
  * has no side effects and never throws, even for values that an older CRD accepted.
  */
-public final class EnsembleValidator {
+public record EnsembleValidator(ValidationTables validationTables) {
   private static final List<SpecRule> RULES =
       List.of(
           FieldTypeRule::check,
@@ -138,12 +138,6 @@ public final class EnsembleValidator {
           RecoveryRules::checkRestoreAnnotation,
           UnusedFieldRules::check,
           MaintenanceWindowRules::check);
-
-  private final ValidationTables validationTables;
-
-  public EnsembleValidator(ValidationTables validationTables) {
-    this.validationTables = validationTables;
-  }
 
   public ValidationResult validate(ZookeeperCluster cluster, ValidationContext validationContext) {
     var given =

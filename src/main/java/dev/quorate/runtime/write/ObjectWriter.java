@@ -5,8 +5,10 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.MergePatch;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -105,5 +107,11 @@ public record ObjectWriter(KubernetesClient client) {
 
   public void delete(HasMetadata object) {
     client.resource(object).delete();
+  }
+
+  /** Like {@link #mergePatch}, for a pod of which only the name is known. */
+  public void patchPod(String namespace, String name, MergePatch patch) {
+    var metadata = new ObjectMetaBuilder().withNamespace(namespace).withName(name).build();
+    mergePatch(new PodBuilder().withMetadata(metadata).build(), patch);
   }
 }

@@ -11,7 +11,6 @@ import dev.quorate.cli.text.Table;
 import dev.quorate.ensemble.state.health.DataLossCheck;
 import dev.quorate.ensemble.validation.rule.RecoveryRules;
 import dev.quorate.model.ResourceNames;
-import dev.quorate.model.Role;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.util.Comparator;
@@ -68,7 +67,7 @@ final class VolumeSurvey {
     // An earlier recovery from the wrong member has removed the other pods, but not their volumes.
     if (!survey.isEmpty() && !facts.hasEphemeralStorage()) {
       int voters = Objects.requireNonNullElse(facts.resource().getSpec().replicas(), 3);
-      for (var id : names.serverIdMapping().idsOfOrdinalRange(Role.VOTER, 0, voters)) {
+      for (var id : names.firstVoterIds(voters)) {
         survey.findings.putIfAbsent(
             MemberDatabase.current(names.pod(id)), Finding.unknown("it has no pod"));
       }

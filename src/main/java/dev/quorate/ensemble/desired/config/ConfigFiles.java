@@ -74,7 +74,7 @@ public record ConfigFiles(SortedMap<String, String> contents, String hash, Strin
 
   public ConfigMap toConfigMap(Ensemble ensemble) {
     return new ConfigMapBuilder()
-        .withMetadata(ObjectMetadata.builder(ensemble, configMapName(ensemble)).build())
+        .withMetadata(ObjectMetadata.of(ensemble, configMapName(ensemble)))
         .withData(contents)
         .withImmutable(true)
         .build();

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.desired.object;
 
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
@@ -16,6 +17,10 @@ import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
  */
 public final class ObjectMetadata {
   private ObjectMetadata() {}
+
+  public static ObjectMeta of(Ensemble ensemble, String name) {
+    return builder(ensemble, name).build();
+  }
 
   public static ObjectMetaBuilder builder(Ensemble ensemble, String name) {
     return new ObjectMetaBuilder()

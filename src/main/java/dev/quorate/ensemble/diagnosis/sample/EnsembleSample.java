@@ -199,7 +199,7 @@ public record EnsembleSample(
   }
 
   private static SortedSet<MemberId> recordedVoters(ObservedState state) {
-    return state.membership().ifKnown().flatMap(recorded -> recorded).stream()
+    return state.knownMembership().stream()
         .flatMap(recorded -> recorded.servers().stream())
         .filter(server -> server.role() == Role.VOTER)
         .map(ServerLine::id)

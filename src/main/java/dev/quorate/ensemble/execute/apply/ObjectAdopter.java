@@ -36,7 +36,7 @@ public record ObjectAdopter(KubernetesClient client, Ensemble ensemble) {
           case "NetworkPolicy" -> new NetworkPolicy();
           default -> throw new IllegalArgumentException(action.kind());
         };
-    target.setMetadata(ObjectMetadata.builder(ensemble, action.name()).build());
+    target.setMetadata(ObjectMetadata.of(ensemble, action.name()));
     var labels = new TreeMap<String, String>(action.labels());
     action.obsoleteLabels().forEach(label -> labels.put(label, null));
     var metadata = new TreeMap<String, Object>(Map.of("uid", action.uid(), "labels", labels));

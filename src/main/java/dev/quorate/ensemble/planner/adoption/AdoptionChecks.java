@@ -6,7 +6,6 @@ import dev.quorate.ensemble.planner.volume.PvcTemplates;
 import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.Adoption;
 import dev.quorate.model.Ensemble;
@@ -44,12 +43,7 @@ final class AdoptionChecks {
    */
   static Optional<Blocker> checkAdoptUnchanged(Ensemble ensemble, ObservedState state) {
     ResourceNames resourceNames = ensemble.names();
-    var recorded =
-        state.membership().ifKnown().stream()
-            .flatMap(Optional::stream)
-            .map(RecordedMembership::servers)
-            .flatMap(List::stream)
-            .toList();
+    var recorded = state.recordedServers();
     boolean usesOtherNames =
         recorded.stream().anyMatch(resourceNames.withAdoptionToggled()::isManagedInAnyDomain);
     return usesOtherNames

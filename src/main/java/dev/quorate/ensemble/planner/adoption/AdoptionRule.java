@@ -41,7 +41,7 @@ public final class AdoptionRule implements PlanningRule {
   private static Optional<RuleResult> restartIsolatedMember(PlanInput input) {
     var state = input.state();
     var unsynced = state.quorum().unsyncedVoters();
-    if (!input.ensemble().names().origin().isAdoptedStatefulSet()
+    if (!input.names().origin().isAdoptedStatefulSet()
         || unsynced.size() != 1
         || !state.quorum().isAvailable()
         || input.committedConfig().version() == 0) {

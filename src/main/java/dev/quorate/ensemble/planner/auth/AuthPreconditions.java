@@ -51,7 +51,7 @@ public final class AuthPreconditions {
             Reason.CREDENTIALS_INVALID,
             credentials.problems().isEmpty()
                 ? "Secret %s has lost the credentials of the previous servers, which members still use; set spec.adopt.members again until it is restored"
-                    .formatted(input.ensemble().names().credentialsSecret())
+                    .formatted(input.names().credentialsSecret())
                 : String.join(". ", credentials.problems())));
   }
 

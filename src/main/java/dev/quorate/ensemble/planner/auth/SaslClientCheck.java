@@ -31,7 +31,7 @@ public final class SaslClientCheck {
    * since the first one.
    */
   public static Optional<Blocker> findBlocker(PlanInput input, MemberId next) {
-    var current = input.state().member(next).pod().map(pod -> pod.settings().auth().sasl());
+    var current = input.pod(next).map(pod -> pod.settings().auth().sasl());
     return switch (input.topology().auth().sasl()) {
       case REQUIRED ->
           current

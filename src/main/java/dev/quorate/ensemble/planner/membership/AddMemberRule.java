@@ -35,7 +35,7 @@ public final class AddMemberRule implements PlanningRule {
   }
 
   private static RuleResult nextJoinStep(PlanInput input, MemberId joiner) {
-    if (input.state().quorum().external().contains(joiner)) {
+    if (input.quorum().external().contains(joiner)) {
       return waitForId(input, joiner, joiner);
     }
     if (input.committedConfig().server(joiner).isPresent()) {
@@ -69,7 +69,7 @@ public final class AddMemberRule implements PlanningRule {
         .numbering()
         .idsOfOrdinalRange(joiner.role(), liveReplicas, replicasIncluding(input, joiner))
         .stream()
-        .filter(input.state().quorum().external()::contains)
+        .filter(input.quorum().external()::contains)
         .findFirst()
         .map(taken -> waitForId(input, joiner, taken));
   }
@@ -84,7 +84,7 @@ public final class AddMemberRule implements PlanningRule {
             .formatted(
                 input.podName(taken),
                 MembershipDrift.removalAdvice(
-                    input.committedConfig().server(taken).orElseThrow(), input.ensemble().names()));
+                    input.committedConfig().server(taken).orElseThrow(), input.names()));
     return RuleResult.waitFor(
         stage(input, joiner, summary), Reason.FOREIGN_MEMBER, input.podName(taken), summary);
   }
@@ -115,11 +115,7 @@ public final class AddMemberRule implements PlanningRule {
     String summary =
         "%s has copied the leader's data and joins as %s"
             .formatted(input.podName(joiner), joiner.role().keyword());
-    var line =
-        input
-            .ensemble()
-            .names()
-            .serverLine(joiner, joiner.role(), input.committedConfig().servers());
+    var line = input.names().serverLine(joiner, joiner.role(), input.committedConfig().servers());
     return new RuleResult.Act(
         stage(input, joiner, summary),
         new Action.Reconfigure(

@@ -27,8 +27,7 @@ public final class AddressRepair {
   static Optional<RuleResult> repairNext(PlanInput input) {
     return repairFirst(
         input,
-        server ->
-            affectsOnlyClients(input, server) || input.state().quorum().tolerableFailures() > 0);
+        server -> affectsOnlyClients(input, server) || input.quorum().tolerableFailures() > 0);
   }
 
   /** Repairs the first wrong address that affects only clients. */
@@ -42,9 +41,7 @@ public final class AddressRepair {
    */
   public static Optional<RuleResult> repairMember(PlanInput input, MemberId unsynced) {
     return repairFirst(
-        input,
-        server ->
-            server.id().equals(unsynced) && !input.ensemble().names().hasShortHostName(server));
+        input, server -> server.id().equals(unsynced) && !input.names().hasShortHostName(server));
   }
 
   private static Optional<RuleResult> repairFirst(PlanInput input, Predicate<ServerLine> filter) {
@@ -55,8 +52,7 @@ public final class AddressRepair {
   }
 
   private static ServerLine desiredServerLine(PlanInput input, ServerLine committed) {
-    return MembershipDrift.desiredServerLine(
-        input.ensemble().names(), committed, input.committedConfig());
+    return MembershipDrift.desiredServerLine(input.names(), committed, input.committedConfig());
   }
 
   private static boolean affectsOnlyClients(PlanInput input, ServerLine committed) {

@@ -6,7 +6,6 @@ import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.model.AdminServerAddress;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * Decides whether ZooKeeper's AdminServer listens only on the loopback address when the spec does
@@ -21,9 +20,7 @@ final class AdminAddressDefault {
 
   static boolean isLoopback(ObservedState state) {
     return state
-        .membership()
-        .ifKnown()
-        .flatMap(Function.identity())
+        .knownMembership()
         .map(RecordedMembership::adminOnLoopback)
         .orElseGet(() -> isLoopbackInPods(state));
   }

@@ -81,7 +81,7 @@ public final class BrokenPods {
     return input.ensemble().hasEphemeralStorage()
         && id.role() == Role.VOTER
         && input.formationState().isFormed()
-        && !input.state().quorum().isAvailable();
+        && !input.quorum().isAvailable();
   }
 
   /**
@@ -103,7 +103,7 @@ public final class BrokenPods {
    * starts until it is back.
    */
   private static boolean cannotRejoin(PlanInput input, MemberId id, PodFacts pod) {
-    return input.state().quorum().canCommitWrites()
+    return input.quorum().canCommitWrites()
         && !pod.ready()
         && isElecting(input, id)
         && pod.serverUnreadySince()
@@ -157,8 +157,8 @@ public final class BrokenPods {
     if (!input.formationState().isFormed()) {
       return true;
     }
-    return input.state().quorum().isAvailable()
-        ? Set.of(id).containsAll(input.state().quorum().unsyncedVoters())
+    return input.quorum().isAvailable()
+        ? Set.of(id).containsAll(input.quorum().unsyncedVoters())
         : isTemplateProven(input, id) || differsOnlyInAddresses(input, id);
   }
 

@@ -26,7 +26,7 @@ public final class ContactPoints {
    * members that follow them do.
    */
   private static SortedSet<MemberId> candidates(PlanInput input) {
-    var quorum = input.state().quorum();
+    var quorum = input.quorum();
     SortedSet<MemberId> candidates = new TreeSet<>(quorum.synced());
     if (input.state().source().isMigrating()) {
       candidates.addAll(quorum.joinable());

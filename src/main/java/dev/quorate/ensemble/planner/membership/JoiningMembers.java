@@ -1,7 +1,6 @@
 package dev.quorate.ensemble.planner.membership;
 
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.health.MembershipDiff;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.QuorumConfig;
@@ -41,9 +40,7 @@ final class JoiningMembers {
    * have no vote yet.
    */
   static List<ServerLine> recordedJoiners(ObservedState state, QuorumConfig committed) {
-    return state.membership().ifKnown().flatMap(recorded -> recorded).stream()
-        .map(RecordedMembership::servers)
-        .flatMap(List::stream)
+    return state.recordedServers().stream()
         .filter(server -> server.role() == Role.OBSERVER && server.id().role() == Role.VOTER)
         .filter(server -> committed.server(server.id()).isEmpty())
         .filter(server -> state.isWithinReplicas(server.id()))

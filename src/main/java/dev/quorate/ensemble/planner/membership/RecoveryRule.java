@@ -43,8 +43,7 @@ public final class RecoveryRule implements PlanningRule {
             .filter(
                 request -> request.backup().isEmpty() && input.ensemble().hasEphemeralStorage());
     if (ephemeralRecovery.isPresent()) {
-      return input.state().membership().ifKnown().isPresent()
-              && !input.state().quorum().isAvailable()
+      return input.state().membership().ifKnown().isPresent() && !input.quorum().isAvailable()
           ? nextStepInRunningPods(input, ephemeralRecovery.get())
           : RuleResult.notApplicable();
     }
@@ -117,7 +116,7 @@ public final class RecoveryRule implements PlanningRule {
    * history when its container restarts, which the operator has no permission to cause.
    */
   private static RuleResult nextStepInRunningPods(PlanInput input, NewHistoryRequest request) {
-    var names = input.ensemble().names();
+    var names = input.names();
     String member = input.podName(request.member());
     if (NewHistoryProgress.hasStarted(request, input.state())) {
       if (EphemeralData.isEmpty(input.state().member(request.member()))) {
@@ -174,7 +173,7 @@ public final class RecoveryRule implements PlanningRule {
 
   private static RuleResult refuseInRunningPods(
       PlanInput input, NewHistoryRequest request, int withData, int voters) {
-    var names = input.ensemble().names();
+    var names = input.names();
     String member = input.podName(request.member());
     String cause =
         EphemeralData.mayHaveData(input.state().member(request.member()))
@@ -206,7 +205,7 @@ public final class RecoveryRule implements PlanningRule {
    * its membership list, so it may start to serve at any time.
    */
   private static RuleResult finishEarlierRecoveryFirst(PlanInput input, String marker) {
-    var names = input.ensemble().names();
+    var names = input.names();
     String message =
         ("the earlier recovery has already started. To finish it, run: %s, and then: %s. If"
                 + " its member cannot start, delete that member's pod, which discards its data")
@@ -246,10 +245,7 @@ public final class RecoveryRule implements PlanningRule {
 
   private static ConfigMap singleMemberConfigMap(PlanInput input, NewHistoryRequest request) {
     var serverLine =
-        input
-            .ensemble()
-            .names()
-            .serverLine(request.member(), Role.VOTER, input.topology().servers());
+        input.names().serverLine(request.member(), Role.VOTER, input.topology().servers());
     return new ConfigMapBuilder(input.desired().membership())
         .addToData(
             ResourceKeys.SERVERS, new QuorumConfig(0, List.of(serverLine)).renderForJoiners())
@@ -272,7 +268,7 @@ public final class RecoveryRule implements PlanningRule {
         .newHistory()
         .filter(request ->
             request.backup().isEmpty()
-                && input.state().quorum().isAvailable()
+                && input.quorum().isAvailable()
                 && !NewHistoryProgress.hasStarted(request, input.state()))
         .map(_ ->
             RuleResult.reportIfAny(

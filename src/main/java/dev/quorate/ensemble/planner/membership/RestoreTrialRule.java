@@ -114,7 +114,7 @@ public final class RestoreTrialRule {
   }
 
   private static Blocker findBlocker(PlanInput input, RestoreSource backup) {
-    var pod = input.ensemble().names().restoreTrialPod();
+    var pod = input.names().restoreTrialPod();
     var trial = findTrial(input.ensemble(), backup, input.state());
     boolean isSlowToStart =
         trial

@@ -25,7 +25,7 @@ final class StatefulSetScaling {
    */
   static int requiredReplicas(Role role, PlanInput input) {
 
-    var resourceNames = input.ensemble().names();
+    var resourceNames = input.names();
     var configured =
         input.committedConfig().servers().stream()
             .filter(server ->

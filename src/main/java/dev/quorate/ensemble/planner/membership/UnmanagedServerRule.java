@@ -14,7 +14,7 @@ import dev.quorate.model.Reason;
 public final class UnmanagedServerRule implements PlanningRule {
   @Override
   public RuleResult evaluate(PlanInput input) {
-    var resourceNames = input.ensemble().names();
+    var resourceNames = input.names();
     return RuleResult.waitIfBlocked(
         input.membershipDrift().unmanaged().stream()
             .map(server ->

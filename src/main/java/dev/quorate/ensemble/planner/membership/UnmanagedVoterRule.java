@@ -26,7 +26,7 @@ public record UnmanagedVoterRule(PlanningRule addRule) implements PlanningRule {
 
   @Override
   public RuleResult evaluate(PlanInput input) {
-    var unsynced = input.state().quorum().unsyncedExternalVoters();
+    var unsynced = input.quorum().unsyncedExternalVoters();
     if (unsynced.isEmpty()) {
       return RuleResult.notApplicable();
     }
@@ -64,7 +64,7 @@ public record UnmanagedVoterRule(PlanningRule addRule) implements PlanningRule {
 
   /** Returns a blocker for each unmanaged voter that is not known to be synced. */
   static List<Blocker> blockers(PlanInput input) {
-    return input.state().quorum().unsyncedExternalVoters().stream()
+    return input.quorum().unsyncedExternalVoters().stream()
         .map(id ->
             Blocker.of(
                 Reason.VOTER_NOT_SYNCED, MembershipDrift.displayName(id), message(input, id)))
@@ -76,8 +76,8 @@ public record UnmanagedVoterRule(PlanningRule addRule) implements PlanningRule {
             + " restarts no other %s until this server is synced or removed")
         .formatted(
             input.committedConfig().server(id).orElseThrow().render(),
-            MembershipDrift.explainNotSynced(id, input.state().quorum()),
-            QuorumSummary.format(input.state().quorum()),
+            MembershipDrift.explainNotSynced(id, input.quorum()),
+            QuorumSummary.format(input.quorum()),
             Role.VOTER.label());
   }
 }

@@ -26,8 +26,7 @@ final class VoterAddresses {
   static SortedMap<MemberId, String> of(Ensemble ensemble, ObservedState state) {
     var resourceNames = ensemble.names();
     var addresses = new TreeMap<MemberId, String>();
-    for (MemberId voter :
-        resourceNames.serverIdMapping().idsOfOrdinalRange(Role.VOTER, 0, Ensemble.MAX_VOTERS)) {
+    for (MemberId voter : resourceNames.firstVoterIds(Ensemble.MAX_VOTERS)) {
       state
           .findObject("Service", resourceNames.memberService(voter))
           .filter(service -> NameConflictCheck.findConflict(ensemble, service).isEmpty())
@@ -52,9 +51,7 @@ final class VoterAddresses {
     if (!state.podNames().enabled() || resourceNames.origin().migration().isPresent()) {
       return PodDnsMode.POD_ADDRESS;
     }
-    boolean allHaveAddress =
-        withStableAddress.containsAll(
-            resourceNames.serverIdMapping().idsOfOrdinalRange(Role.VOTER, 0, voters));
+    boolean allHaveAddress = withStableAddress.containsAll(resourceNames.firstVoterIds(voters));
     return state.podNames().confirmedByDns() && allHaveAddress
         ? PodDnsMode.STABLE_ADDRESS
         : PodDnsMode.BOTH_ADDRESSES;

@@ -34,7 +34,6 @@ public final class MigrationRule implements PlanningRule {
   @Override
   public RuleResult evaluate(PlanInput input) {
     return input
-        .ensemble()
         .names()
         .origin()
         .migration()
@@ -142,9 +141,7 @@ public final class MigrationRule implements PlanningRule {
     return switch (step.kind()) {
       case ADD ->
           addVoter(
-              input,
-              sourceServer.orElseGet(() -> input.ensemble().names().serverLine(id, Role.VOTER)),
-              name);
+              input, sourceServer.orElseGet(() -> input.names().serverLine(id, Role.VOTER)), name);
       case REMOVE -> {
         String message = name + " is being removed from the voters";
         yield new RuleResult.Act(
@@ -233,6 +230,6 @@ public final class MigrationRule implements PlanningRule {
   }
 
   private static Stage stage(PlanInput input, Reason reason, String message) {
-    return new Stage(reason, message + "; " + QuorumSummary.format(input.state().quorum()));
+    return new Stage(reason, message + "; " + QuorumSummary.format(input.quorum()));
   }
 }

@@ -52,7 +52,7 @@ public record ApprovalGate(PlanPreview planPreview) {
   }
 
   private static String message(PlanInput input, PendingSteps pendingSteps) {
-    var resourceNames = input.ensemble().names();
+    var resourceNames = input.names();
     String outdated =
         pendingSteps.approval() == PendingSteps.Approval.OUTDATED
             ? "; the current annotation approves a different plan, %s"

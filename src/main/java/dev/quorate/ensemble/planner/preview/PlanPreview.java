@@ -25,7 +25,7 @@ public record PlanPreview(List<PlanningRule> rules) {
     if (!input.ensemble().approval().required()) {
       return Probed.known(Optional.empty());
     }
-    if (!input.state().quorum().isAvailable()) {
+    if (!input.quorum().isAvailable()) {
       return Probed.unknown("the operator cannot compute a plan because it cannot reach a leader");
     }
     var steps = new PlanSimulator(rules).simulate(input);

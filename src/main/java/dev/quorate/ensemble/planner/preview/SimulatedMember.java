@@ -65,7 +65,7 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
 
   private PodFacts newPod() {
     var revision = input.desired().revisions().forMember(member.id());
-    var configMap = revision.map(input.ensemble().names()::revisionConfigMap);
+    var configMap = revision.map(input.names()::revisionConfigMap);
     return buildPod(
         "imagined",
         "imagined",
@@ -88,7 +88,7 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
       PodFacts.UserRequests requests,
       Set<PodFacts.Flag> flags) {
     return new PodFacts(
-        input.ensemble().names().namespace(),
+        input.names().namespace(),
         input.podName(member.id()),
         uid,
         resourceVersion,

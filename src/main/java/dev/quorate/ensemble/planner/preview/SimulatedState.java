@@ -50,7 +50,7 @@ record SimulatedState(PlanInput input, ObservedState state) {
     SortedMap<MemberId, ObservedMember> members = new TreeMap<>();
     input.state().members().forEach((id, _) -> members.put(id, current.settleMember(id)));
     input.committedConfig().servers().stream()
-        .filter(input.ensemble().names()::isManaged)
+        .filter(input.names()::isManaged)
         .map(ServerLine::id)
         .forEach(id -> members.put(id, current.settleMember(id)));
     var sets = new EnumMap<Role, StatefulSetFacts>(Role.class);
@@ -58,8 +58,7 @@ record SimulatedState(PlanInput input, ObservedState state) {
         .state()
         .statefulSets()
         .forEach((role, set) -> sets.put(role, SimulatedStatefulSet.settled(set)));
-    return current.with(
-        members, sets, input.committedConfig(), input.state().quorum().knownLeader());
+    return current.with(members, sets, input.committedConfig(), input.quorum().knownLeader());
   }
 
   private ObservedMember settleMember(MemberId id) {
@@ -130,8 +129,7 @@ record SimulatedState(PlanInput input, ObservedState state) {
   }
 
   private StatefulSet desiredStatefulSet(String set) {
-    var role =
-        set.equals(input.ensemble().names().observersStatefulSet()) ? Role.OBSERVER : Role.VOTER;
+    var role = set.equals(input.names().observersStatefulSet()) ? Role.OBSERVER : Role.VOTER;
     return input.desired().statefulSet(role).orElseThrow();
   }
 
@@ -227,7 +225,7 @@ record SimulatedState(PlanInput input, ObservedState state) {
       Map<Role, StatefulSetFacts> sets,
       QuorumConfig config,
       Optional<MemberId> leader) {
-    var unsyncedUnmanaged = input.state().quorum().unsyncedExternalVoters();
+    var unsyncedUnmanaged = input.quorum().unsyncedExternalVoters();
     var synced = config.voters().stream().filter(id -> !unsyncedUnmanaged.contains(id)).toList();
     List<MemberId> joinable =
         members.values().stream()

@@ -35,7 +35,7 @@ public final class HealRule implements PlanningRule {
     var stage =
         new Stage(
             Reason.MEMBERS_NOT_READY,
-            QuorumSummary.format(input.state().quorum()) + "; " + UnsyncedMembers.describe(input));
+            QuorumSummary.format(input.quorum()) + "; " + UnsyncedMembers.describe(input));
     var broken = BrokenPods.findPodToReplace(input);
     return broken.isPresent()
         ? new RuleResult.Act(stage, broken.get())
@@ -47,7 +47,7 @@ public final class HealRule implements PlanningRule {
    * The voter may be unsynced because an external reconfiguration has changed its address or role.
    */
   private static Optional<RuleResult> fixConfigOfOnlyUnsyncedVoter(PlanInput input) {
-    var unsynced = input.state().quorum().unsyncedVoters();
+    var unsynced = input.quorum().unsyncedVoters();
     return unsynced.size() == 1
         ? AddMemberRule.demoteToObserver(input, unsynced.first())
             .or(() -> AddressRepair.repairMember(input, unsynced.first()))
@@ -55,7 +55,7 @@ public final class HealRule implements PlanningRule {
   }
 
   private static boolean isOnlyUnsyncedVoterSurplus(PlanInput input) {
-    var unsynced = input.state().quorum().unsyncedVoters();
+    var unsynced = input.quorum().unsyncedVoters();
     return unsynced.size() == 1
         && MembershipDiff.of(Role.VOTER, input.committedConfig(), input.ensemble())
             .surplus()

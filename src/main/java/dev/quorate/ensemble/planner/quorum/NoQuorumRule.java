@@ -23,7 +23,7 @@ import dev.quorate.model.ServerLine;
 public final class NoQuorumRule implements PlanningRule {
   @Override
   public RuleResult evaluate(PlanInput input) {
-    if (input.state().quorum().isAvailable()) {
+    if (input.quorum().isAvailable()) {
       return RuleResult.notApplicable();
     }
     var outdated =
@@ -43,10 +43,9 @@ public final class NoQuorumRule implements PlanningRule {
     var absence = LeaderAbsence.of(input.state(), voters);
     String quorumDetail =
         absence.reason() == Reason.QUORUM_UNKNOWN
-            ? " (%s)".formatted(QuorumSummary.format(input.state().quorum()))
+            ? " (%s)".formatted(QuorumSummary.format(input.quorum()))
             : "";
-    String remedy =
-        absence.findRemedy(input.ensemble().names()).map(advice -> "; " + advice).orElse("");
+    String remedy = absence.findRemedy(input.names()).map(advice -> "; " + advice).orElse("");
     String keptPods = BrokenPods.describeKeptPods(input).map(text -> "; " + text).orElse("");
     return new Stage(
         absence.reason(),

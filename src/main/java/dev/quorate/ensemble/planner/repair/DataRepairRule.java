@@ -49,7 +49,7 @@ public final class DataRepairRule implements PlanningRule {
 
   private static Optional<RuleResult> startRepair(PlanInput input, ObservedMember member) {
     var timeout = Duration.ofSeconds(input.ensemble().rollout().progressDeadlineSeconds());
-    var leader = input.state().quorum().knownLeader().flatMap(input::pod);
+    var leader = input.quorum().knownLeader().flatMap(input::pod);
     var leaderSince = leader.flatMap(pod -> pod.readiness().readySince());
     return DataDamageCheck.findDamage(member, leaderSince, input.state().now(), timeout)
         .or(() -> findDivergence(input, member))

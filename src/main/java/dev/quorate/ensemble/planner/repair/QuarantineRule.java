@@ -29,7 +29,7 @@ public record QuarantineRule(PlanningRule healing) implements PlanningRule {
     if (!quarantine.equals(input.state().memberRecords().quarantine())) {
       return DivergenceGate.waitForRepair(input);
     }
-    var leader = input.state().member(input.state().quorum().knownLeader().orElseThrow());
+    var leader = input.state().member(input.quorum().knownLeader().orElseThrow());
     if (quarantine.isDivergent(leader.id())) {
       return mayRestart(input, leader)
           ? endLeadership(input, leader, quarantine)
@@ -66,7 +66,7 @@ public record QuarantineRule(PlanningRule healing) implements PlanningRule {
   }
 
   private static boolean mayRestart(PlanInput input, ObservedMember member) {
-    var quorum = input.state().quorum();
+    var quorum = input.quorum();
     boolean toleratesRestart =
         quorum.areAllVotersSynced()
             && input.areManagedVotersSynced()

@@ -35,7 +35,7 @@ final class RejoinSteps {
             Comparator.comparing((ObservedMember m) -> input.isLeader(m.id()))
                 .thenComparing(m -> !quarantine.isDivergent(m.id())))
         .filter(m -> input.ensemble().desiredIds(m.id().role()).contains(m.id()))
-        .filter(m -> !input.state().quorum().external().contains(m.id()))
+        .filter(m -> !input.quorum().external().contains(m.id()))
         .filter(m -> m.pod().filter(pod -> !pod.terminating()).isPresent())
         .filter(m -> othersAreSynced(input, m.id()))
         .flatMap(m -> step.apply(m).stream())
@@ -46,9 +46,9 @@ final class RejoinSteps {
   private static boolean othersAreSynced(PlanInput input, MemberId id) {
     SortedSet<MemberId> others = new TreeSet<>(input.committedConfig().voters());
     others.remove(id);
-    return input.state().quorum().synced().containsAll(others)
+    return input.quorum().synced().containsAll(others)
         && others.stream()
-            .filter(other -> !input.state().quorum().external().contains(other))
+            .filter(other -> !input.quorum().external().contains(other))
             .allMatch(other -> input.health().get(other).isSynced());
   }
 

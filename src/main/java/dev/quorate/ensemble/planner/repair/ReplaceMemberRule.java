@@ -25,7 +25,7 @@ public final class ReplaceMemberRule implements PlanningRule {
   @Override
   public RuleResult evaluate(PlanInput input) {
     if (mayRemoveLostVoters(input)) {
-      var lost = input.state().member(input.state().quorum().unsyncedVoters().first());
+      var lost = input.state().member(input.quorum().unsyncedVoters().first());
       return leave(input, lost).orElseThrow();
     }
     return RejoinSteps.findFirstStep(
@@ -46,7 +46,7 @@ public final class ReplaceMemberRule implements PlanningRule {
    * that.
    */
   private static boolean mayRemoveLostVoters(PlanInput input) {
-    var quorum = input.state().quorum();
+    var quorum = input.quorum();
     return !quorum.unsyncedVoters().isEmpty()
         && quorum.external().isEmpty()
         && quorum.hasSyncedMajority()
@@ -93,7 +93,7 @@ public final class ReplaceMemberRule implements PlanningRule {
     long required =
         DataTimes.of(input.state()).map(t -> t.requiredInitLimit().toMillis()).orElse(0L);
     return ZooCfg.initLimit(input.ensemble()).toMillis() >= required
-        && input.state().quorum().knownLeader().stream()
+        && input.quorum().knownLeader().stream()
             .flatMap(leader -> input.state().member(leader).serving().stream())
             .flatMapToDouble(leader -> leader.timings().initLimitMillis().stream())
             .anyMatch(running -> running < required);

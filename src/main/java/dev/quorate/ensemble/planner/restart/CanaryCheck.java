@@ -137,10 +137,7 @@ public record CanaryCheck(PlanInput input, ObservedMember member, List<ObservedM
                 pod().revision().orElseThrow(),
                 ShellLine.format(
                     "kubectl annotate pod %s -n %s %s=%s",
-                    podName(),
-                    input.ensemble().names().namespace(),
-                    Labels.CANARY,
-                    Labels.ACCEPTED)));
+                    podName(), input.names().namespace(), Labels.CANARY, Labels.ACCEPTED)));
   }
 
   private String podName() {

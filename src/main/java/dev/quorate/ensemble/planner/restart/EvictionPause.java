@@ -34,7 +34,7 @@ public final class EvictionPause {
   public static Optional<String> findReason(
       PlanInput input, RuleResult result, RecentObservations recentObservations) {
     if (input.topology().maxUnavailable() == 0
-        || !input.state().quorum().isAvailable()
+        || !input.quorum().isAvailable()
         || input.committedConfig().voters().size() == 1
         || ClientReconnectCheck.countSessions(input).orElse(0) == 0
         || isOperatorRestarting(input, result)) {
@@ -61,9 +61,8 @@ public final class EvictionPause {
   private static Optional<String> checkVoterRestarting(PlanInput input) {
     var now = input.state().now();
     return input.committedConfig().voters().stream()
-        .filter(id -> !input.state().quorum().external().contains(id))
-        .filter(
-            id -> input.state().member(id).pod().map(pod -> isRestarting(pod, now)).orElse(true))
+        .filter(id -> !input.quorum().external().contains(id))
+        .filter(id -> input.pod(id).map(pod -> isRestarting(pod, now)).orElse(true))
         .findFirst()
         .map(id -> "until %s is ready again".formatted(input.podName(id)));
   }

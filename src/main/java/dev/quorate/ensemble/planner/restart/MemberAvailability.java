@@ -26,10 +26,9 @@ public final class MemberAvailability {
    * operator manages, an earlier rule has already named it.
    */
   public static Optional<Blocker> unsyncedVoter(PlanInput input) {
-    return input.state().quorum().areAllVotersSynced()
+    return input.quorum().areAllVotersSynced()
         ? Optional.empty()
-        : Optional.of(
-            Blocker.of(Reason.VOTER_NOT_SYNCED, QuorumSummary.format(input.state().quorum())));
+        : Optional.of(Blocker.of(Reason.VOTER_NOT_SYNCED, QuorumSummary.format(input.quorum())));
   }
 
   /**
@@ -104,7 +103,7 @@ public final class MemberAvailability {
 
   private static Stream<ObservedMember> managedMembers(PlanInput input, Role role) {
     return input.committedConfig().members(role).stream()
-        .filter(id -> !input.state().quorum().external().contains(id))
+        .filter(id -> !input.quorum().external().contains(id))
         .map(input.state()::member);
   }
 }

@@ -72,8 +72,8 @@ public record RollingRestartRule(RestartGate gate) implements PlanningRule {
   /** An ensemble of two voters needs both, so a third voter joins before they restart. */
   private static boolean toleratesNoFailure(PlanInput input) {
     return input.committedConfig().voters().size() > 1
-        && input.state().quorum().areAllVotersSynced()
-        && input.state().quorum().tolerableFailures() == 0;
+        && input.quorum().areAllVotersSynced()
+        && input.quorum().tolerableFailures() == 0;
   }
 
   /** The new members copy the data, after which the first one can restart without losing it. */

@@ -112,7 +112,7 @@ public final class CertificateRule implements PlanningRule {
   }
 
   private static String describeUnusableCa(PlanInput input) {
-    var secret = input.ensemble().names().caSecret();
+    var secret = input.names().caSecret();
     return "the CA Secret %s %s; restore it from a backup that is newer than the last CA rotation"
         .formatted(
             secret,

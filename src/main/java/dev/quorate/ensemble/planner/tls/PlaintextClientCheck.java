@@ -28,9 +28,7 @@ public final class PlaintextClientCheck {
         input.ensemble().tls().filter(TlsSettings::forceRejectPlaintext).isEmpty()
             && TlsConfig.rejectsPlaintext(input.ensemble(), input.topology().tls())
             && input
-                .state()
-                .member(next)
-                .pod()
+                .pod(next)
                 .filter(pod -> !pod.has(PodFacts.Flag.REJECTS_PLAINTEXT))
                 .filter(PlaintextClientCheck::servesTls)
                 .isPresent();
@@ -62,7 +60,7 @@ public final class PlaintextClientCheck {
   }
 
   private static String remedy(PlanInput input) {
-    var resourceNames = input.ensemble().names();
+    var resourceNames = input.names();
     return "To reject clients without a certificate anyway: "
         + ShellLine.format(
             "kubectl annotate zkc %s -n %s %s=true %s",

@@ -38,7 +38,7 @@ record FileSystemResize(PlanInput input, VolumeFacts volume, Instant since) {
               + " recreated; check the events of the PVC and the pod");
     }
     boolean isNeededForQuorum =
-        volume.member().isInRangeOf(Role.VOTER) && input.state().quorum().tolerableFailures() < 1;
+        volume.member().isInRangeOf(Role.VOTER) && input.quorum().tolerableFailures() < 1;
     return isNeededForQuorum
         ? waitFor(
             stage,

@@ -38,7 +38,7 @@ public final class PvcRecords {
    * is missing if the cluster is deleted and recreated at that moment.
    */
   public static List<Action> of(PlanInput input) {
-    var quorum = input.state().quorum();
+    var quorum = input.quorum();
     Optional<QuorumConfig> config = quorum.config().ifKnown();
     if (config.isEmpty()) {
       return List.of();
@@ -153,7 +153,7 @@ public final class PvcRecords {
    * them.
    */
   private static boolean mayBeManaged(PlanInput input, ServerLine server) {
-    return input.ensemble().names().isManaged(server) || input.pod(server.id()).isPresent();
+    return input.names().isManaged(server) || input.pod(server.id()).isPresent();
   }
 
   private static boolean isCurrent(
@@ -222,7 +222,7 @@ public final class PvcRecords {
   private static Optional<Action> copyLeftAnnotation(PlanInput input, DataPvcFacts data) {
     var left = data.records().leftVersion();
     var annotations = left.map(version -> Map.of(Labels.LEFT, version)).orElse(Map.of());
-    var name = input.ensemble().names().pvc(MemberMount.DATALOG.volume(), data.member());
+    var name = input.names().pvc(MemberMount.DATALOG.volume(), data.member());
     return input
         .state()
         .findObject("PersistentVolumeClaim", name)

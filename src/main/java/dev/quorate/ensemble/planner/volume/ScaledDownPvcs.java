@@ -50,7 +50,7 @@ public final class ScaledDownPvcs {
   /** The data PVC is last, because the member is found through it. */
   private static Stream<LiveObject> pvcs(PlanInput input, MemberId id) {
     return Stream.of(MemberMount.DATALOG, MemberMount.DATA)
-        .map(memberMount -> input.ensemble().names().pvc(memberMount.volume(), id))
+        .map(memberMount -> input.names().pvc(memberMount.volume(), id))
         .flatMap(name -> input.state().findObject("PersistentVolumeClaim", name).stream())
         .filter(pvc -> pvc.managed() && !pvc.terminating());
   }

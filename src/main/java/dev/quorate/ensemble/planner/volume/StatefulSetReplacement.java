@@ -35,7 +35,7 @@ record StatefulSetReplacement(PlanInput input, PvcTemplates templates) {
   }
 
   private String name() {
-    return input.ensemble().names().statefulSet(templates.role());
+    return input.names().statefulSet(templates.role());
   }
 
   private StatefulSetFacts.ObjectVersion liveVersion() {

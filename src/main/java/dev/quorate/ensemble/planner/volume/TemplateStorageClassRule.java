@@ -45,8 +45,7 @@ public final class TemplateStorageClassRule implements PlanningRule {
    */
   private static boolean areOtherVotersSynced(PlanInput input) {
     return input.committedConfig().voters().stream()
-        .allMatch(id ->
-            input.state().quorum().synced().contains(id) || isReplacementRequested(input, id));
+        .allMatch(id -> input.quorum().synced().contains(id) || isReplacementRequested(input, id));
   }
 
   private static boolean isReplacementRequested(PlanInput input, MemberId id) {

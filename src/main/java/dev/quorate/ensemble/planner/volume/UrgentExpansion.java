@@ -33,7 +33,7 @@ public final class UrgentExpansion {
   public static Optional<RuleResult.Disrupt> expandWhileWaiting(
       PlanInput input, RuleResult result) {
     return waitingStage(result)
-        .filter(_ -> input.state().quorum().areAllVotersSynced() && input.areManagedVotersSynced())
+        .filter(_ -> input.quorum().areAllVotersSynced() && input.areManagedVotersSynced())
         .flatMap(stage ->
             new VolumeExpansionRule().evaluate(input)
                     instanceof RuleResult.Disrupt(Stage _, Action.GrowClaim action)

@@ -194,7 +194,7 @@ record VolumeExpansion(PlanInput input, PvcTemplates templates) {
                     error,
                     ShellLine.format(
                         "kubectl describe pvc %s -n %s",
-                        volume.pvcName(), input.ensemble().names().namespace())))
+                        volume.pvcName(), input.names().namespace())))
         : waitFor(stage, volume, Reason.VOLUME_RESIZE_ERROR, message + ": " + error);
   }
 

@@ -9,7 +9,6 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.ResourceNames;
-import dev.quorate.model.Role;
 import java.util.Optional;
 
 /**
@@ -100,10 +99,7 @@ public final class RecoveryRules {
   /** Returns the voter whose pod name is the first word of the annotation value. */
   public static Optional<MemberId> parseVoter(String marker, ResourceNames resourceNames) {
     var pod = firstWord(marker);
-    return resourceNames
-        .serverIdMapping()
-        .idsOfOrdinalRange(Role.VOTER, 0, Ensemble.MAX_VOTERS)
-        .stream()
+    return resourceNames.firstVoterIds(Ensemble.MAX_VOTERS).stream()
         .filter(id -> resourceNames.pod(id).equals(pod))
         .findFirst();
   }
