@@ -19,6 +19,7 @@ import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Durations;
 import dev.quorate.model.Reason;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
 import dev.quorate.zookeeper.RequestFailedException;
@@ -253,7 +254,7 @@ record SubtreeSynchronizer(
             protectedCondition(state, tree, walkStatus),
             true,
             false,
-            ResourceRequeueDelays.min(
+            Durations.min(
                 origin == RootZnodeOrigin.FOUND
                     ? ADOPTED_ROOT_CHECK_INTERVAL
                     : ResourceRequeueDelays.STEADY_STATE,
@@ -345,7 +346,7 @@ record SubtreeSynchronizer(
             condition.withMessage("the ACLs do not follow the spec; see the condition Ready")),
         true,
         false,
-        ResourceRequeueDelays.min(
+        Durations.min(
             ResourceRequeueDelays.forCondition(condition),
             ResourceRequeueDelays.until(walkStatus.nextWalkTime(), state.now())),
         reportUngranted(state, tree, UngrantedEntries.NONE, walkStatus));

@@ -11,6 +11,7 @@ import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.AuthSettings;
 import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Durations;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
@@ -249,8 +250,7 @@ record UserReconciler(
         isNewSaslProblem(user, condition)
             ? ResourceRequeueDelays.SOON
             : ResourceRequeueDelays.forCondition(condition);
-    return requeueAfter(
-        readsSecret ? ResourceRequeueDelays.min(delay, PASSWORD_POLL_INTERVAL) : delay);
+    return requeueAfter(readsSecret ? Durations.min(delay, PASSWORD_POLL_INTERVAL) : delay);
   }
 
   /** Members usually get a password within seconds, and no event reports that they have it. */

@@ -1,11 +1,9 @@
 package dev.quorate.cli.migrate;
 
+import dev.quorate.model.Sha256;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -56,12 +54,7 @@ public record StoredKind(CustomResourceDefinition crd) {
    * #storageVersion()}.
    */
   String storageVersionHash() {
-    try {
-      var text = (apiVersion() + "/" + name()).getBytes(StandardCharsets.UTF_8);
-      var digest = MessageDigest.getInstance("SHA-256").digest(text);
-      return Base64.getEncoder().encodeToString(Arrays.copyOf(digest, HASH_BYTES));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    var digest = Sha256.of(apiVersion() + "/" + name());
+    return Base64.getEncoder().encodeToString(Arrays.copyOf(digest, HASH_BYTES));
   }
 }

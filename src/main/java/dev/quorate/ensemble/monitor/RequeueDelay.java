@@ -5,6 +5,7 @@ import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.ensemble.status.StatusTimestamps;
+import dev.quorate.model.Durations;
 import dev.quorate.model.Reason;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +57,7 @@ public record RequeueDelay(Duration maxRetryDelay, DoubleSupplier random) {
           idleDelay(planned.plan().requeueDelay(), clusterCount);
       case ReconcileSummary.Planned planned
           when planned.executionResult().isEmpty() && isBlockedForLong(planned, status) ->
-          max(planned.plan().requeueDelay(), idleDelay(Duration.ZERO, clusterCount));
+          Durations.max(planned.plan().requeueDelay(), idleDelay(Duration.ZERO, clusterCount));
       case ReconcileSummary.Planned planned -> activeDelay(planned, status, repeatedFor);
     };
   }
@@ -82,7 +83,8 @@ public record RequeueDelay(Duration maxRetryDelay, DoubleSupplier random) {
 
   /** Increases a delay according to the number of clusters. */
   static Duration scaleWithClusterCount(Duration baseDelay, int clusterCount) {
-    return max(baseDelay, min(DELAY_PER_CLUSTER.multipliedBy(clusterCount), MAX_IDLE_DELAY));
+    return Durations.max(
+        baseDelay, Durations.min(DELAY_PER_CLUSTER.multipliedBy(clusterCount), MAX_IDLE_DELAY));
   }
 
   private Duration activeDelay(
@@ -91,9 +93,9 @@ public record RequeueDelay(Duration maxRetryDelay, DoubleSupplier random) {
         rejectedSince(status)
             .filter(_ -> !continuesDespiteRejections(planned))
             .map(since -> Duration.between(since, planned.state().now()))
-            .map(rejectedFor -> max(rejectedFor, repeatedFor))
+            .map(rejectedFor -> Durations.max(rejectedFor, repeatedFor))
             .orElse(repeatedFor);
-    return max(planned.plan().requeueDelay(), min(failingFor, maxRetryDelay));
+    return Durations.max(planned.plan().requeueDelay(), Durations.min(failingFor, maxRetryDelay));
   }
 
   /** A rejected write that blocks nothing else must not slow down a change in progress. */
@@ -102,14 +104,6 @@ public record RequeueDelay(Duration maxRetryDelay, DoubleSupplier random) {
     return executionResult.failure().isEmpty()
         && !executionResult.otherFailures().isEmpty()
         && !planned.plan().stage().isReady();
-  }
-
-  private static Duration max(Duration a, Duration b) {
-    return a.compareTo(b) > 0 ? a : b;
-  }
-
-  private static Duration min(Duration a, Duration b) {
-    return a.compareTo(b) < 0 ? a : b;
   }
 
   private static Optional<Instant> rejectedSince(ZookeeperClusterStatus status) {

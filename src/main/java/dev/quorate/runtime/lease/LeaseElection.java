@@ -1,5 +1,6 @@
 package dev.quorate.runtime.lease;
 
+import dev.quorate.model.Durations;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -90,7 +91,7 @@ public final class LeaseElection implements Leadership {
       if (wait.isPositive()) {
         loggedError = Optional.empty();
         logHolder();
-        return wait.compareTo(settings.retryPeriod()) < 0 ? wait : settings.retryPeriod();
+        return Durations.min(wait, settings.retryPeriod());
       }
       acquire();
       loggedError = Optional.empty();
@@ -239,8 +240,7 @@ public final class LeaseElection implements Leadership {
         lastChangeAt = now;
       }
       var duration = lease.duration().isPositive() ? lease.duration() : defaultDuration;
-      var remaining = duration.minusNanos(now - lastChangeAt);
-      return remaining.isNegative() ? Duration.ZERO : remaining;
+      return Durations.max(duration.minusNanos(now - lastChangeAt), Duration.ZERO);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.runtime.lease;
 
+import dev.quorate.model.Durations;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -110,7 +111,11 @@ public final class OperatorOwnership {
    * answered or must be gone itself.
    */
   private static Decision waitForOtherChallenger(Challenge challenge, long now) {
-    var remaining = CHALLENGE_TIMEOUT.multipliedBy(2).minus(elapsed(challenge, now));
+    return challengeAfter(CHALLENGE_TIMEOUT.multipliedBy(2), challenge, now);
+  }
+
+  private static Decision challengeAfter(Duration delay, Challenge challenge, long now) {
+    var remaining = delay.minus(elapsed(challenge, now));
     return remaining.isPositive()
         ? waitFor(remaining, challenge)
         : sendChallenge(challenge.attempts(), now);
@@ -130,11 +135,7 @@ public final class OperatorOwnership {
         attempt++) {
       backoff = backoff.multipliedBy(2);
     }
-    var remaining = (backoff.compareTo(MAX_BACKOFF) < 0 ? backoff : MAX_BACKOFF);
-    remaining = remaining.minus(elapsed(challenge, now));
-    return remaining.isPositive()
-        ? waitFor(remaining, challenge)
-        : sendChallenge(challenge.attempts(), now);
+    return challengeAfter(Durations.min(backoff, MAX_BACKOFF), challenge, now);
   }
 
   private static Decision waitFor(Duration minWait, Challenge challenge) {

@@ -11,12 +11,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
  * status unchanged. It uses a JSON merge patch, because server-side apply is rejected if the
  * installed CRD does not have these fields yet.
  */
-public final class OwnershipStatusWriter {
-  private final KubernetesClient client;
-
-  public OwnershipStatusWriter(KubernetesClient client) {
-    this.client = client;
-  }
+public record OwnershipStatusWriter(KubernetesClient client) {
 
   /** Writes only the name of the owner. */
   public <R extends HasMetadata> R writeOwner(R resource, String name) {

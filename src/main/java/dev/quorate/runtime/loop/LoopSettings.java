@@ -1,5 +1,6 @@
 package dev.quorate.runtime.loop;
 
+import dev.quorate.model.Durations;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.Set;
@@ -39,7 +40,7 @@ public record LoopSettings(
 
   /** How long a resource may go without a reconciliation before it counts as stalled. */
   Duration stallTimeout() {
-    return max(resync.plus(MIN_STALL_TIMEOUT.dividedBy(2)), MIN_STALL_TIMEOUT);
+    return Durations.max(resync.plus(MIN_STALL_TIMEOUT.dividedBy(2)), MIN_STALL_TIMEOUT);
   }
 
   /**
@@ -47,10 +48,6 @@ public record LoopSettings(
    * requeue.
    */
   Duration maxReconcileInterval() {
-    return max(MIN_STALL_TIMEOUT.dividedBy(2), resync);
-  }
-
-  private static Duration max(Duration a, Duration b) {
-    return a.compareTo(b) > 0 ? a : b;
+    return Durations.max(MIN_STALL_TIMEOUT.dividedBy(2), resync);
   }
 }

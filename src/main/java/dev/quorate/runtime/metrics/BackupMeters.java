@@ -16,15 +16,9 @@ import java.util.stream.Stream;
  * log archive, and the results of restore checks. Thread-safe.
  */
 public final class BackupMeters {
-  private final Map<ScheduleKey, ScheduleValues> schedules = new ConcurrentHashMap<>();
+  private final Map<Labels, ScheduleValues> schedules = new ConcurrentHashMap<>();
 
   private final Map<Labels, CheckValues> checks = new ConcurrentHashMap<>();
-
-  private record ScheduleKey(String namespace, String name) {
-    Labels labels() {
-      return Labels.of("namespace", namespace, "schedule", name);
-    }
-  }
 
   /**
    * The metric values of one schedule.
@@ -43,12 +37,12 @@ public final class BackupMeters {
 
   /** Records the current values of a schedule. */
   public void record(String namespace, String name, ScheduleValues values) {
-    schedules.put(new ScheduleKey(namespace, name), values);
+    schedules.put(Labels.of("namespace", namespace, "schedule", name), values);
   }
 
   /** Removes the series of a schedule that was deleted or no longer takes backups. */
   public void remove(String namespace, String name) {
-    schedules.remove(new ScheduleKey(namespace, name));
+    schedules.remove(Labels.of("namespace", namespace, "schedule", name));
   }
 
   /**
@@ -68,48 +62,42 @@ public final class BackupMeters {
     checks.remove(Labels.of("namespace", namespace, "restore", name));
   }
 
-  private MetricSnapshot checkGauge(Metric metric, Function<CheckValues, Optional<Long>> value) {
-    var gauge = GaugeSnapshot.builder().name(metric.family()).help(metric.help());
-    checks.forEach((labels, values) ->
-        value
-            .apply(values)
-            .ifPresent(number ->
-                gauge.dataPoint(
-                    GaugeDataPointSnapshot.builder().labels(labels).value(number).build())));
-    return gauge.build();
-  }
-
   public Stream<MetricSnapshot> snapshots() {
     return Stream.of(
-            checkGauge(
+            gauge(
                 Metric.RESTORE_CHECK_DATA,
+                checks,
                 values -> values.dataTime().map(Instant::getEpochSecond)),
-            checkGauge(
-                Metric.RESTORE_CHECK_FAILING, values -> Optional.of(values.isFailing() ? 1L : 0L)),
+            gauge(
+                Metric.RESTORE_CHECK_FAILING,
+                checks,
+                values -> Optional.of(values.isFailing() ? 1L : 0L)),
             gauge(
                 Metric.BACKUP_NEWEST,
+                schedules,
                 values -> Optional.of(values.newestBackupAt().getEpochSecond())),
-            gauge(Metric.BACKUP_OVERDUE, values -> Optional.of(values.isOverdue() ? 1L : 0L)),
+            gauge(
+                Metric.BACKUP_OVERDUE,
+                schedules,
+                values -> Optional.of(values.isOverdue() ? 1L : 0L)),
             gauge(
                 Metric.BACKUP_LOG_STORED,
+                schedules,
                 values -> values.isLogArchived().map(isArchived -> isArchived ? 1L : 0L)),
             gauge(
                 Metric.BACKUP_LOG_END,
+                schedules,
                 values -> values.archiveEndedAt().map(Instant::getEpochSecond)))
         .filter(gauge -> !gauge.getDataPoints().isEmpty());
   }
 
-  private MetricSnapshot gauge(Metric metric, Function<ScheduleValues, Optional<Long>> value) {
+  private static <V> MetricSnapshot gauge(
+      Metric metric, Map<Labels, V> series, Function<V, Optional<Long>> value) {
     var gauge = GaugeSnapshot.builder().name(metric.family()).help(metric.help());
-    schedules.forEach((scheduleKey, values) ->
-        value
-            .apply(values)
-            .ifPresent(number ->
-                gauge.dataPoint(
-                    GaugeDataPointSnapshot.builder()
-                        .labels(scheduleKey.labels())
-                        .value(number)
-                        .build())));
+    series.forEach((labels, values) -> {
+      var point = GaugeDataPointSnapshot.builder().labels(labels);
+      value.apply(values).ifPresent(number -> gauge.dataPoint(point.value(number).build()));
+    });
     return gauge.build();
   }
 }

@@ -106,12 +106,8 @@ public final class HttpEndpoint implements AutoCloseable {
     for (var check : checks) {
       Optional<String> problem = check.run();
       healthy &= problem.isEmpty();
-      lines
-          .append(problem.isEmpty() ? "[+]" : "[-]")
-          .append(check.name())
-          .append(' ')
-          .append(problem.orElse("ok"))
-          .append('\n');
+      var mark = problem.isEmpty() ? "[+]" : "[-]";
+      lines.append(mark + check.name() + " " + problem.orElse("ok") + "\n");
     }
     return new Response(healthy ? 200 : 503, TEXT, lines.toString());
   }

@@ -222,39 +222,26 @@ public enum Metric {
 
   private enum Scope {
     PROCESS,
-    RESULT,
-    CONTROLLER,
-    REQUEST,
-    CLUSTER,
-    BLOCKER,
-    ACTION,
-    ELECTION,
-    RULE,
-    ADVISORY,
-    MEMBER,
-    OPERATION,
-    OUTCOME,
-    SCHEDULE,
-    RESTORE;
+    RESULT("result"),
+    CONTROLLER("controller", "result"),
+    REQUEST("verb", "code"),
+    CLUSTER("namespace", "cluster"),
+    BLOCKER("namespace", "cluster", "reason"),
+    ACTION("namespace", "cluster", "action"),
+    ELECTION("namespace", "cluster", "planned"),
+    RULE("namespace", "cluster", "rule"),
+    ADVISORY("namespace", "cluster", "advisory"),
+    MEMBER("namespace", "cluster", "member"),
+    OPERATION("namespace", "cluster", "member", "operation"),
+    OUTCOME("namespace", "cluster", "member", "outcome"),
+    RESTORE("namespace", "restore"),
+    SCHEDULE("namespace", "schedule");
 
-    List<String> labels() {
-      return switch (this) {
-        case PROCESS -> List.of();
-        case RESULT -> List.of("result");
-        case CONTROLLER -> List.of("controller", "result");
-        case REQUEST -> List.of("verb", "code");
-        case CLUSTER -> List.of("namespace", "cluster");
-        case BLOCKER -> List.of("namespace", "cluster", "reason");
-        case ACTION -> List.of("namespace", "cluster", "action");
-        case ELECTION -> List.of("namespace", "cluster", "planned");
-        case RULE -> List.of("namespace", "cluster", "rule");
-        case ADVISORY -> List.of("namespace", "cluster", "advisory");
-        case MEMBER -> List.of("namespace", "cluster", "member");
-        case OPERATION -> List.of("namespace", "cluster", "member", "operation");
-        case OUTCOME -> List.of("namespace", "cluster", "member", "outcome");
-        case RESTORE -> List.of("namespace", "restore");
-        case SCHEDULE -> List.of("namespace", "schedule");
-      };
+    @SuppressWarnings("ImmutableEnumChecker") // created by List.of
+    private final List<String> labels;
+
+    Scope(String... labels) {
+      this.labels = List.of(labels);
     }
   }
 
@@ -288,7 +275,7 @@ public enum Metric {
   }
 
   public List<String> labels() {
-    return scope.labels();
+    return scope.labels;
   }
 
   /** The name without the suffixes that the exposition format adds. */

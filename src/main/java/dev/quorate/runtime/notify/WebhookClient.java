@@ -1,5 +1,6 @@
 package dev.quorate.runtime.notify;
 
+import dev.quorate.model.Durations;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
@@ -133,28 +134,19 @@ final class WebhookClient implements AutoCloseable {
     return headers
         .firstValue("Retry-After")
         .map(String::strip)
-        .flatMap(text ->
-            RETRY_AFTER_SECONDS.matcher(text).matches() ? parseSeconds(text) : parseDate(text, now))
-        .map(WebhookClient::clampRetryAfter);
+        .flatMap(text -> parseDelay(text, now))
+        .map(wait -> Durations.min(Durations.max(wait, Duration.ZERO), MAX_RETRY_AFTER));
   }
 
-  private static Optional<Duration> parseSeconds(String text) {
-    return Optional.of(Duration.ofSeconds(Long.parseLong(text)));
-  }
-
-  private static Optional<Duration> parseDate(String text, Instant now) {
+  private static Optional<Duration> parseDelay(String text, Instant now) {
+    if (RETRY_AFTER_SECONDS.matcher(text).matches()) {
+      return Optional.of(Duration.ofSeconds(Long.parseLong(text)));
+    }
     try {
       var time = DateTimeFormatter.RFC_1123_DATE_TIME.parse(text, Instant::from);
       return Optional.of(Duration.between(now, time));
     } catch (DateTimeException _) {
       return Optional.empty();
     }
-  }
-
-  private static Duration clampRetryAfter(Duration wait) {
-    if (wait.isNegative()) {
-      return Duration.ZERO;
-    }
-    return wait.compareTo(MAX_RETRY_AFTER) > 0 ? MAX_RETRY_AFTER : wait;
   }
 }

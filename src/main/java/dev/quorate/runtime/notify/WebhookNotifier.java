@@ -1,5 +1,6 @@
 package dev.quorate.runtime.notify;
 
+import dev.quorate.model.Durations;
 import dev.quorate.model.EventOccurrence;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -7,9 +8,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
@@ -32,8 +32,6 @@ public final class WebhookNotifier implements Consumer<Notification>, AutoClosea
   private final ProcessHooks hooks;
   private final Backoff backoff;
   private final WebhookClient webhookClient;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
   private final Deque<Notification> queue = new ArrayDeque<>();
   private final AtomicBoolean failing = new AtomicBoolean();
   private final Thread sender;
@@ -68,34 +66,24 @@ public final class WebhookNotifier implements Consumer<Notification>, AutoClosea
   }
 
   @Override
-  public void accept(Notification notification) {
+  public synchronized void accept(Notification notification) {
     if (!settings.shouldSend(notification.occurrence().clusterEvent().reason())) {
       return;
     }
-    lock.lock();
-    try {
-      if (closing) {
-        recordDropped(1);
-        return;
-      }
-      if (queue.size() >= settings.queueSize()) {
-        queue.removeFirst();
-        recordDropped(1);
-      }
-      queue.addLast(notification);
-      changed.signalAll();
-    } finally {
-      lock.unlock();
+    if (closing) {
+      recordDropped();
+      return;
     }
+    if (queue.size() >= settings.queueSize()) {
+      queue.removeFirst();
+      recordDropped();
+    }
+    queue.addLast(notification);
+    notifyAll();
   }
 
-  public int queuedCount() {
-    lock.lock();
-    try {
-      return queue.size();
-    } finally {
-      lock.unlock();
-    }
+  public synchronized int queuedCount() {
+    return queue.size();
   }
 
   private void run() {
@@ -104,23 +92,18 @@ public final class WebhookNotifier implements Consumer<Notification>, AutoClosea
         send(next.get());
       }
     } catch (InterruptedException _) {
-      recordDropped(1);
+      recordDropped();
     }
   }
 
   /**
    * Waits for the next event. Returns empty once the notifier is closing and the queue is empty.
    */
-  private Optional<Notification> take() throws InterruptedException {
-    lock.lock();
-    try {
-      while (queue.isEmpty() && !closing) {
-        changed.await();
-      }
-      return Optional.ofNullable(queue.pollFirst());
-    } finally {
-      lock.unlock();
+  private synchronized Optional<Notification> take() throws InterruptedException {
+    while (queue.isEmpty() && !closing) {
+      wait();
     }
+    return Optional.ofNullable(queue.pollFirst());
   }
 
   private void send(Notification notification) throws InterruptedException {
@@ -128,7 +111,7 @@ public final class WebhookNotifier implements Consumer<Notification>, AutoClosea
     var event = CloudEvent.of(notification);
     for (int attempt = 1; !isTooOld(eventOccurrence); attempt++) {
       if (!hooks.isLeader().getAsBoolean()) {
-        recordDropped(1);
+        recordDropped();
         return;
       }
       switch (webhookClient.post(event)) {
@@ -160,15 +143,10 @@ public final class WebhookNotifier implements Consumer<Notification>, AutoClosea
   }
 
   /** Waits for the whole duration unless the thread is interrupted at shutdown. */
-  private void pause(Duration wait) throws InterruptedException {
-    lock.lock();
-    try {
-      long remaining = wait.toNanos();
-      while (remaining > 0) {
-        remaining = changed.awaitNanos(remaining);
-      }
-    } finally {
-      lock.unlock();
+  private synchronized void pause(Duration wait) throws InterruptedException {
+    long end = System.nanoTime() + wait.toNanos();
+    for (long remaining = wait.toNanos(); remaining > 0; remaining = end - System.nanoTime()) {
+      TimeUnit.NANOSECONDS.timedWait(this, remaining);
     }
   }
 
@@ -196,21 +174,16 @@ public final class WebhookNotifier implements Consumer<Notification>, AutoClosea
     }
   }
 
-  private void recordDropped(int count) {
-    for (int i = 0; i < count; i++) {
-      hooks.outcomes().accept(NotificationOutcome.DROPPED);
-    }
+  private void recordDropped() {
+    hooks.outcomes().accept(NotificationOutcome.DROPPED);
   }
 
   /** Sends the queued events for up to a few seconds and drops the rest. */
   @Override
   public void close() {
-    lock.lock();
-    try {
+    synchronized (this) {
       closing = true;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
+      notifyAll();
     }
     try {
       if (!sender.join(DRAIN_TIMEOUT)) {
@@ -225,19 +198,13 @@ public final class WebhookNotifier implements Consumer<Notification>, AutoClosea
     webhookClient.close();
   }
 
-  private void dropQueued() {
-    lock.lock();
-    try {
-      if (!queue.isEmpty()) {
-        log.warn(
-            "dropped {} events that could not be sent to the webhook before shutdown",
-            queue.size());
-      }
-      recordDropped(queue.size());
-      queue.clear();
-    } finally {
-      lock.unlock();
+  private synchronized void dropQueued() {
+    if (!queue.isEmpty()) {
+      log.warn(
+          "dropped {} events that could not be sent to the webhook before shutdown", queue.size());
     }
+    queue.forEach(_ -> recordDropped());
+    queue.clear();
   }
 
   /**
@@ -252,7 +219,7 @@ public final class WebhookNotifier implements Consumer<Notification>, AutoClosea
     /** Returns a random delay between 50% and 100% of the backoff for this attempt. */
     Duration delayAfter(int attempt) {
       var doubled = initialDelay.multipliedBy(1L << Math.min(attempt - 1, MAX_DOUBLINGS));
-      var wait = doubled.compareTo(maxDelay) > 0 ? maxDelay : doubled;
+      var wait = Durations.min(doubled, maxDelay);
       return Duration.ofNanos((long) (wait.toNanos() * (0.5 + random.getAsDouble() / 2)));
     }
   }

@@ -1,6 +1,7 @@
 package dev.quorate.runtime.resource;
 
 import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Durations;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -26,15 +27,7 @@ public final class ResourceRequeueDelays {
    * #STEADY_STATE}.
    */
   public static Duration until(Instant next, Instant now) {
-    var delay = Duration.between(now, next);
-    if (delay.compareTo(STEADY_STATE) >= 0) {
-      return STEADY_STATE;
-    }
-    return delay.compareTo(SOON) < 0 ? SOON : delay;
-  }
-
-  public static Duration min(Duration first, Duration second) {
-    return first.compareTo(second) < 0 ? first : second;
+    return Durations.min(Durations.max(Duration.between(now, next), SOON), STEADY_STATE);
   }
 
   public static Duration forCondition(ConditionValue conditionValue) {

@@ -5,6 +5,7 @@ import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.EventOccurrence;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MergePatch;
+import dev.quorate.model.Sha256;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -15,10 +16,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
@@ -63,13 +60,11 @@ public final class EventPublisher {
    * @param resource the resource that the events are about; must have a UID
    */
   public void publish(HasMetadata resource, List<ClusterEvent> clusterEvents) {
-    clusterEvents.forEach(a -> publish(resource, a));
-  }
-
-  private void publish(HasMetadata resource, ClusterEvent clusterEvent) {
-    var eventOccurrence = eventOccurrence(resource, clusterEvent);
-    if (write(resource, eventOccurrence)) {
-      listener.accept(eventOccurrence);
+    for (var clusterEvent : clusterEvents) {
+      var eventOccurrence = eventOccurrence(resource, clusterEvent);
+      if (write(resource, eventOccurrence)) {
+        listener.accept(eventOccurrence);
+      }
     }
   }
 
@@ -132,7 +127,7 @@ public final class EventPublisher {
   private static Event event(HasMetadata resource, EventOccurrence eventOccurrence) {
     var clusterEvent = eventOccurrence.clusterEvent();
     String namespace = eventOccurrence.namespace();
-    String now = wholeSeconds(eventOccurrence.at());
+    String now = eventOccurrence.at().truncatedTo(ChronoUnit.SECONDS).toString();
     return new EventBuilder()
         .withNewMetadata()
         .withName(eventOccurrence.cluster() + "." + eventOccurrence.identity())
@@ -150,10 +145,6 @@ public final class EventPublisher {
         .withLastTimestamp(now)
         .withCount(1)
         .build();
-  }
-
-  private static String wholeSeconds(Instant time) {
-    return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
   /** {@code kubectl events --for} finds only events that refer to the preferred API version. */
@@ -180,22 +171,13 @@ public final class EventPublisher {
   }
 
   private static String identity(HasMetadata resource, ClusterEvent clusterEvent) {
-    return hash(
+    var text =
         String.join(
             "\n",
             resource.getMetadata().getUid(),
             clusterEvent.reason().text(),
             clusterEvent.member().orElse(""),
-            clusterEvent.message()));
-  }
-
-  private static String hash(String text) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest).substring(0, HASH_CHARACTERS);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
-    }
+            clusterEvent.message());
+    return HexFormat.of().formatHex(Sha256.of(text)).substring(0, HASH_CHARACTERS);
   }
 }

@@ -1,10 +1,7 @@
 package dev.quorate.ensemble.desired.object;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.quorate.model.Sha256;
 import java.math.BigInteger;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * Computes a short content hash, which is used in object names and as the revision that shows
@@ -20,7 +17,7 @@ public final class Fingerprint {
 
   /** Returns the hash of any value that can be serialized as JSON. */
   public static String of(Object content) {
-    var number = new BigInteger(1, sha256(CanonicalJson.toJson(content)));
+    var number = new BigInteger(1, Sha256.of(CanonicalJson.toJson(content)));
     var radix = BigInteger.valueOf(ALPHABET.length());
     var text = new StringBuilder(LENGTH);
     for (int i = 0; i < LENGTH; i++) {
@@ -29,13 +26,5 @@ public final class Fingerprint {
       number = parts[0];
     }
     return text.toString();
-  }
-
-  private static byte[] sha256(String text) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this JVM does not provide SHA-256", e);
-    }
   }
 }
