@@ -14,6 +14,25 @@ public final class BenchOptions {
   private static final int SECONDS_PER_MINUTE = 60;
   private static final int KIB = 1024;
 
+  private static final Range CLIENTS =
+      new Range(
+          "--clients", 1, Workload.MAX_CLIENTS, "", "each client uses a session of the ensemble");
+  private static final Range RATE =
+      new Range("--rate", 1, Workload.MAX_RATE, "", "the ensemble has other clients to serve");
+  private static final Range READS =
+      new Range("--reads", 0, 100, "%", "the value is a percentage of all requests");
+  private static final Range ZNODES =
+      new Range("--znodes", 1, Workload.MAX_ZNODES, "", "every member keeps the znodes in memory");
+  private static final Range DURATION =
+      new Range(
+          "--duration",
+          1,
+          Workload.MAX_SECONDS,
+          "s",
+          "a forgotten benchmark must stop automatically");
+  private static final Range SIZE =
+      new Range("--size", 0, Workload.MAX_SIZE, "", "every write is copied to all members");
+
   @Option(
       names = "--duration",
       paramLabel = "TIME",
@@ -68,30 +87,16 @@ public final class BenchOptions {
     var workload =
         new Workload(
             parseSeconds(),
-            new Range(
-                    "--clients",
-                    1,
-                    Workload.MAX_CLIENTS,
-                    "",
-                    "each client uses a session of the ensemble")
-                .check(parseNumber("--clients", clients, "4")),
-            new Range("--rate", 1, Workload.MAX_RATE, "", "the ensemble has other clients to serve")
-                .check(parseNumber("--rate", stripSuffix(rate, "/s"), "100")),
-            new Range("--reads", 0, 100, "%", "the value is a percentage of all requests")
-                .check(parseNumber("--reads", stripSuffix(reads, "%"), "80%")),
+            CLIENTS.check(parseNumber("--clients", clients, "4")),
+            RATE.check(parseNumber("--rate", stripSuffix(rate, "/s"), "100")),
+            READS.check(parseNumber("--reads", stripSuffix(reads, "%"), "80%")),
             parseSize(),
-            new Range(
-                    "--znodes",
-                    1,
-                    Workload.MAX_ZNODES,
-                    "",
-                    "every member keeps the znodes in memory")
-                .check(parseNumber("--znodes", znodesAlias == null ? znodes : znodesAlias, "32")));
-    workload
-        .checkWriteLimit()
-        .ifPresent(reason -> {
-          throw new CommandException(reason);
-        });
+            ZNODES.check(
+                parseNumber("--znodes", znodesAlias == null ? znodes : znodesAlias, "32")));
+    var excess = workload.checkWriteLimit();
+    if (excess.isPresent()) {
+      throw new CommandException(excess.get());
+    }
     return workload;
   }
 
@@ -102,13 +107,7 @@ public final class BenchOptions {
         text.endsWith("m")
             ? minutesToSeconds(parseNumber("--duration", stripSuffix(text, "m"), example))
             : parseNumber("--duration", text.endsWith("s") ? stripSuffix(text, "s") : "", example);
-    return new Range(
-            "--duration",
-            1,
-            Workload.MAX_SECONDS,
-            "s",
-            "a forgotten benchmark must stop automatically")
-        .check(seconds);
+    return DURATION.check(seconds);
   }
 
   /**
@@ -123,8 +122,7 @@ public final class BenchOptions {
     boolean isKib = size.endsWith("KiB");
     int count = parseNumber("--size", stripSuffix(size, "KiB"), "128 or 4KiB");
     int bytes = isKib ? Math.min(count, Workload.MAX_SIZE) * KIB : count;
-    return new Range("--size", 0, Workload.MAX_SIZE, "", "every write is copied to all members")
-        .check(bytes);
+    return SIZE.check(bytes);
   }
 
   private static String stripSuffix(String text, String suffix) {

@@ -5,6 +5,7 @@ import dev.quorate.cli.bench.BenchReport.LatencyBucket;
 import dev.quorate.cli.bench.BenchReport.RequestStats;
 import dev.quorate.cli.bench.BenchReport.TimeSlice;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
@@ -165,12 +166,8 @@ public final class LatencyRecorder {
   }
 
   private TimeSlice timeSlice(int from, int to, double seconds) {
-    long sum = 0;
-    long maxLatency = 0;
-    for (int second = from; second < to; second++) {
-      sum += answeredPerSecond[second];
-      maxLatency = Math.max(maxLatency, maxLatencyPerSecond[second]);
-    }
+    long sum = Arrays.stream(answeredPerSecond, from, to).sum();
+    long maxLatency = Arrays.stream(maxLatencyPerSecond, from, to).max().orElse(0);
     return new TimeSlice(
         from, to, sum / (Math.min(to, seconds) - from), maxLatency / MICROS_PER_MILLI);
   }

@@ -107,15 +107,11 @@ public final class ConsoleServer implements AutoCloseable {
       case "/console.css" -> send(exchange, new Page(200, readResource("console.css")), "text/css");
       case "/console.js" ->
           send(exchange, new Page(200, readResource("console.js")), "text/javascript");
-      default ->
-          send(
-              exchange,
-              pages.render(
-                  path,
-                  query.startsWith("path=")
-                      ? URLDecoder.decode(query.substring("path=".length()), StandardCharsets.UTF_8)
-                      : ""),
-              HTML);
+      default -> {
+        var argument = query.startsWith("path=") ? query.substring("path=".length()) : "";
+        var page = pages.render(path, URLDecoder.decode(argument, StandardCharsets.UTF_8));
+        send(exchange, page, HTML);
+      }
     }
   }
 

@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /** The HTML layout that all pages of the web console share. The j2html library escapes all text. */
 final class Html {
@@ -48,32 +47,23 @@ final class Html {
    */
   static String page(String title, Map<String, String> breadcrumbs, DomContent... contents) {
     var rootPath = breadcrumbs.values().stream().findFirst().orElse("./");
-    var page =
-        document(
-            html(
-                    head(
-                        meta().withCharset("utf-8"),
-                        meta()
-                            .withName("viewport")
-                            .withContent("width=device-width, initial-scale=1"),
-                        title(title + " - ZooKeeper"),
-                        link().withRel("stylesheet").withHref(rootPath + "console.css"),
-                        script().withSrc(rootPath + "console.js").attr("defer"),
-                        noscript(
-                            meta()
-                                .attr("http-equiv", "refresh")
-                                .withContent(Integer.toString(REFRESH_SECONDS)))),
-                    body(
-                        header(
-                            nav(
-                                    each(
-                                        breadcrumbs.entrySet(),
-                                        parent -> a(parent.getKey()).withHref(parent.getValue())),
-                                    span(title).attr("aria-current", "page"))
-                                .attr("aria-label", "Breadcrumb")),
-                        main(contents)))
-                .withLang("en"));
-    return TerminalSanitizer.sanitize(page);
+    var head =
+        head(
+            meta().withCharset("utf-8"),
+            meta().withName("viewport").withContent("width=device-width, initial-scale=1"),
+            title(title + " - ZooKeeper"),
+            link().withRel("stylesheet").withHref(rootPath + "console.css"),
+            script().withSrc(rootPath + "console.js").attr("defer"),
+            noscript(
+                meta()
+                    .attr("http-equiv", "refresh")
+                    .withContent(Integer.toString(REFRESH_SECONDS))));
+    var parents =
+        each(breadcrumbs.entrySet(), parent -> a(parent.getKey()).withHref(parent.getValue()));
+    var navigation =
+        nav(parents, span(title).attr("aria-current", "page")).attr("aria-label", "Breadcrumb");
+    var page = html(head, body(header(navigation), main(contents))).withLang("en");
+    return TerminalSanitizer.sanitize(document(page));
   }
 
   /**
@@ -85,17 +75,15 @@ final class Html {
   static DomContent of(Table source, Function<Cell, DomContent> firstCellRenderer) {
     List<List<Cell>> rows = source.rows();
     var header = rows.getFirst();
-    return table(
-        thead(tr(each(header, cell -> th(cell.text()).attr("scope", "col")))),
-        tbody(
-            each(
-                rows.subList(1, rows.size()),
-                row ->
-                    tr(
-                        th(firstCellRenderer.apply(row.getFirst())).attr("scope", "row"),
-                        each(
-                            IntStream.range(1, row.size()).boxed().toList(),
-                            i -> td(of(row.get(i))).attr("data-label", header.get(i).text()))))));
+    var body = tbody();
+    for (var row : rows.subList(1, rows.size())) {
+      var line = tr(th(firstCellRenderer.apply(row.getFirst())).attr("scope", "row"));
+      for (int i = 1; i < row.size(); i++) {
+        line.with(td(of(row.get(i))).attr("data-label", header.get(i).text()));
+      }
+      body.with(line);
+    }
+    return table(thead(tr(each(header, cell -> th(cell.text()).attr("scope", "col")))), body);
   }
 
   static DomContent of(Cell cell) {

@@ -1,7 +1,6 @@
 package dev.quorate.cli.console;
 
 import static j2html.TagCreator.div;
-import static j2html.TagCreator.each;
 import static j2html.TagCreator.figcaption;
 import static j2html.TagCreator.figure;
 import static j2html.TagCreator.li;
@@ -11,10 +10,10 @@ import static j2html.TagCreator.ul;
 
 import dev.quorate.cli.console.RequestHistory.Point;
 import dev.quorate.cli.text.HumanFormat;
+import dev.quorate.model.Durations;
 import j2html.tags.DomContent;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -59,33 +58,29 @@ record Plot(String title, String unit, String absentText, Function<Point, Option
     var timeSpan =
         history.values().stream()
             .map(points -> Duration.between(points.getFirst().time(), now))
-            .reduce(MIN_TIME_SPAN, (a, b) -> a.compareTo(b) > 0 ? a : b);
-    var members = new ArrayList<>(history.keySet());
+            .reduce(MIN_TIME_SPAN, Durations::max);
+    var chart =
+        tag("svg")
+            .attr("viewBox", "0 0 %d %d".formatted(WIDTH, HEIGHT))
+            .attr("preserveAspectRatio", "none")
+            .attr("aria-hidden", "true");
+    var legend = ul();
+    history.forEach((pod, points) -> {
+      var style = "member" + legend.getNumChildren();
+      chart.with(
+          tag("path").attr("class", style).attr("d", svgPath(points, now, timeSpan, axisMax)));
+      legend.with(li(pod + " " + formatLatest(points)).withClass(style));
+    });
     return figure(
         figcaption(title),
         div(
                 span(HumanFormat.number(axisMax)).withClass("top"),
                 span("0").withClass("bottom"),
-                tag("svg")
-                    .attr("viewBox", "0 0 %d %d".formatted(WIDTH, HEIGHT))
-                    .attr("preserveAspectRatio", "none")
-                    .attr("aria-hidden", "true")
-                    .with(
-                        each(
-                            members,
-                            pod ->
-                                tag("path")
-                                    .attr("class", "member" + members.indexOf(pod))
-                                    .attr("d", svgPath(history.get(pod), now, timeSpan, axisMax)))),
+                chart,
                 span(HumanFormat.duration(timeSpan) + " ago").withClass("start"),
                 span("now").withClass("end"))
             .withClass("plot"),
-        ul(
-            each(
-                members,
-                pod ->
-                    li(pod + " " + formatLatest(history.get(pod)))
-                        .withClass("member" + members.indexOf(pod)))));
+        legend);
   }
 
   private String formatLatest(List<Point> points) {
@@ -118,13 +113,9 @@ record Plot(String title, String unit, String absentText, Function<Point, Option
       boolean isConnected =
           previousTime != null && previousTime.plus(MAX_GAP).isAfter(point.time());
       double age = (double) Duration.between(point.time(), now).toMillis() / timeSpan.toMillis();
-      path.append(
-          String.format(
-              Locale.ROOT,
-              "%s%.1f %.1f",
-              isConnected ? "L" : "M",
-              WIDTH * (1 - age),
-              HEIGHT * (1 - plotted.getAsDouble() / axisMax)));
+      double x = WIDTH * (1 - age);
+      double y = HEIGHT * (1 - plotted.getAsDouble() / axisMax);
+      path.append(String.format(Locale.ROOT, "%s%.1f %.1f", isConnected ? "L" : "M", x, y));
       previousTime = point.time();
     }
     return path.toString();

@@ -41,22 +41,17 @@ final class RequestHistory {
       var current = probed.ifKnown();
       current.ifPresentOrElse(count -> lastCounts.put(pod, count), () -> lastCounts.remove(pod));
       if (earlier != null && current.isPresent()) {
-        points
-            .computeIfAbsent(pod, _ -> new ArrayDeque<>())
-            .add(
-                new Point(
-                    time, current.get().perSecond(earlier), current.get().averageLatency(earlier)));
+        var count = current.get();
+        var point = new Point(time, count.perSecond(earlier), count.averageLatency(earlier));
+        points.computeIfAbsent(pod, _ -> new ArrayDeque<>()).add(point);
       }
     });
     points.forEach((pod, memberPoints) -> {
       if (!lastCounts.containsKey(pod) && memberPoints.getLast().perSecond().isPresent()) {
         memberPoints.add(new Point(time, OptionalDouble.empty(), OptionalDouble.empty()));
       }
+      memberPoints.removeIf(p -> p.time().plus(RETENTION).isBefore(time));
     });
-    points
-        .values()
-        .forEach(
-            memberPoints -> memberPoints.removeIf(p -> p.time().plus(RETENTION).isBefore(time)));
     points.values().removeIf(Deque::isEmpty);
   }
 
