@@ -85,10 +85,10 @@ final class MonitoringWiring {
                       advisoryWarnings(invalid, validationTables.versions()));
               case ReconcileSummary.Planned planned -> {
                 var ensemble = planned.validated().ensemble();
-                yield DiagnosisContext.of(
-                    ensemble,
+                yield new DiagnosisContext(
+                    ensemble.names(),
                     ZooCfg.userSettingsWithDefaults(ensemble),
-                    defaultThresholds,
+                    defaultThresholds.withOverrides(ensemble.diagnosis().thresholds()),
                     OpenAdvisory.warningsByVersion(planned.validated().advisories()));
               }
             },

@@ -25,7 +25,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The immutable diagnosis of one ensemble: its recent samples (periodic readings of its members'
@@ -142,11 +141,8 @@ public record Diagnosis(
   }
 
   private static LogEvidence logOf(RecentSamples recent, FiringRule firing) {
-    return firing
-        .member()
-        .flatMap(id -> Optional.ofNullable(recent.latest().members().get(id)))
-        .map(MemberSample::log)
-        .orElse(LogEvidence.NONE);
+    var member = firing.member().map(recent.latest().members()::get);
+    return member.map(MemberSample::log).orElse(LogEvidence.NONE);
   }
 
   /**
@@ -157,62 +153,54 @@ public record Diagnosis(
    */
   public SortedMap<MemberId, Set<String>> membersNeedingLogs() {
     SortedMap<MemberId, Set<String>> rulesByMember = new TreeMap<>();
-    firingRules().stream()
-        .filter(firing -> firing.severity() != Severity.INFO)
-        .forEach(firing ->
-            affectedMembers(firing)
-                .filter(member -> member.observed().pod().isPresent())
-                .forEach(member ->
-                    rulesByMember
-                        .computeIfAbsent(member.id(), _ -> new TreeSet<>())
-                        .add(firing.rule().name())));
-    samples.stream()
-        .filter(Diagnosis::haveClientsLostConnections)
-        .flatMap(recent -> recent.latest().members().values().stream())
-        .filter(member -> member.serving().isPresent())
-        .forEach(member ->
-            rulesByMember
-                .computeIfAbsent(member.id(), _ -> new TreeSet<>())
-                .add(RejectedRequest.RULE));
+    if (samples.isEmpty()) {
+      return rulesByMember;
+    }
+    var firings = firingRules();
+    boolean lostConnections = haveClientsLostConnections(samples.get());
+    for (var member : samples.get().latest().members().values()) {
+      Set<String> rules = new TreeSet<>();
+      firings.stream()
+          .filter(firing -> needsLog(firing, member))
+          .forEach(firing -> rules.add(firing.rule().name()));
+      if (lostConnections && member.serving().isPresent()) {
+        rules.add(RejectedRequest.RULE);
+      }
+      if (!rules.isEmpty()) {
+        rulesByMember.put(member.id(), rules);
+      }
+    }
     return rulesByMember;
   }
 
   /** A disconnected client either resumes its session on any member, or lets it expire. */
   private static boolean haveClientsLostConnections(RecentSamples recent) {
     return recent.latest().members().values().stream()
-        .anyMatch(member ->
-            recent
-                    .totalIncrease(
-                        member,
-                        DISCONNECT_WINDOW,
-                        DiagnosticMetric.SESSIONS_RESUMED,
-                        DiagnosticMetric.SESSIONS_EXPIRED)
-                    .orElse(0)
-                > 0);
+        .map(member ->
+            recent.totalIncrease(
+                member,
+                DISCONNECT_WINDOW,
+                DiagnosticMetric.SESSIONS_RESUMED,
+                DiagnosticMetric.SESSIONS_EXPIRED))
+        .anyMatch(disconnects -> disconnects.orElse(0) > 0);
   }
 
-  private Stream<MemberSample> affectedMembers(FiringRule firing) {
-    var now = samples.orElseThrow().latest();
-    return now.members().values().stream()
-        .filter(member ->
-            firing
-                .member()
-                .map(member.id()::equals)
-                .orElseGet(() -> !now.quorum().synced().contains(member.id())));
+  private boolean needsLog(FiringRule firing, MemberSample member) {
+    var synced = samples.orElseThrow().latest().quorum().synced();
+    return firing.severity() != Severity.INFO
+        && member.observed().pod().isPresent()
+        && firing.member().map(member.id()::equals).orElse(!synced.contains(member.id()));
   }
 
   private List<FiringRule> firingRules() {
     List<FiringRule> firings = new ArrayList<>();
-    states.forEach((subject, state) ->
-        state
-            .reported()
-            .ifPresent(match ->
-                firings.add(
-                    new FiringRule(
-                        DiagnosticRules.findByName(subject.rule()).orElseThrow(),
-                        subject.member(),
-                        state.firstMatchAt().orElseThrow(),
-                        match))));
+    states.forEach((subject, state) -> {
+      if (state.reported().isPresent()) {
+        var rule = DiagnosticRules.findByName(subject.rule()).orElseThrow();
+        var since = state.firstMatchAt().orElseThrow();
+        firings.add(new FiringRule(rule, subject.member(), since, state.reported().get()));
+      }
+    });
     return firings;
   }
 

@@ -1,6 +1,5 @@
 package dev.quorate.ensemble.diagnosis;
 
-import dev.quorate.ensemble.diagnosis.rule.Advice;
 import dev.quorate.ensemble.diagnosis.rule.DiagnosticRule;
 import dev.quorate.ensemble.diagnosis.rule.Evaluation.Match;
 import dev.quorate.ensemble.diagnosis.rule.LoginFailureAdvice;
@@ -32,20 +31,15 @@ record FiringRule(DiagnosticRule rule, Optional<MemberId> member, Instant since,
    * @param log what the member's log shows; it adds to the evidence, and can name the cause
    */
   Problem toProblem(ResourceNames resourceNames, Optional<FiringRule> cause, LogEvidence log) {
-    var logMatch = log.evidenceFor(rule.name());
+    var logged = log.evidenceFor(rule.name()).map(lines -> "; " + lines.describe());
+    var evidence = match.evidence() + logged.orElse("");
     var pod = member.map(resourceNames::pod);
-    var defaultAdvice = rule.advice();
     var advice =
         match
             .adviceOverride()
             .or(() -> log.signatureFor(rule.name()).flatMap(LoginFailureAdvice::of))
-            .map(specific ->
-                new Advice(
-                    specific.symptom(),
-                    defaultAdvice.impact(),
-                    specific.remedy(),
-                    defaultAdvice.command()))
-            .orElse(defaultAdvice)
+            .map(rule.advice()::withOverride)
+            .orElse(rule.advice())
             .withNames(
                 resourceNames.namespace(),
                 resourceNames.cluster(),
@@ -56,16 +50,10 @@ record FiringRule(DiagnosticRule rule, Optional<MemberId> member, Instant since,
         severity(),
         pod,
         since,
-        "%s %s (%s)".formatted(pod.orElse("The ensemble"), advice.symptom(), evidence(logMatch)),
+        "%s %s (%s)".formatted(pod.orElse("The ensemble"), advice.symptom(), evidence),
         advice.remedy(),
         advice.command(),
         rule.runbookPath(),
         cause.map(firing -> firing.rule().name()));
-  }
-
-  private String evidence(Optional<LogEvidence.Matches> logMatch) {
-    return logMatch
-        .map(logged -> match.evidence() + "; " + logged.describe())
-        .orElse(match.evidence());
   }
 }

@@ -2,7 +2,6 @@ package dev.quorate.ensemble.diagnosis;
 
 import dev.quorate.ensemble.diagnosis.rule.DiagnosticRule;
 import dev.quorate.ensemble.diagnosis.rule.RoundingFormatter;
-import dev.quorate.ensemble.diagnosis.rule.ThresholdMeasure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,26 +56,18 @@ public final class ThresholdValidator {
               "this rule has no threshold",
               "remove the entry; " + listRulesWithThreshold()));
     }
-    return thresholdMeasure.flatMap(m -> validateRange(field, m, value));
-  }
-
-  private static Optional<InvalidThreshold> validateRange(
-      String field, ThresholdMeasure thresholdMeasure, Double value) {
-    boolean inRange =
-        value != null && Double.isFinite(value) && value >= 0 && value < thresholdMeasure.maximum();
-    return inRange
-        ? Optional.empty()
-        : Optional.of(
-            new InvalidThreshold(
-                field,
-                "%s is not a valid threshold".formatted(value),
-                "use a number of at least 0%s, for example %s"
-                    .formatted(
-                        Double.isInfinite(thresholdMeasure.maximum())
-                            ? ""
-                            : " and less than "
-                                + RoundingFormatter.format(thresholdMeasure.maximum()),
-                        RoundingFormatter.format(thresholdMeasure.threshold()))));
+    double maximum = thresholdMeasure.get().maximum();
+    if (value != null && Double.isFinite(value) && value >= 0 && value < maximum) {
+      return Optional.empty();
+    }
+    var upperBound =
+        Double.isInfinite(maximum) ? "" : " and less than " + RoundingFormatter.format(maximum);
+    var example = RoundingFormatter.format(thresholdMeasure.get().threshold());
+    return Optional.of(
+        new InvalidThreshold(
+            field,
+            "%s is not a valid threshold".formatted(value),
+            "use a number of at least 0%s, for example %s".formatted(upperBound, example)));
   }
 
   private static String suggestRuleName(String name) {

@@ -1,7 +1,6 @@
 package dev.quorate.ensemble.lookup;
 
 import dev.quorate.api.ClusterReferenceSpec;
-import dev.quorate.api.OperatorStatus;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.validation.NamespaceReference;
 import dev.quorate.ensemble.validation.NamespaceReference.Target;
@@ -84,10 +83,11 @@ public record EnsembleLookup(
     if (cached.isEmpty() && NamespaceReference.clusterRefOf(resource).canBeAdmitted()) {
       return lookUpUncached(id);
     }
-    return findAccessDenial(resource, id, cached)
-        .<Result>map(Result.Denied::new)
-        .orElseGet(
-            () -> cached.map(found -> toResult(id, found)).orElseGet(() -> lookUpUncached(id)));
+    var denial = findAccessDenial(resource, id, cached);
+    if (denial.isPresent()) {
+      return new Result.Denied(denial.get());
+    }
+    return cached.isPresent() ? toResult(id, cached.get()) : lookUpUncached(id);
   }
 
   /**
@@ -197,11 +197,8 @@ public record EnsembleLookup(
               "ZookeeperCluster %s does not exist; create it, or correct spec.clusterRef"
                   .formatted(format(id))));
     }
-    return Optional.ofNullable(cluster.getStatus())
-            .map(status -> status.operator())
-            .map(OperatorStatus::name)
-            .filter(name -> !name.equals(installation))
-            .isPresent()
+    var operator = cluster.getStatus() == null ? null : cluster.getStatus().operator();
+    return operator != null && operator.name() != null && !operator.name().equals(installation)
         ? new Result.OtherInstallation()
         : waitingForCluster(
             "the operator has not reconciled ZookeeperCluster %s yet; check its conditions"

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -143,12 +144,14 @@ public final class ClusterMeters implements MultiCollector {
 
   /** Records the values from one reconciliation of a cluster. */
   public void record(String namespace, String name, ObservedState state, Plan plan) {
-    put(namespace, name, ClusterSeries.of(resourceNames(namespace, name, state), state, plan));
+    var samples = ClusterSeries.of(resourceNames(namespace, name, state), state, plan);
+    update(namespace, name, values -> values.withObserved(samples));
   }
 
   /** Records the values from the reconciliation of a cluster with an invalid spec. */
   public void recordInvalidSpec(String namespace, String name, ObservedState state) {
-    put(namespace, name, ClusterSeries.ofInvalidSpec(resourceNames(namespace, name, state), state));
+    var samples = ClusterSeries.ofInvalidSpec(resourceNames(namespace, name, state), state);
+    update(namespace, name, values -> values.withObserved(samples));
   }
 
   /** Contains only what is needed to compute pod names. */
@@ -160,25 +163,18 @@ public final class ClusterMeters implements MultiCollector {
         new EnsembleOrigin(state.numbering(), Optional.empty(), Optional.empty()));
   }
 
-  private void put(String namespace, String name, List<SeriesValue> samples) {
-    clusters.compute(
-        new ClusterKey(namespace, name),
-        (_, values) -> (values == null ? ClusterValues.NONE : values).withObserved(samples));
-  }
-
   /** Records whether the ensemble has a quorum, and if not, whether that is planned. */
   public void recordOutage(
       String namespace, String name, ReconcileSummary summary, StatusMetrics status) {
-    clusters.compute(
-        new ClusterKey(namespace, name),
-        (_, values) -> (values == null ? ClusterValues.NONE : values).withOutage(summary, status));
+    update(namespace, name, values -> values.withOutage(summary, status));
   }
 
   /** Counts the disruptive actions that were performed. */
   public void recordActions(String namespace, String name, ExecutionResult executionResult) {
     executionResult.done().stream()
         .filter(Action::isDisruptive)
-        .forEach(action -> increment(namespace, name, CounterKey.action(action.getClass())));
+        .map(action -> CounterKey.action(action.getClass()))
+        .forEach(key -> update(namespace, name, values -> values.withIncrement(key)));
   }
 
   /**
@@ -187,7 +183,7 @@ public final class ClusterMeters implements MultiCollector {
    * @param planned whether the operator caused it by restarting or removing the leader
    */
   public void recordElection(String namespace, String name, boolean planned) {
-    increment(namespace, name, CounterKey.election(planned));
+    update(namespace, name, values -> values.withIncrement(CounterKey.election(planned)));
   }
 
   /**
@@ -196,9 +192,7 @@ public final class ClusterMeters implements MultiCollector {
    * @param rules the severity by rule name: 2 for critical, 1 for warning, 0 for information
    */
   public void recordProblems(String namespace, String name, Map<String, Integer> rules) {
-    clusters.compute(
-        new ClusterKey(namespace, name),
-        (_, values) -> (values == null ? ClusterValues.NONE : values).withProblems(rules));
+    update(namespace, name, values -> values.withProblems(rules));
   }
 
   /**
@@ -207,15 +201,13 @@ public final class ClusterMeters implements MultiCollector {
    * @param advisories for each advisory, whether it is fixed in the default version
    */
   public void recordAdvisories(String namespace, String name, Map<String, Boolean> advisories) {
-    clusters.compute(
-        new ClusterKey(namespace, name),
-        (_, values) -> (values == null ? ClusterValues.NONE : values).withAdvisories(advisories));
+    update(namespace, name, values -> values.withAdvisories(advisories));
   }
 
-  private void increment(String namespace, String name, CounterKey key) {
+  private void update(String namespace, String name, UnaryOperator<ClusterValues> change) {
     clusters.compute(
         new ClusterKey(namespace, name),
-        (_, values) -> (values == null ? ClusterValues.NONE : values).withIncrement(key));
+        (_, values) -> change.apply(values == null ? ClusterValues.NONE : values));
   }
 
   /**
@@ -249,10 +241,9 @@ public final class ClusterMeters implements MultiCollector {
       values.samples().forEach(s -> add(points, clusterKey, s));
     });
     dropOldDeletions();
-    deletions
-        .keySet()
-        .forEach(
-            key -> add(points, key, new SeriesValue(Metric.CLUSTER_OUTAGE, Outage.DELETED, 1)));
+    for (var key : deletions.keySet()) {
+      add(points, key, new SeriesValue(Metric.CLUSTER_OUTAGE, Outage.DELETED, 1));
+    }
     return new MetricSnapshots(
         Stream.of(
                 points.entrySet().stream().map(e -> snapshot(e.getKey(), e.getValue())),
@@ -286,20 +277,18 @@ public final class ClusterMeters implements MultiCollector {
   private static MetricSnapshot snapshot(Metric metric, List<Point> points) {
     if (metric.type() == Metric.Type.COUNTER) {
       var counter = CounterSnapshot.builder().name(baseName(metric)).help(metric.help());
-      points.forEach(p -> counter.dataPoint(counterPoint(p)));
+      for (var point : points) {
+        counter.dataPoint(
+            CounterDataPointSnapshot.builder().labels(point.labels()).value(point.value()).build());
+      }
       return counter.build();
     }
     var gauge = GaugeSnapshot.builder().name(baseName(metric)).help(metric.help());
-    points.forEach(p -> gauge.dataPoint(gaugePoint(p)));
+    for (var point : points) {
+      gauge.dataPoint(
+          GaugeDataPointSnapshot.builder().labels(point.labels()).value(point.value()).build());
+    }
     return gauge.build();
-  }
-
-  private static CounterDataPointSnapshot counterPoint(Point point) {
-    return CounterDataPointSnapshot.builder().labels(point.labels()).value(point.value()).build();
-  }
-
-  private static GaugeDataPointSnapshot gaugePoint(Point point) {
-    return GaugeDataPointSnapshot.builder().labels(point.labels()).value(point.value()).build();
   }
 
   /** Counters are named without the suffix that the exposition format adds. */

@@ -3,17 +3,15 @@ package dev.quorate.ensemble.monitor;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.state.CertificateFacts;
-import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.ensemble.state.ServerFacts.Load;
 import dev.quorate.ensemble.state.health.PodReadiness;
-import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.runtime.metrics.Metric;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -54,54 +52,46 @@ final class ClusterSeries {
 
   private static List<SeriesValue> of(
       ResourceNames resourceNames, ObservedState state, boolean ready, Stream<Reason> blockers) {
-    return Stream.of(
-            Stream.of(SeriesValue.of(Metric.CLUSTER_READY, ready)),
-            quorumSamples(state.quorum()),
-            certificateExpiry(state),
-            certificateAlertTime(state),
-            blockers
-                .distinct()
-                .map(reason -> new SeriesValue(Metric.CLUSTER_BLOCKED, reason.text(), 1)),
-            members(state).map(m -> syncedSample(resourceNames, m, state.quorum())),
-            members(state).flatMap(m -> loadSamples(resourceNames, m)))
-        .flatMap(samples -> samples)
-        .toList();
-  }
-
-  private static Stream<SeriesValue> quorumSamples(QuorumView quorum) {
-    var alwaysKnown =
-        Stream.of(
-            SeriesValue.of(Metric.CLUSTER_QUORUM_AVAILABLE, quorum.canCommitWrites()),
-            SeriesValue.of(Metric.CLUSTER_SYNCED_VOTERS, quorum.synced().size()),
-            SeriesValue.of(Metric.CLUSTER_MAY_LOSE, quorum.tolerableFailures()));
-    return switch (quorum.config()) {
-      case Probed.Known<QuorumConfig>(QuorumConfig config) ->
-          Stream.concat(
-              alwaysKnown,
-              Stream.of(SeriesValue.of(Metric.CLUSTER_VOTERS, config.voters().size())));
-      case Probed.Unknown<QuorumConfig> _ -> alwaysKnown;
-    };
+    var quorum = state.quorum();
+    List<SeriesValue> samples = new ArrayList<>();
+    samples.add(SeriesValue.of(Metric.CLUSTER_READY, ready));
+    samples.add(SeriesValue.of(Metric.CLUSTER_QUORUM_AVAILABLE, quorum.canCommitWrites()));
+    samples.add(SeriesValue.of(Metric.CLUSTER_SYNCED_VOTERS, quorum.synced().size()));
+    samples.add(SeriesValue.of(Metric.CLUSTER_MAY_LOSE, quorum.tolerableFailures()));
+    if (quorum.config() instanceof Probed.Known(var config)) {
+      samples.add(SeriesValue.of(Metric.CLUSTER_VOTERS, config.voters().size()));
+    }
+    certificateExpiry(state).ifPresent(samples::add);
+    certificateAlertTime(state).ifPresent(samples::add);
+    for (var reason : blockers.distinct().toList()) {
+      samples.add(new SeriesValue(Metric.CLUSTER_BLOCKED, reason.text(), 1));
+    }
+    for (var member : state.members().values().stream().limit(MAX_MEMBERS).toList()) {
+      var pod = resourceNames.pod(member.id());
+      boolean synced = quorum.isSyncedOrObserving(member.id());
+      samples.add(new SeriesValue(Metric.MEMBER_SYNCED, pod, synced ? 1 : 0));
+      var load = member.serving().flatMap(serving -> serving.load().ifKnown());
+      load.ifPresent(known -> samples.addAll(loadSamples(pod, known)));
+    }
+    return List.copyOf(samples);
   }
 
   /** The expiry time of the certificate that expires first. */
-  private static Stream<SeriesValue> certificateExpiry(ObservedState state) {
+  private static Optional<SeriesValue> certificateExpiry(ObservedState state) {
     return certificates(state)
         .map(CertificateFacts::expiresAt)
         .min(Comparator.naturalOrder())
         .map(expiresAt ->
-            new SeriesValue(Metric.CLUSTER_CERTIFICATE_END, "", expiresAt.getEpochSecond()))
-        .stream();
+            SeriesValue.of(Metric.CLUSTER_CERTIFICATE_END, expiresAt.getEpochSecond()));
   }
 
   /**
    * A short-lived certificate is always close to its expiry, so it counts only when its renewal is
    * due. A certificate that no member uses, for example after TLS was turned off, may expire.
    */
-  private static Stream<SeriesValue> certificateAlertTime(ObservedState state) {
-    if (state.members().values().stream()
-        .flatMap(member -> member.pod().stream())
-        .noneMatch(pod -> pod.tls().servesTls())) {
-      return Stream.empty();
+  private static Optional<SeriesValue> certificateAlertTime(ObservedState state) {
+    if (state.pods().noneMatch(pod -> pod.tls().servesTls())) {
+      return Optional.empty();
     }
     return certificates(state)
         .map(certificate ->
@@ -109,8 +99,7 @@ final class ClusterSeries {
                 certificate.expiresAt().getEpochSecond() - EXPIRY_NOTICE.toSeconds(),
                 certificate.renewalTime().getEpochSecond()))
         .min(Comparator.naturalOrder())
-        .map(time -> SeriesValue.of(Metric.CLUSTER_CERTIFICATE_ALERT, time.doubleValue()))
-        .stream();
+        .map(time -> SeriesValue.of(Metric.CLUSTER_CERTIFICATE_ALERT, time.doubleValue()));
   }
 
   private static Stream<CertificateFacts> certificates(ObservedState state) {
@@ -118,27 +107,11 @@ final class ClusterSeries {
         state.tls().memberCertificate().stream(), state.tls().detailedServerCertificate().stream());
   }
 
-  private static Stream<ObservedMember> members(ObservedState state) {
-    return state.members().values().stream().limit(MAX_MEMBERS);
-  }
-
-  private static SeriesValue syncedSample(
-      ResourceNames resourceNames, ObservedMember member, QuorumView quorum) {
-    boolean synced =
-        quorum.synced().contains(member.id()) || quorum.observing().contains(member.id());
-    return new SeriesValue(Metric.MEMBER_SYNCED, resourceNames.pod(member.id()), synced ? 1 : 0);
-  }
-
-  private static Stream<SeriesValue> loadSamples(
-      ResourceNames resourceNames, ObservedMember member) {
-    Optional<Load> load = member.serving().flatMap(s -> s.load().ifKnown());
-    var pod = resourceNames.pod(member.id());
-    return load.stream()
-        .flatMap(v ->
-            Stream.of(
-                new SeriesValue(Metric.MEMBER_LATENCY, pod, v.averageLatency() / 1000),
-                new SeriesValue(Metric.MEMBER_CONNECTIONS, pod, v.connections()),
-                new SeriesValue(Metric.MEMBER_OUTSTANDING, pod, v.outstandingRequests()),
-                new SeriesValue(Metric.MEMBER_ZNODES, pod, v.znodes())));
+  private static List<SeriesValue> loadSamples(String pod, Load load) {
+    return List.of(
+        new SeriesValue(Metric.MEMBER_LATENCY, pod, load.averageLatency() / 1000),
+        new SeriesValue(Metric.MEMBER_CONNECTIONS, pod, load.connections()),
+        new SeriesValue(Metric.MEMBER_OUTSTANDING, pod, load.outstandingRequests()),
+        new SeriesValue(Metric.MEMBER_ZNODES, pod, load.znodes()));
   }
 }

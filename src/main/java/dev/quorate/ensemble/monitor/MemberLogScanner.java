@@ -60,28 +60,21 @@ record MemberLogScanner(SortedMap<MemberId, LogScan> scans) {
   MemberLogScanner next(
       Diagnosis diagnosis, ResourceNames resourceNames, MemberLogs logs, Instant now) {
     SortedMap<MemberId, LogScan> next = new TreeMap<>();
-    diagnosis
-        .membersNeedingLogs()
-        .forEach((id, problems) -> {
-          var last = scans.get(id);
-          boolean isFresh = last != null && last.isFresh(problems, now);
-          next.put(id, isFresh ? last : read(id, problems, resourceNames, logs, now));
-        });
+    for (var needed : diagnosis.membersNeedingLogs().entrySet()) {
+      var id = needed.getKey();
+      var scan = scans.get(id);
+      if (scan == null || !scan.isFresh(needed.getValue(), now)) {
+        var tail = logs.tail(resourceNames.namespace(), resourceNames.pod(id));
+        scan = scan(id, needed.getValue(), tail, now);
+      }
+      next.put(id, scan);
+    }
     return new MemberLogScanner(next);
   }
 
-  private LogScan read(
-      MemberId id,
-      Set<String> problems,
-      ResourceNames resourceNames,
-      MemberLogs logs,
-      Instant now) {
+  private LogScan scan(MemberId id, Set<String> problems, Probed<String> tail, Instant now) {
     var last = scans.get(id);
-    var signs =
-        switch (logs.tail(resourceNames.namespace(), resourceNames.pod(id))) {
-          case Probed.Known<String>(String tail) -> LogEvidence.scan(tail);
-          case Probed.Unknown<String> _ -> LogEvidence.NONE;
-        };
+    var signs = tail.ifKnown().map(LogEvidence::scan).orElse(LogEvidence.NONE);
     if (problems.equals(Set.of(RejectedRequest.RULE))) {
       // A healthy member also logs errors, for example while a peer restarts.
       return new LogScan(now, problems, signs.onlyRejectedRequest());

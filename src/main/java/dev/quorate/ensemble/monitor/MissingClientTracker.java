@@ -147,10 +147,8 @@ final class MissingClientTracker {
             pod.process().restarts(),
             member.metric(DiagnosticMetric.CONNECTION_REQUESTS),
             sessions);
-    var before =
-        Optional.ofNullable(sessionsByMember.get(member.id()))
-            .filter(last -> last.changeMarkers().equals(changeMarkers));
-    int reads = before.map(CachedSessions::reads).orElse(0);
+    var last = sessionsByMember.get(member.id());
+    int reads = last != null && last.changeMarkers().equals(changeMarkers) ? last.reads() : 0;
     if (reads < READS_PER_CHANGE) {
       var result =
           sources.clientSessions().apply(sample.context().resourceNames().namespace(), pod);

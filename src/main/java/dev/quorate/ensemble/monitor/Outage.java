@@ -4,7 +4,6 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.ensemble.status.StatusMetrics;
-import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
@@ -64,20 +63,12 @@ record Outage(Optional<String> reason, boolean hasFormed, PlannedRestarts restar
 
   /** A disaster recovery does not count, because its outage was not planned. */
   private static boolean restoresBackup(ReconcileSummary summary) {
-    return summary instanceof ReconcileSummary.Planned planned
-        && planned
-            .validated()
-            .ensemble()
-            .requests()
-            .newHistory()
-            .flatMap(NewHistoryRequest::backup)
-            .isPresent();
+    return summary instanceof ReconcileSummary.Planned planned && planned.requestsRestore();
   }
 
   private boolean restartsAllVoters(ObservedState state) {
     var voters =
-        state.knownMembership().stream()
-            .flatMap(recorded -> recorded.servers().stream())
+        state.recordedServers().stream()
             .filter(server -> server.role() == Role.VOTER)
             .map(ServerLine::id)
             .toList();

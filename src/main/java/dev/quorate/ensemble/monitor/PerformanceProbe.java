@@ -107,23 +107,23 @@ public final class PerformanceProbe implements AutoCloseable {
   }
 
   private synchronized void updateTargets(ReconcileSummary reconcileSummary) {
-    var clusterKey =
-        new ClusterKey(
-            reconcileSummary.resourceNames().namespace(),
-            reconcileSummary.resourceNames().cluster());
-    PerformanceProbeTargets.of(reconcileSummary)
-        .filter(_ -> !closed)
-        .ifPresentOrElse(
-            targets -> startOrUpdate(clusterKey, targets), () -> stopMembers(clusterKey));
+    var resourceNames = reconcileSummary.resourceNames();
+    var clusterKey = new ClusterKey(resourceNames.namespace(), resourceNames.cluster());
+    var targets = PerformanceProbeTargets.of(reconcileSummary);
+    if (targets.isPresent() && !closed) {
+      startOrUpdate(clusterKey, targets.get());
+    } else {
+      stopMembers(clusterKey);
+    }
   }
 
   /** The results of the latest rounds by pod name; empty for a cluster that is not probed. */
   public synchronized Map<String, PerformanceProbeSummary> summaries(ResourceNames resourceNames) {
     Map<String, PerformanceProbeSummary> summaries = new TreeMap<>();
-    Optional.ofNullable(
-            clusters.get(new ClusterKey(resourceNames.namespace(), resourceNames.cluster())))
-        .ifPresent(
-            state -> state.members.forEach((pod, member) -> summaries.put(pod, member.summary())));
+    var state = clusters.get(new ClusterKey(resourceNames.namespace(), resourceNames.cluster()));
+    if (state != null) {
+      state.members.forEach((pod, member) -> summaries.put(pod, member.summary()));
+    }
     return summaries;
   }
 
@@ -143,13 +143,11 @@ public final class PerformanceProbe implements AutoCloseable {
     for (var pod : removedPods) {
       var _ = state.members.remove(pod).stop();
     }
-    targets
-        .members()
-        .forEach((pod, server) ->
-            state
-                .members
-                .computeIfAbsent(pod, _ -> newMemberProbe(targets.resourceNames(), pod))
-                .setAddress(server));
+    for (var pod : targets.members().keySet()) {
+      var probe =
+          state.members.computeIfAbsent(pod, _ -> newMemberProbe(targets.resourceNames(), pod));
+      probe.setAddress(targets.members().get(pod));
+    }
     if (timer.isEmpty()) {
       timer = Optional.of(startTimer());
     }

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.monitor;
 
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
@@ -31,20 +32,13 @@ record PerformanceProbeTargets(
 
   /** Returns empty if the cluster must not be probed. */
   static Optional<PerformanceProbeTargets> of(ReconcileSummary result) {
-    return switch (result) {
-      case ReconcileSummary.InvalidSpec _ -> Optional.empty();
-      case ReconcileSummary.Planned planned -> of(planned);
-    };
-  }
-
-  private static Optional<PerformanceProbeTargets> of(ReconcileSummary.Planned result) {
-    var ensemble = result.validated().ensemble();
-    return ensemble
-        .diagnosis()
-        .probeInterval()
-        .filter(_ -> mayWrite(result))
-        .map(interval ->
-            new PerformanceProbeTargets(ensemble.names(), interval, members(ensemble, result)));
+    if (!(result instanceof ReconcileSummary.Planned planned) || !mayWrite(result)) {
+      return Optional.empty();
+    }
+    var ensemble = planned.validated().ensemble();
+    var probeInterval = ensemble.diagnosis().probeInterval();
+    return probeInterval.map(interval ->
+        new PerformanceProbeTargets(ensemble.names(), interval, members(ensemble, result)));
   }
 
   /** Whether the operator may write to the ensemble for diagnostic purposes. */
@@ -62,7 +56,8 @@ record PerformanceProbeTargets(
     result.state().members().values().stream()
         .filter(m -> isManaged(ensemble, m) && isConfigured(result, m))
         .filter(m -> !result.state().superuser().outdatedMembers().contains(m.id()))
-        .forEach(m -> members.put(ensemble.names().pod(m.id()), clientAddress(m)));
+        .forEach(m ->
+            members.put(ensemble.names().pod(m.id()), m.pod().flatMap(PodFacts::clientAddress)));
     return members;
   }
 
@@ -76,16 +71,7 @@ record PerformanceProbeTargets(
    * probe shows it as unavailable.
    */
   private static boolean isConfigured(ReconcileSummary result, ObservedMember member) {
-    return result
-        .state()
-        .quorum()
-        .config()
-        .ifKnown()
-        .map(config -> config.server(member.id()).isPresent())
-        .orElse(true);
-  }
-
-  private static Optional<String> clientAddress(ObservedMember member) {
-    return member.pod().flatMap(PodFacts::clientAddress);
+    return !(result.state().quorum().config() instanceof Probed.Known(var config))
+        || config.server(member.id()).isPresent();
   }
 }

@@ -6,7 +6,6 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.model.MemberId;
-import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
 import java.time.Duration;
@@ -50,7 +49,10 @@ record PlannedRestarts(Map<MemberId, Restart> inProgress) {
           updated.put(evicted.member(), new Restart(evicted.uid(), result.state().now()));
         }
       }
-      addRestoreRestarts(planned, updated);
+      if (planned.plan().stage().reason() == Reason.RECOVERING && planned.requestsRestore()) {
+        var restart = new Restart("", result.state().now());
+        result.state().members().keySet().forEach(id -> updated.putIfAbsent(id, restart));
+      }
     }
     if (!result.state().formedInStatus()) {
       addRecreatedVoters(result.state(), updated);
@@ -84,32 +86,9 @@ record PlannedRestarts(Map<MemberId, Restart> inProgress) {
     }
   }
 
-  private static void addRestoreRestarts(
-      ReconcileSummary.Planned result, Map<MemberId, Restart> restarts) {
-    if (result.plan().stage().reason() != Reason.RECOVERING
-        || result
-            .validated()
-            .ensemble()
-            .requests()
-            .newHistory()
-            .flatMap(NewHistoryRequest::backup)
-            .isEmpty()) {
-      return;
-    }
-    var restart = new Restart("", result.state().now());
-    result.state().members().keySet().forEach(id -> restarts.putIfAbsent(id, restart));
-  }
-
   private static boolean isComplete(MemberId id, Restart restart, ObservedState state) {
-    boolean hasNewPod =
-        state
-            .member(id)
-            .pod()
-            .map(PodFacts::uid)
-            .filter(uid -> !uid.equals(restart.evictedPodUid()))
-            .isPresent();
-    return hasNewPod
-        && (state.quorum().synced().contains(id) || state.quorum().observing().contains(id));
+    var newPod = state.member(id).pod().filter(pod -> !pod.uid().equals(restart.evictedPodUid()));
+    return newPod.isPresent() && state.quorum().isSyncedOrObserving(id);
   }
 
   /** The members whose restart is still in progress at the given time. */

@@ -110,43 +110,33 @@ final class SampledCluster {
   boolean poll(boolean runDiagnosis) {
     int countBefore = reconcileCount();
     var reconcile = lastReconcile;
-    var pods = pods(reconcile.state());
+    var state = reconcile.state();
+    var resourceNames = reconcile.diagnosisContext().resourceNames();
+    var pods = pods(state);
     Map<MemberId, MemberProbeResult> results = sources.probes().probeWithReports(pods);
-    var source = reconcile.state().source();
+    var source = state.source();
     var externalVoters =
-        source.isMigrating() ? List.<ServerLine>of() : reconcile.state().quorum().externalVoters();
+        source.isMigrating() ? List.<ServerLine>of() : state.quorum().externalVoters();
     var externalFollowing = sources.probes().probeExternalVoters(externalVoters);
-    var serverFacts = facts(results);
+    Map<MemberId, Probed<ServerFacts>> serverFacts = new TreeMap<>();
+    results.forEach((id, result) -> serverFacts.put(id, result.facts()));
     serverFacts.putAll(sources.probes().probeSourceServers(source.servers()));
     var current =
-        reconcile
-            .state()
-            .withProbeResults(
-                reconcile.diagnosisContext().resourceNames(),
-                clock.instant(),
-                serverFacts,
-                externalFollowing);
-    boolean stateChanged = updateLatestState(countBefore, reconcile.state(), current);
+        state.withProbeResults(resourceNames, clock.instant(), serverFacts, externalFollowing);
+    boolean stateChanged = updateLatestState(countBefore, state, current);
     var previousFindings = diagnosisResult;
     var previousComparison = comparisonResult();
     Map<MemberId, ServerReport> reports = new TreeMap<>();
     results.forEach(
         (id, result) -> result.reports().ifPresent(r -> reports.put(id, ServerReport.of(r))));
     volumeForecast = volumeForecast.next(current, reports);
+    var findings = previousFindings;
     if (runDiagnosis) {
       diagnosis = diagnosis.next(buildSample(reconcile, current, reports, pods));
-      logScanner =
-          logScanner.next(
-              diagnosis,
-              reconcile.diagnosisContext().resourceNames(),
-              sources.logs(),
-              clock.instant());
+      logScanner = logScanner.next(diagnosis, resourceNames, sources.logs(), clock.instant());
+      findings = DiagnosisResult.of(diagnosis, reconcile.reportedProblems());
     }
-    diagnosisResult =
-        (runDiagnosis
-                ? DiagnosisResult.of(diagnosis, reconcile.reportedProblems())
-                : previousFindings)
-            .withVolumeForecast(volumeForecast);
+    diagnosisResult = findings.withVolumeForecast(volumeForecast);
     return stateChanged
         || !diagnosisResult.equals(previousFindings)
         || hasNewlyClearedMember(previousComparison, reports)
@@ -187,8 +177,8 @@ final class SampledCluster {
       SortedMap<MemberId, PodFacts> pods) {
     var sample =
         EnsembleSample.of(reconcile.diagnosisContext(), current, reports)
-            .withPlannedEpochs(reconcile.plannedEpochs())
-            .withRestartingMembers(reconcile.plannedRestarts().restartingAt(current.now()))
+            .withPlannedDisruptions(
+                reconcile.plannedEpochs(), reconcile.plannedRestarts().restartingAt(current.now()))
             .withLogs(logScanner.signs())
             .withProbeResults(
                 sources.probeSummaries().apply(reconcile.diagnosisContext().resourceNames()));
@@ -217,12 +207,5 @@ final class SampledCluster {
     SortedMap<MemberId, PodFacts> pods = new TreeMap<>();
     state.members().forEach((id, member) -> member.pod().ifPresent(pod -> pods.put(id, pod)));
     return pods;
-  }
-
-  private static Map<MemberId, Probed<ServerFacts>> facts(
-      Map<MemberId, MemberProbeResult> results) {
-    Map<MemberId, Probed<ServerFacts>> facts = new TreeMap<>();
-    results.forEach((id, result) -> facts.put(id, result.facts()));
-    return facts;
   }
 }

@@ -14,6 +14,7 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.status.DiagnosisResult;
 import dev.quorate.ensemble.status.PlannedOutage;
 import dev.quorate.ensemble.status.ReconcileSummary;
+import dev.quorate.model.Durations;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -76,7 +77,7 @@ public final class Sampler implements AutoCloseable {
   public record Timing(
       Duration pollInterval, Duration sampleInterval, InstantSource clock, LongSupplier nanoTime) {
     public Timing {
-      pollInterval = pollInterval.compareTo(sampleInterval) < 0 ? pollInterval : sampleInterval;
+      pollInterval = Durations.min(pollInterval, sampleInterval);
     }
   }
 
@@ -96,18 +97,7 @@ public final class Sampler implements AutoCloseable {
       Function<ResourceNames, Map<String, PerformanceProbeSummary>> probeSummaries,
       BiFunction<String, PodFacts, Optional<Map<String, Integer>>> clientSessions,
       Function<String, Probed<Optional<ClientPod>>> clientPods,
-      BiConsumer<ResourceNames, String> barrier) {
-
-    /** Creates the sources for a sampler that never writes. */
-    public DataSources(
-        ServerProbes probes,
-        MemberLogs logs,
-        Function<ResourceNames, Map<String, PerformanceProbeSummary>> probe,
-        BiFunction<String, PodFacts, Optional<Map<String, Integer>>> clients,
-        Function<String, Probed<Optional<ClientPod>>> pods) {
-      this(probes, logs, probe, clients, pods, (_, _) -> {});
-    }
-  }
+      BiConsumer<ResourceNames, String> barrier) {}
 
   /** When the members of a cluster are polled and sampled next. */
   private static final class Schedule {

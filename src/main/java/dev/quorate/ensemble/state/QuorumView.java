@@ -330,6 +330,11 @@ public record QuorumView(
     return config.ifKnown().filter(c -> c.voters().size() - missing >= c.majority()).isPresent();
   }
 
+  /** Whether the member is synced with the leader, as a voter or as an observer. */
+  public boolean isSyncedOrObserving(MemberId id) {
+    return synced.contains(id) || observing.contains(id);
+  }
+
   /**
    * The voters of the committed configuration that are not synced; empty if the configuration is
    * unknown.

@@ -5,6 +5,7 @@ import dev.quorate.ensemble.plan.ExecutionResult;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.validation.ValidationResult;
+import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import java.util.List;
@@ -69,6 +70,12 @@ public sealed interface ReconcileSummary {
     @Override
     public ResourceNames resourceNames() {
       return validated.ensemble().names();
+    }
+
+    /** Whether the user has requested the restore of a backup. */
+    public boolean requestsRestore() {
+      var newHistory = validated.ensemble().requests().newHistory();
+      return newHistory.flatMap(NewHistoryRequest::backup).isPresent();
     }
   }
 }

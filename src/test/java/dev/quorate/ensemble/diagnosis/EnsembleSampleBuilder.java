@@ -202,8 +202,7 @@ final class EnsembleSampleBuilder {
             rolloutOnHold);
     return comparison.applyTo(
         EnsembleSample.of(context, finalChange.apply(states.at(time).build()), reports, volumeUse)
-            .withPlannedEpochs(planned)
-            .withRestartingMembers(restarted)
+            .withPlannedDisruptions(planned, restarted)
             .withLogs(logs)
             .withProbeResults(rounds));
   }

@@ -37,7 +37,8 @@ class MissingClientTrackerTest {
               (_, _) -> Probed.known(""),
               _ -> Map.of(),
               (_, _) -> Optional.of(Map.of(address, 1)),
-              _ -> Probed.known(pod)));
+              _ -> Probed.known(pod),
+              (_, _) -> {}));
 
   private void givenPodAtTheAddress(int startedSecond, boolean hostNetwork) {
     var found =

@@ -58,7 +58,8 @@ class SamplerTest implements ServerProbes {
               this::tail,
               this::probeSummaries,
               (_, _) -> Optional.empty(),
-              _ -> Probed.known(Optional.empty())),
+              _ -> Probed.known(Optional.empty()),
+              (_, _) -> {}),
           this::diagnosisContext,
           Runnable::run,
           new Sampler.Timing(

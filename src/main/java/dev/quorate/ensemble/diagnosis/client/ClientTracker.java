@@ -132,7 +132,7 @@ public record ClientTracker(Map<String, Client> clients, Instant lastInterruptio
     var timeout = sample.maxSessionTimeout();
     return (sample.allConnected() && sample.sessions() < client.ensembleSessions())
         || sample.at().isAfter(lastInterruption.plus(timeout).plus(REPORTING_DELAY))
-        || sample.at().isAfter(client.lastCompleteAt().plus(timeout.multipliedBy(MAX_TIMEOUTS)));
+        || sample.at().isAfter(client.lastCompleteAt().plus(timeout.multipliedBy(10)));
   }
 
   /**
@@ -140,14 +140,11 @@ public record ClientTracker(Map<String, Client> clients, Instant lastInterruptio
    * its session expired or was closed.
    */
   private boolean isExpected(Client client, boolean missing, SessionSample sample) {
-    var end =
-        client
-            .lastCompleteAt()
-            .plus(
-                missing || wasInterrupted(client)
-                    ? MISSING_RETENTION
-                    : sample.maxSessionTimeout().plus(REPORTING_DELAY));
-    return sample.at().isBefore(end);
+    var retention =
+        missing || wasInterrupted(client)
+            ? MISSING_RETENTION
+            : sample.maxSessionTimeout().plus(REPORTING_DELAY);
+    return sample.at().isBefore(client.lastCompleteAt().plus(retention));
   }
 
   /** Returns the missing clients by address. */

@@ -12,6 +12,7 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.model.MemberId;
 import dev.quorate.zookeeper.HashReport;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,6 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -63,12 +63,9 @@ public record DataComparison(
             .max()
             .orElse(0);
     Map<MemberId, Difference> differences = new HashMap<>();
-    state
-        .memberRecords()
-        .quarantine()
-        .volumeUids()
-        .forEach((id, volume) ->
-            differences.put(id, new Difference(1, zxid, new Evidence(volume, ""), "")));
+    var quarantinedVolumes = state.memberRecords().quarantine().volumeUids();
+    quarantinedVolumes.forEach(
+        (id, volume) -> differences.put(id, new Difference(1, zxid, new Evidence(volume, ""), "")));
     return new DataComparison(differences, Map.of(), 0);
   }
 
@@ -152,14 +149,12 @@ public record DataComparison(
 
   private Map<MemberId, MemberDigestProgress> nextProgress(EnsembleSample sample) {
     Map<MemberId, Reading> readings = new HashMap<>();
-    sample
-        .leader()
-        .flatMap(MemberSample::serving)
-        .map(Serving::epoch)
-        .ifPresent(epoch ->
-            sample.members().values().stream()
-                .filter(member -> member.health().isSynced() && member.serving().isPresent())
-                .forEach(member -> readings.put(member.id(), Reading.of(member, epoch))));
+    var leader = sample.leader().flatMap(MemberSample::serving);
+    for (var member : sample.members().values()) {
+      if (leader.isPresent() && member.health().isSynced() && member.serving().isPresent()) {
+        readings.put(member.id(), Reading.of(member, leader.get().epoch()));
+      }
+    }
     long newest = readings.values().stream().mapToLong(Reading::zxid).max().orElse(0);
     Map<MemberId, MemberDigestProgress> next = new HashMap<>();
     readings.forEach((id, reading) ->
@@ -288,12 +283,9 @@ public record DataComparison(
 
   /** Whether the members that are not known to be divergent have different values. */
   private boolean disagree(Map<MemberId, ?> values) {
-    return values.keySet().stream()
-            .filter(id -> !divergent.containsKey(id))
-            .map(values::get)
-            .distinct()
-            .count()
-        > 1;
+    var trusted = new HashMap<>(values);
+    trusted.keySet().removeAll(divergent.keySet());
+    return Set.copyOf(trusted.values()).size() > 1;
   }
 
   /** Skips the digest 0, which a server records when digests are disabled. */
@@ -338,14 +330,13 @@ public record DataComparison(
    * not count. Neither does a divergent voter, because another voter may have copied its data.
    */
   private <T> Optional<T> findMajorityValue(Map<MemberId, T> values, EnsembleSample sample) {
-    return sample.voters().stream()
-        .filter(id -> values.containsKey(id) && !divergent.containsKey(id))
-        .map(values::get)
-        .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()))
-        .entrySet()
-        .stream()
-        .filter(value -> 2 * value.getValue() > sample.voters().size())
-        .map(Map.Entry::getKey)
+    var votes =
+        sample.voters().stream()
+            .filter(id -> values.containsKey(id) && !divergent.containsKey(id))
+            .map(values::get)
+            .toList();
+    return votes.stream()
+        .filter(value -> 2 * Collections.frequency(votes, value) > sample.voters().size())
         .findFirst();
   }
 

@@ -1,5 +1,7 @@
 package dev.quorate.ensemble.diagnosis.rule;
 
+import java.util.function.UnaryOperator;
+
 /**
  * The user-facing text of a diagnostic rule. The remedy and the command may contain the
  * placeholders {@code {namespace}}, {@code {cluster}} and, in rules for members, {@code {pod}}.
@@ -13,17 +15,15 @@ public record Advice(String symptom, String impact, String remedy, String comman
 
   /** Returns a copy in which the placeholders are replaced. */
   public Advice withNames(String namespace, String cluster, String pod) {
-    return new Advice(
-        symptom,
-        impact,
-        replacePlaceholders(remedy, namespace, cluster, pod),
-        replacePlaceholders(command, namespace, cluster, pod));
+    UnaryOperator<String> fillIn =
+        text ->
+            text.replace("{namespace}", namespace)
+                .replace("{cluster}", cluster)
+                .replace("{pod}", pod);
+    return new Advice(symptom, impact, fillIn.apply(remedy), fillIn.apply(command));
   }
 
-  private static String replacePlaceholders(
-      String text, String namespace, String cluster, String pod) {
-    return text.replace("{namespace}", namespace)
-        .replace("{cluster}", cluster)
-        .replace("{pod}", pod);
+  public Advice withOverride(Evaluation.AdviceOverride specific) {
+    return new Advice(specific.symptom(), impact, specific.remedy(), command);
   }
 }

@@ -45,13 +45,7 @@ public final class DiskRules {
                   ThresholdMeasure.perMember(
                           "average fsync time of the transaction log",
                           "ms",
-                          (samples, member) ->
-                              samples.average(
-                                  member,
-                                  DiagnosticMetric.FSYNC_TIME,
-                                  DiagnosticMetric.FSYNC_COUNT,
-                                  WINDOW,
-                                  MIN_FSYNCS))
+                          DiskRules::averageFsyncTime)
                       .above(20)
                       .criticalAbove(100))
               .causing(
@@ -145,18 +139,24 @@ public final class DiskRules {
               .firesWhen(
                   ConsecutiveSamples.FIRST_SAMPLE.withWindow(SNAPSHOT_WINDOW),
                   ThresholdMeasure.perMember(
-                          "average snapshot time",
-                          "ms",
-                          (samples, member) ->
-                              samples.average(
-                                  member,
-                                  DiagnosticMetric.SNAPSHOT_TIME,
-                                  DiagnosticMetric.SNAPSHOT_COUNT,
-                                  SNAPSHOT_WINDOW,
-                                  1))
+                          "average snapshot time", "ms", DiskRules::averageSnapshotTime)
                       .above(10_000)));
 
   private DiskRules() {}
+
+  private static OptionalDouble averageSnapshotTime(RecentSamples samples, MemberSample member) {
+    return samples.average(
+        member,
+        DiagnosticMetric.SNAPSHOT_TIME,
+        DiagnosticMetric.SNAPSHOT_COUNT,
+        SNAPSHOT_WINDOW,
+        1);
+  }
+
+  private static OptionalDouble averageFsyncTime(RecentSamples samples, MemberSample member) {
+    return samples.average(
+        member, DiagnosticMetric.FSYNC_TIME, DiagnosticMetric.FSYNC_COUNT, WINDOW, MIN_FSYNCS);
+  }
 
   /** The rule does not apply to ephemeral storage, which has no PVC to expand. */
   private static OptionalDouble volumeUsagePercent(MemberSample member) {

@@ -19,8 +19,9 @@ public sealed interface Evaluation {
   record Match(
       Severity severity, String kind, String evidence, Optional<AdviceOverride> adviceOverride)
       implements Evaluation {
-    public Match(Severity severity, String kind, String evidence) {
-      this(severity, kind, evidence, Optional.empty());
+    /** Creates a match whose evidence is also its key. */
+    Match(Severity severity, String evidence) {
+      this(severity, evidence, evidence, Optional.empty());
     }
 
     /** Returns a copy with additional evidence, if there is any. */
@@ -32,6 +33,11 @@ public sealed interface Evaluation {
     /** Returns a copy with the severity critical. */
     public Match asCritical() {
       return new Match(Severity.CRITICAL, kind, evidence, adviceOverride);
+    }
+
+    /** Returns a copy with the advice for this specific case. */
+    Match withAdvice(String symptom, String remedy) {
+      return new Match(severity, kind, evidence, Optional.of(new AdviceOverride(symptom, remedy)));
     }
   }
 
@@ -45,11 +51,11 @@ public sealed interface Evaluation {
   record Unknown() implements Evaluation {}
 
   static Evaluation match(Severity severity, String evidence) {
-    return new Match(severity, evidence, evidence);
+    return new Match(severity, evidence);
   }
 
   static Evaluation match(Severity severity, String kind, String evidence) {
-    return new Match(severity, kind, evidence);
+    return new Match(severity, kind, evidence, Optional.empty());
   }
 
   static Evaluation noMatch() {

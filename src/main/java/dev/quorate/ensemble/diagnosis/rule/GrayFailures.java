@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.diagnosis.rule;
 
+import dev.quorate.ensemble.diagnosis.rule.Evaluation.Match;
 import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.diagnosis.sample.EnsembleSample;
 import dev.quorate.ensemble.diagnosis.sample.LogSignature;
@@ -10,7 +11,6 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.model.ServerMode;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * Detects gray failures for the diagnostic rules: voters whose process responds to the operator but
@@ -43,13 +43,12 @@ final class GrayFailures {
     }
     String evidence =
         "the server is running but is not connected to the leader " + leader.get().pod();
-    var advice =
-        new Evaluation.AdviceOverride(
+    return new Match(Severity.WARNING, evidence)
+        .withAdvice(
             "cannot reach the leader, or a majority of the voters",
             "Check that the network and all NetworkPolicies allow ports 2888 and 3888"
                 + " between this pod and every other voter, in both directions. If they do,"
                 + " check whether the member's disk hangs");
-    return new Evaluation.Match(Severity.WARNING, evidence, evidence, Optional.of(advice));
   }
 
   /**
@@ -60,11 +59,10 @@ final class GrayFailures {
   static Evaluation checkHungDisk(RecentSamples samples, MemberSample member) {
     if (isDetached(samples.latest(), member) && hasReadOnlyVolume(member)) {
       String evidence = "the server keeps running, but cannot record the epoch of the leader";
-      var advice =
-          new Evaluation.AdviceOverride(
+      return new Match(Severity.WARNING, evidence)
+          .withAdvice(
               "cannot rejoin the ensemble, because its volume is read-only",
               "Repair the volume, or replace the member");
-      return new Evaluation.Match(Severity.WARNING, evidence, evidence, Optional.of(advice));
     }
     if (isDetached(samples.latest(), member) && hangsInShutdown(member)) {
       return Evaluation.match(

@@ -2,7 +2,6 @@ package dev.quorate.ensemble.diagnosis.rule;
 
 import static dev.quorate.ensemble.diagnosis.rule.DiagnosticRule.rule;
 
-import dev.quorate.ensemble.diagnosis.rule.Evaluation.AdviceOverride;
 import dev.quorate.ensemble.diagnosis.rule.Evaluation.Match;
 import dev.quorate.ensemble.diagnosis.rule.RuleCheck.PerMember;
 import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
@@ -62,14 +61,7 @@ public final class LoadRules {
               .firesWhen(
                   ConsecutiveSamples.of(20),
                   ThresholdMeasure.perMember(
-                          "99th percentile of write latency",
-                          "ms",
-                          (samples, m) ->
-                              p99Latency(
-                                  samples,
-                                  m,
-                                  DiagnosticMetric.UPDATE_P99,
-                                  DiagnosticMetric.UPDATE_COUNT))
+                          "99th percentile of write latency", "ms", LoadRules::writeLatency)
                       .above(100)
                       .criticalAbove(1000))
               .causing("ProbeSlow"),
@@ -82,14 +74,7 @@ public final class LoadRules {
               .firesWhen(
                   ConsecutiveSamples.of(20),
                   ThresholdMeasure.perMember(
-                          "99th percentile of read latency",
-                          "ms",
-                          (samples, m) ->
-                              p99Latency(
-                                  samples,
-                                  m,
-                                  DiagnosticMetric.READ_P99,
-                                  DiagnosticMetric.READ_COUNT))
+                          "99th percentile of read latency", "ms", LoadRules::readLatency)
                       .above(50)),
           rule("D21", "TooManyNodes", ProblemArea.CLIENTS, Severity.WARNING)
               .withAdvice(
@@ -200,6 +185,14 @@ public final class LoadRules {
 
   private LoadRules() {}
 
+  private static OptionalDouble writeLatency(RecentSamples samples, MemberSample member) {
+    return p99Latency(samples, member, DiagnosticMetric.UPDATE_P99, DiagnosticMetric.UPDATE_COUNT);
+  }
+
+  private static OptionalDouble readLatency(RecentSamples samples, MemberSample member) {
+    return p99Latency(samples, member, DiagnosticMetric.READ_P99, DiagnosticMetric.READ_COUNT);
+  }
+
   /**
    * Returns 0 if there were few requests. The percentile is then just the slowest request, or a
    * stale value if there were none.
@@ -229,13 +222,12 @@ public final class LoadRules {
 
   private static Evaluation toMatch(OversizedRecord oversized) {
     String evidence = "its size is %d bytes".formatted(oversized.bytes());
-    var advice =
-        new AdviceOverride(
+    return new Match(Severity.CRITICAL, evidence)
+        .withAdvice(
             RECORD_TOO_LARGE_SYMPTOM,
             ("Set jute.maxbuffer to %d in spec.config; the operator then restarts the members."
                     + " Do not delete any PVC")
                 .formatted(oversized.requiredLimit()));
-    return new Match(Severity.CRITICAL, evidence, evidence, Optional.of(advice));
   }
 
   private static OptionalDouble percentOfMaxBuffer(RecentSamples samples, MemberSample member) {

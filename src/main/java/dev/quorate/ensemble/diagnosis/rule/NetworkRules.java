@@ -3,7 +3,6 @@ package dev.quorate.ensemble.diagnosis.rule;
 import static dev.quorate.ensemble.diagnosis.rule.DiagnosticRule.rule;
 
 import dev.quorate.ensemble.diagnosis.rule.RuleCheck.PerMember;
-import dev.quorate.ensemble.diagnosis.sample.LogEvidence.Matches;
 import dev.quorate.ensemble.diagnosis.sample.LogSignature;
 import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
@@ -13,7 +12,6 @@ import dev.quorate.ensemble.state.health.MemberExitCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The diagnostic rules for DNS and the network: a member's own name does not resolve to it, or it
@@ -55,17 +53,11 @@ public final class NetworkRules {
   private static Evaluation checkOwnName(RecentSamples samples, MemberSample member) {
     if (isWaitingForOwnName(member)
         || member.crash().filter(NetworkRules::isUnresolvedNameExit).isPresent()) {
-      return unresolvedMatch();
+      return Evaluation.match(
+          Severity.WARNING, "the name does not resolve to the member's address");
     }
-    return Stream.of(CrashCause.NOT_ITS_ADDRESS, CrashCause.PORT_NOT_BOUND)
-        .map(cause -> PodProblemRules.checkCrashCause(member, cause))
-        .filter(Evaluation.Match.class::isInstance)
-        .findFirst()
-        .orElseGet(Evaluation::noMatch);
-  }
-
-  private static Evaluation unresolvedMatch() {
-    return Evaluation.match(Severity.WARNING, "the name does not resolve to the member's address");
+    return PodProblemRules.checkCrashCause(
+        member, CrashCause.NOT_ITS_ADDRESS, CrashCause.PORT_NOT_BOUND);
   }
 
   /**
@@ -87,8 +79,7 @@ public final class NetworkRules {
   private static Evaluation checkPeers(RecentSamples samples, MemberSample member) {
     var runningPeers =
         member.log().matchesOf(LogSignature.PEER_UNREACHABLE).stream()
-            .map(Matches::numbers)
-            .flatMap(ids -> ids.stream())
+            .flatMap(matches -> matches.numbers().stream())
             .flatMap(id -> findPeer(samples, id).stream())
             .filter(peer -> !peer.id().equals(member.id()))
             .filter(MemberSample::mayBeRunning)

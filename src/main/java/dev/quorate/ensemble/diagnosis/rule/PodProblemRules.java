@@ -8,6 +8,7 @@ import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
 import dev.quorate.ensemble.state.PodFacts.Exit;
+import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.ensemble.state.health.CrashCause;
 import dev.quorate.ensemble.state.health.MemberExitCode;
@@ -20,18 +21,12 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The diagnostic rules for pods and their data: missing members, crashes, corrupt or divergent
  * data, configuration drift and risky versions.
  */
 public final class PodProblemRules {
-  private static final Evaluation.AdviceOverride ONLY_VOTER_ADVICE =
-      new Evaluation.AdviceOverride(
-          "cannot load its data, and no other voter has a copy",
-          "Restore a backup only if the member still crashes after a recovery, which repairs its"
-              + " epoch files and keeps its data: kubectl zk recover {cluster} -n {namespace}");
 
   private static final Duration WINDOW = Duration.ofMinutes(10);
 
@@ -158,22 +153,15 @@ public final class PodProblemRules {
 
   private static Evaluation checkMissingMember(RecentSamples samples, MemberSample member) {
     var quorum = samples.latest().quorum();
-    return quorum
-        .config()
-        .ifKnown()
-        .map(config ->
-            config.server(member.id()).isPresent()
-                    && !quorum.synced().contains(member.id())
-                    && !quorum.observing().contains(member.id())
-                ? Evaluation.match(
-                    Severity.WARNING, member.health().reason().text(), healthMessage(member))
-                : Evaluation.noMatch())
-        .orElse(Evaluation.unknown());
-  }
-
-  private static String healthMessage(MemberSample member) {
+    if (!(quorum.config() instanceof Probed.Known(var config))) {
+      return Evaluation.unknown();
+    }
+    if (config.server(member.id()).isEmpty() || quorum.isSyncedOrObserving(member.id())) {
+      return Evaluation.noMatch();
+    }
+    var reason = member.health().reason().text();
     var message = member.health().message();
-    return message.isEmpty() ? member.health().reason().text() : message;
+    return Evaluation.match(Severity.WARNING, reason, message.isEmpty() ? reason : message);
   }
 
   /** The log may show an oversized record that the termination message lacks. */
@@ -184,8 +172,10 @@ public final class PodProblemRules {
     var crash = checkCrashCause(member, CrashCause.BAD_DATA);
     return crash instanceof Evaluation.Match match
             && samples.latest().voters().equals(Set.of(member.id()))
-        ? new Evaluation.Match(
-            match.severity(), match.kind(), match.evidence(), Optional.of(ONLY_VOTER_ADVICE))
+        ? match.withAdvice(
+            "cannot load its data, and no other voter has a copy",
+            "Restore a backup only if the member still crashes after a recovery, which repairs its"
+                + " epoch files and keeps its data: kubectl zk recover {cluster} -n {namespace}")
         : crash;
   }
 
@@ -232,36 +222,29 @@ public final class PodProblemRules {
    */
   private static Evaluation checkOutOfMemory(RecentSamples samples, MemberSample member) {
     var since = samples.latest().at().minus(WINDOW);
-    var exit =
-        member
-            .crash()
-            .or(() ->
-                member.lastExit().filter(e -> e.finishedAt().filter(since::isBefore).isPresent()));
+    var recentExit =
+        member.lastExit().filter(e -> e.finishedAt().filter(since::isBefore).isPresent());
+    var exit = member.crash().or(() -> recentExit);
     if (exit.filter(Exit::isOutOfMemory).isPresent()) {
       return Evaluation.match(
           Severity.WARNING, "the container exceeded its memory limit and was OOMKilled");
     }
-    return Stream.of(CrashCause.HEAP_FULL, CrashCause.NO_MEMORY_FOR_HEAP)
-        .map(cause -> checkCrashCause(exit, cause))
-        .filter(Evaluation.Match.class::isInstance)
-        .findFirst()
-        .orElseGet(Evaluation::noMatch);
+    return checkCrashCause(exit, CrashCause.HEAP_FULL, CrashCause.NO_MEMORY_FOR_HEAP);
   }
 
-  /** Matches if the termination message shows the given cause, until the member is synced again. */
-  static Evaluation checkCrashCause(MemberSample member, CrashCause cause) {
-    return checkCrashCause(member.crash(), cause);
+  /** Matches if the termination message shows a given cause, until the member is synced again. */
+  static Evaluation checkCrashCause(MemberSample member, CrashCause... causes) {
+    return checkCrashCause(member.crash(), causes);
   }
 
-  private static Evaluation checkCrashCause(Optional<Exit> last, CrashCause cause) {
-    return last.filter(exit -> CrashCause.of(exit.message()).filter(cause::equals).isPresent())
-        .map(exit ->
-            Evaluation.match(
-                Severity.WARNING,
-                cause.name(),
-                "exit code %d; termination message: %s"
-                    .formatted(exit.code(), cause.findPhrase(exit.message()).orElseThrow())))
-        .orElseGet(Evaluation::noMatch);
+  private static Evaluation checkCrashCause(Optional<Exit> last, CrashCause... causes) {
+    var cause = last.flatMap(exit -> CrashCause.of(exit.message()));
+    if (cause.isEmpty() || !List.of(causes).contains(cause.get())) {
+      return Evaluation.noMatch();
+    }
+    var phrase = cause.get().findPhrase(last.get().message()).orElseThrow();
+    var evidence = "exit code %d; termination message: %s".formatted(last.get().code(), phrase);
+    return Evaluation.match(Severity.WARNING, cause.get().name(), evidence);
   }
 
   /** Compares only the settings that the server prints in response to {@code conf}. */
@@ -297,18 +280,11 @@ public final class PodProblemRules {
       return Evaluation.unknown();
     }
     if (versions.size() > 1 && !samples.latest().context().rolloutOnHold()) {
-      return Evaluation.match(
-          Severity.WARNING,
-          "versions "
-              + versions.stream()
-                  .map(ZooKeeperVersion::toString)
-                  .collect(Collectors.joining(", ")));
+      var names = versions.stream().map(ZooKeeperVersion::toString).toList();
+      return Evaluation.match(Severity.WARNING, "versions " + String.join(", ", names));
     }
-    return Optional.ofNullable(samples.latest().context().defects().get(versions.first()))
-        .filter(defects -> !defects.isEmpty())
-        .map(defects ->
-            Evaluation.match(
-                Severity.WARNING, versions.first() + ": " + String.join("; ", defects)))
-        .orElseGet(Evaluation::noMatch);
+    var defects = samples.latest().context().defects().getOrDefault(versions.first(), List.of());
+    return Evaluation.matchIf(
+        !defects.isEmpty(), Severity.WARNING, versions.first() + ": " + String.join("; ", defects));
   }
 }

@@ -57,13 +57,7 @@ public final class ProcessRules {
               .firesWhen(
                   ConsecutiveSamples.of(20),
                   ThresholdMeasure.perMember(
-                          "old generation heap usage",
-                          "%",
-                          (_, m) ->
-                              percentUsed(
-                                  m,
-                                  DiagnosticMetric.OLD_HEAP_USED,
-                                  DiagnosticMetric.OLD_HEAP_LARGEST))
+                          "old generation heap usage", "%", ProcessRules::oldHeapPercent)
                       .asPercentage()
                       .above(75)
                       .criticalAbove(90))
@@ -142,11 +136,7 @@ public final class ProcessRules {
               .firesWhen(
                   ConsecutiveSamples.of(4),
                   ThresholdMeasure.perMember(
-                          "file descriptors used",
-                          "%",
-                          (_, m) ->
-                              percentUsed(
-                                  m, DiagnosticMetric.OPEN_FILES, DiagnosticMetric.MOST_FILES))
+                          "file descriptors used", "%", ProcessRules::openFilesPercent)
                       .asPercentage()
                       .above(70)
                       .criticalAbove(85))
@@ -154,29 +144,31 @@ public final class ProcessRules {
 
   private ProcessRules() {}
 
+  private static OptionalDouble oldHeapPercent(RecentSamples samples, MemberSample member) {
+    return percentUsed(member, DiagnosticMetric.OLD_HEAP_USED, DiagnosticMetric.OLD_HEAP_LARGEST);
+  }
+
+  private static OptionalDouble openFilesPercent(RecentSamples samples, MemberSample member) {
+    return percentUsed(member, DiagnosticMetric.OPEN_FILES, DiagnosticMetric.MOST_FILES);
+  }
+
   /** Uses the pod's own limit, which an autoscaler or an in-place resize may have changed. */
   private static Evaluation checkMemoryLimit(MemberSample member) {
-    return member
-        .observed()
-        .pod()
-        .flatMap(facts -> facts.limits().memory())
-        .filter(memory -> memory.heapMebibytes() > memory.limitMebibytes() * MAX_HEAP_SHARE)
-        .map(memory ->
-            Evaluation.match(
-                Severity.WARNING,
-                "the heap is %d MiB, and the pod's memory limit is %d MiB"
-                    .formatted(memory.heapMebibytes(), memory.limitMebibytes())))
-        .orElseGet(Evaluation::noMatch);
+    var memory = member.observed().pod().flatMap(facts -> facts.limits().memory());
+    if (memory.isEmpty()) {
+      return Evaluation.noMatch();
+    }
+    long heap = memory.get().heapMebibytes();
+    long limit = memory.get().limitMebibytes();
+    var evidence =
+        "the heap is %d MiB, and the pod's memory limit is %d MiB".formatted(heap, limit);
+    return Evaluation.matchIf(heap > limit * MAX_HEAP_SHARE, Severity.WARNING, evidence);
   }
 
   /** Returns 0 if the container has no CPU limit. */
   private static OptionalDouble cpuPercentOfLimit(RecentSamples samples, MemberSample member) {
-    var limit =
-        member
-            .observed()
-            .pod()
-            .map(facts -> facts.limits().cpuLimit())
-            .orElse(OptionalDouble.empty());
+    var pod = member.observed().pod();
+    var limit = pod.isPresent() ? pod.get().limits().cpuLimit() : OptionalDouble.empty();
     if (limit.isEmpty()) {
       return OptionalDouble.of(0);
     }

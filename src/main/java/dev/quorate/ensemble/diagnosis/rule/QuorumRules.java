@@ -13,7 +13,6 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ServerMode;
 import java.time.Duration;
@@ -23,7 +22,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The diagnostic rules for the quorum, such as a lost quorum, reduced fault tolerance, lagging
@@ -221,11 +219,8 @@ public final class QuorumRules {
       case Probed.Known<ServerFacts> _ -> true;
       case Probed.Unknown<ServerFacts> _ ->
           !member.mayBeRunning()
-              || member
-                  .observed()
-                  .pod()
-                  .filter(pod -> pod.ready() && pod.readiness().unreadySince().isEmpty())
-                  .isEmpty();
+              || member.observed().pod().stream()
+                  .noneMatch(pod -> pod.ready() && pod.readiness().unreadySince().isEmpty());
     };
   }
 
@@ -256,31 +251,29 @@ public final class QuorumRules {
   }
 
   private static Evaluation checkOneFailureFromOutage(RecentSamples samples) {
-    var quorum = samples.latest().quorum();
-    return quorum
-        .config()
-        .ifKnown()
-        .map(config ->
-            Evaluation.matchIf(
-                config.voters().size() >= MIN_SAFE_VOTERS
-                    && quorum.tolerableFailures() == 0
-                    && !isCausedByOperatorRestart(samples.latest(), config)
-                    && !isOnlyUnreachableForOperator(samples.latest(), config),
-                Severity.WARNING,
-                "%d of %d voters are synced, %d are needed; not synced: %s"
-                    .formatted(
-                        quorum.synced().size(),
-                        config.voters().size(),
-                        config.majority(),
-                        unsyncedVoters(samples.latest(), config)
-                            .map(samples.latest().context().resourceNames()::pod)
-                            .collect(Collectors.joining(", ")))))
-        .orElse(Evaluation.unknown());
+    var now = samples.latest();
+    var quorum = now.quorum();
+    if (!(quorum.config() instanceof Probed.Known(var config))) {
+      return Evaluation.unknown();
+    }
+    var unsynced =
+        quorum.unsyncedVoters().stream()
+            .map(now.context().resourceNames()::pod)
+            .collect(Collectors.joining(", "));
+    return Evaluation.matchIf(
+        config.voters().size() >= MIN_SAFE_VOTERS
+            && quorum.tolerableFailures() == 0
+            && !isCausedByOperatorRestart(now)
+            && !isOnlyUnreachableForOperator(now, config),
+        Severity.WARNING,
+        "%d of %d voters are synced, %d are needed; not synced: %s"
+            .formatted(
+                quorum.synced().size(), config.voters().size(), config.majority(), unsynced));
   }
 
   /** Whether the operator is restarting every unsynced voter, so that they are expected back. */
-  private static boolean isCausedByOperatorRestart(EnsembleSample now, QuorumConfig config) {
-    return unsyncedVoters(now, config).allMatch(now.restartingMembers()::contains);
+  private static boolean isCausedByOperatorRestart(EnsembleSample now) {
+    return now.restartingMembers().containsAll(now.quorum().unsyncedVoters());
   }
 
   /**
@@ -295,16 +288,12 @@ public final class QuorumRules {
             .map(s -> s.syncedFollowers().orElse(0) - s.syncedNonVotingFollowers().orElse(0))
             .orElse(0L);
     return followers + 1 == config.voters().size()
-        && unsyncedVoters(now, config)
+        && now.quorum().unsyncedVoters().stream()
             .map(now.members()::get)
             .allMatch(m ->
                 m != null
                     && m.observed().server().ifKnown().isEmpty()
                     && m.observed().pod().filter(PodFacts::ready).isPresent());
-  }
-
-  private static Stream<MemberId> unsyncedVoters(EnsembleSample now, QuorumConfig config) {
-    return config.voters().stream().filter(id -> !now.quorum().synced().contains(id));
   }
 
   private static OptionalDouble transactionLag(RecentSamples samples, MemberSample member) {
@@ -383,14 +372,12 @@ public final class QuorumRules {
   }
 
   private static OptionalDouble zxidPercentUsed(RecentSamples samples, MemberSample member) {
-    return samples.latest().quorum().knownLeader().filter(member.id()::equals).isPresent()
-        ? member
-            .serving()
-            .map(s ->
-                OptionalDouble.of(
-                    100 * (double) (s.zxid() & ZXID_COUNTER_MASK) / ZXID_COUNTER_RANGE))
-            .orElse(OptionalDouble.empty())
-        : OptionalDouble.of(0);
+    if (samples.latest().quorum().knownLeader().filter(member.id()::equals).isEmpty()) {
+      return OptionalDouble.of(0);
+    }
+    return member.serving().stream()
+        .mapToDouble(s -> 100 * (double) (s.zxid() & ZXID_COUNTER_MASK) / ZXID_COUNTER_RANGE)
+        .findFirst();
   }
 
   /** With read-only mode enabled, every starting member is read-only until it finds a leader. */

@@ -1,6 +1,5 @@
 package dev.quorate.ensemble.diagnosis.sample;
 
-import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ZooKeeperVersion;
 import java.util.List;
@@ -38,23 +37,5 @@ public record DiagnosisContext(
 
   public DiagnosisContext withRolloutOnHold(boolean onHold) {
     return new DiagnosisContext(resourceNames, config, thresholds, defects, onHold);
-  }
-
-  /**
-   * Creates the settings of an ensemble, whose own thresholds override the operator's.
-   *
-   * @param config the desired zoo.cfg entries, including the operator's defaults
-   * @param operatorThresholds the thresholds that the operator applies to all ensembles
-   */
-  public static DiagnosisContext of(
-      Ensemble ensemble,
-      Map<String, String> config,
-      Thresholds operatorThresholds,
-      Map<ZooKeeperVersion, List<String>> defects) {
-    return new DiagnosisContext(
-        ensemble.names(),
-        config,
-        operatorThresholds.withOverrides(ensemble.diagnosis().thresholds()),
-        defects);
   }
 }

@@ -2,11 +2,11 @@ package dev.quorate.ensemble.diagnosis.sample;
 
 import dev.quorate.ensemble.diagnosis.client.MissingClient;
 import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.ensemble.state.health.MemberHealthCheck;
 import dev.quorate.model.MemberId;
-import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import java.time.Instant;
@@ -107,8 +107,8 @@ public record EnsembleSample(
         List.of());
   }
 
-  /** Returns a copy with the epochs of the elections that the operator caused. */
-  public EnsembleSample withPlannedEpochs(Set<Long> epochs) {
+  /** Returns a copy with the elections and the current restarts that the operator caused. */
+  public EnsembleSample withPlannedDisruptions(Set<Long> epochs, Set<MemberId> restarting) {
     return new EnsembleSample(
         at,
         context,
@@ -118,22 +118,7 @@ public record EnsembleSample(
         quorum,
         members,
         epochs,
-        restartingMembers,
-        missingClients);
-  }
-
-  /** Returns a copy with the members that the operator is restarting. */
-  public EnsembleSample withRestartingMembers(Set<MemberId> ids) {
-    return new EnsembleSample(
-        at,
-        context,
-        formed,
-        wasSpread,
-        voters,
-        quorum,
-        members,
-        plannedEpochs,
-        ids,
+        restarting,
         missingClients);
   }
 
@@ -190,17 +175,10 @@ public record EnsembleSample(
   }
 
   private static SortedSet<MemberId> voters(ObservedState state) {
-    return state
-        .quorum()
-        .config()
-        .ifKnown()
-        .map(QuorumConfig::voters)
-        .orElseGet(() -> recordedVoters(state));
-  }
-
-  private static SortedSet<MemberId> recordedVoters(ObservedState state) {
-    return state.knownMembership().stream()
-        .flatMap(recorded -> recorded.servers().stream())
+    if (state.quorum().config() instanceof Probed.Known(var config)) {
+      return config.voters();
+    }
+    return state.recordedServers().stream()
         .filter(server -> server.role() == Role.VOTER)
         .map(ServerLine::id)
         .collect(Collectors.toCollection(TreeSet::new));

@@ -64,16 +64,15 @@ public record LogEvidence(
   /** Scans the tail of a log. Matches that a later line makes obsolete are left out. */
   public static LogEvidence scan(String tail) {
     Map<LogSignature, Matches> found = new EnumMap<>(LogSignature.class);
-    tail.lines()
-        .forEach(line -> {
-          found.keySet().removeAll(LogSignature.clearedBy(line));
-          LogSignature.firstMatch(line)
-              .ifPresent(hit ->
-                  found.merge(
-                      hit.signature(),
-                      new Matches(1, LogExcerpt.of(line), numbersIn(hit)),
-                      Matches::merge));
-        });
+    for (var line : tail.lines().toList()) {
+      found.keySet().removeAll(LogSignature.clearedBy(line));
+      var hit = LogSignature.firstMatch(line);
+      if (hit.isPresent()) {
+        var numbers = new TreeSet<>(hit.get().number().stream().toList());
+        var match = new Matches(1, LogExcerpt.of(line), numbers);
+        found.merge(hit.get().signature(), match, Matches::merge);
+      }
+    }
     return new LogEvidence(
         found, OversizedRecord.findInLog(tail), RejectedRequest.findLargest(tail));
   }
@@ -81,10 +80,6 @@ public record LogEvidence(
   /** Returns a copy without any evidence other than the rejected request. */
   public LogEvidence onlyRejectedRequest() {
     return new LogEvidence(Map.of(), Optional.empty(), rejected);
-  }
-
-  private static SortedSet<Integer> numbersIn(LogSignature.Hit hit) {
-    return new TreeSet<>(hit.number().stream().toList());
   }
 
   /** Whether a later log line can make some of this evidence obsolete. */
@@ -115,15 +110,11 @@ public record LogEvidence(
    */
   public LogEvidence keepingExcerptsOf(LogEvidence earlier) {
     Map<LogSignature, Matches> kept = new EnumMap<>(LogSignature.class);
-    matches.forEach((signature, current) ->
-        kept.put(
-            signature,
-            earlier
-                .matchesOf(signature)
-                .map(old ->
-                    new Matches(
-                        Math.max(old.lineCount, current.lineCount), old.excerpt, current.numbers))
-                .orElse(current)));
+    matches.forEach((signature, current) -> {
+      var old = earlier.matches.getOrDefault(signature, current);
+      int lineCount = Math.max(old.lineCount, current.lineCount);
+      kept.put(signature, new Matches(lineCount, old.excerpt, current.numbers));
+    });
     return new LogEvidence(kept, oversized, rejected);
   }
 }

@@ -4,7 +4,6 @@ import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.model.MemberId;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -82,9 +81,7 @@ public record PastSample(
 
   static PastSample of(EnsembleSample sample) {
     SortedMap<MemberId, Member> members = new TreeMap<>();
-    for (Map.Entry<MemberId, MemberSample> member : sample.members().entrySet()) {
-      members.put(member.getKey(), Member.of(member.getValue()));
-    }
+    sample.members().forEach((id, member) -> members.put(id, Member.of(member)));
     return new PastSample(sample.at(), sample.quorum().knownLeader(), leaderEpoch(sample), members);
   }
 

@@ -3,9 +3,9 @@ package dev.quorate.ensemble.diagnosis.sample;
 import dev.quorate.model.PerformanceProbeResult;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalDouble;
-import java.util.stream.Stream;
 
 /**
  * An immutable summary of the latest rounds of the performance probe on one member, from which the
@@ -36,12 +36,7 @@ public record PerformanceProbeSummary(int failures, String lastError, List<Durat
     return switch (round) {
       case PerformanceProbeResult.Passed(var create, var read, var delete, var watch) ->
           new PerformanceProbeSummary(
-              0,
-              "",
-              appendLatency(
-                  Stream.of(create, read, delete, watch)
-                      .max(Duration::compareTo)
-                      .orElse(Duration.ZERO)));
+              0, "", appendLatency(Collections.max(List.of(create, read, delete, watch))));
       case PerformanceProbeResult.Failed(String reason) ->
           new PerformanceProbeSummary(failures + 1, reason, slowest);
       case PerformanceProbeResult.Abandoned _ -> this;

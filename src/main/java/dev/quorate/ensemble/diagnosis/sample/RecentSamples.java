@@ -89,20 +89,14 @@ public record RecentSamples(
    */
   private Optional<Increase> findIncrease(
       MemberSample member, DiagnosticMetric metric, Duration window) {
-    return samplesWithin(window)
-        .flatMap(pastSample -> findIncrease(member, metric, pastSample).stream())
-        .findFirst();
-  }
-
-  private static Optional<Increase> findIncrease(
-      MemberSample member, DiagnosticMetric metric, PastSample pastSample) {
-    var increase =
-        findSameProcess(member, pastSample)
-            .map(earlier -> member.metrics().increaseOf(metric, earlier.metrics()))
-            .orElse(OptionalDouble.empty());
-    return increase.isPresent()
-        ? Optional.of(new Increase(increase.getAsDouble(), pastSample))
-        : Optional.empty();
+    for (var pastSample : samplesWithin(window).toList()) {
+      var earlier = findSameProcess(member, pastSample).map(PastSample.Member::metrics);
+      var increase = member.metrics().increaseOf(metric, earlier.orElse(MetricValues.NONE));
+      if (increase.isPresent()) {
+        return Optional.of(new Increase(increase.getAsDouble(), pastSample));
+      }
+    }
+    return Optional.empty();
   }
 
   private static Optional<PastSample.Member> findSameProcess(
@@ -116,9 +110,7 @@ public record RecentSamples(
    * Returns empty if the value is unknown or the process has just restarted.
    */
   public OptionalDouble increase(MemberSample member, DiagnosticMetric metric, Duration window) {
-    return findIncrease(member, metric, window)
-        .map(increase -> OptionalDouble.of(increase.amount()))
-        .orElse(OptionalDouble.empty());
+    return findIncrease(member, metric, window).stream().mapToDouble(Increase::amount).findFirst();
   }
 
   /** Returns the increase per second over the window. */
@@ -184,15 +176,10 @@ public record RecentSamples(
    */
   public OptionalDouble averageOfSequential(
       MemberSample member, DiagnosticMetric sum, DiagnosticMetric count, Duration window) {
-    return findIncrease(member, sum, window)
-            .filter(g -> g.amount() > millisSince(g.since().at()))
-            .isPresent()
-        ? OptionalDouble.empty()
-        : average(member, sum, count, window, 1);
-  }
-
-  private long millisSince(Instant since) {
-    return Duration.between(since, latest.at()).toMillis();
+    boolean exceedsElapsedTime =
+        findIncrease(member, sum, window).stream()
+            .anyMatch(total -> total.amount() > total.since().at().until(latest.at()).toMillis());
+    return exceedsElapsedTime ? OptionalDouble.empty() : average(member, sum, count, window, 1);
   }
 
   /**

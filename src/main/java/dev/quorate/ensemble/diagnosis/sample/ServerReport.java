@@ -6,6 +6,7 @@ import dev.quorate.zookeeper.MntrReport;
 import dev.quorate.zookeeper.ParsedResponse;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /**
  * The metrics and settings that one ZooKeeper server reported for the diagnosis, beyond what a
@@ -27,5 +28,10 @@ public record ServerReport(MetricValues metrics, Optional<Map<String, String>> s
         reports.conf() instanceof ParsedResponse.Report<ConfReport>(ConfReport conf)
             ? Optional.of(conf.settings())
             : Optional.empty());
+  }
+
+  /** Returns a numeric setting, or empty if it is unknown. */
+  OptionalDouble number(String key) {
+    return settings.isPresent() ? ConfReport.number(settings.get(), key) : OptionalDouble.empty();
   }
 }

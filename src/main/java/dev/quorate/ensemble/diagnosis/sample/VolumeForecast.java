@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -113,11 +112,7 @@ public record VolumeForecast(Map<String, Usage> usageByPvc) {
         volume.template().equals(MemberMount.DATALOG.volume())
             ? ConfReport.LOG_SIZE
             : ConfReport.DATA_SIZE;
-    var used =
-        report
-            .settings()
-            .map(settings -> ConfReport.number(settings, key))
-            .orElse(OptionalDouble.empty());
+    var used = report.number(key);
     List<Measurement> measurements =
         used.isEmpty()
             ? List.of()

@@ -1,12 +1,10 @@
 package dev.quorate.ensemble.diagnosis.sample;
 
 import dev.quorate.ensemble.state.ObservedState;
-import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.MemberMount;
 import dev.quorate.zookeeper.ConfReport;
 import io.fabric8.kubernetes.api.model.Quantity;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -21,24 +19,14 @@ final class VolumeUsage {
 
   static OptionalDouble highestPercent(
       ObservedState state, MemberId id, ServerReport report, Map<MemberId, Double> measured) {
-    return measured.containsKey(id)
-        ? OptionalDouble.of(measured.get(id))
-        : report
-            .settings()
-            .map(settings -> estimateFromFileSizes(state, id, settings))
-            .orElse(OptionalDouble.empty());
-  }
-
-  private static OptionalDouble estimateFromFileSizes(
-      ObservedState state, MemberId id, Map<String, String> settings) {
-    return DoubleStream.concat(
-            percentUsed(
-                ConfReport.number(settings, ConfReport.DATA_SIZE),
-                capacity(state, id, MemberMount.DATA)),
-            percentUsed(
-                ConfReport.number(settings, ConfReport.LOG_SIZE),
-                capacity(state, id, MemberMount.DATALOG)))
-        .max();
+    if (measured.containsKey(id)) {
+      return OptionalDouble.of(measured.get(id));
+    }
+    var data =
+        percentUsed(report.number(ConfReport.DATA_SIZE), capacity(state, id, MemberMount.DATA));
+    var log =
+        percentUsed(report.number(ConfReport.LOG_SIZE), capacity(state, id, MemberMount.DATALOG));
+    return DoubleStream.concat(data, log).max();
   }
 
   private static DoubleStream percentUsed(OptionalDouble bytes, Optional<Double> capacity) {
@@ -49,8 +37,7 @@ final class VolumeUsage {
   private static Optional<Double> capacity(
       ObservedState state, MemberId id, MemberMount memberMount) {
     return state.statefulSets().values().stream()
-        .map(StatefulSetFacts::volumes)
-        .flatMap(Collection::stream)
+        .flatMap(set -> set.volumes().stream())
         .filter(
             volume -> volume.member().equals(id) && volume.template().equals(memberMount.volume()))
         .flatMap(volume -> volume.capacity().stream())

@@ -94,8 +94,7 @@ public final class MemberHealthCheck {
 
   private MemberHealth evaluate() {
     boolean terminating = member.pod().map(PodFacts::terminating).orElse(false);
-    boolean confirmed =
-        quorum.synced().contains(member.id()) || quorum.observing().contains(member.id());
+    boolean confirmed = quorum.isSyncedOrObserving(member.id());
     if (confirmed && !terminating) {
       return health(Reason.MEMBER_SYNCED, "");
     }

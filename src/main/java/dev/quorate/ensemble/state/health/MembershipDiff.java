@@ -65,8 +65,7 @@ public record MembershipDiff(SortedSet<MemberId> surplus, SortedSet<MemberId> mi
    */
   public Optional<MemberId> nextLeaver(ObservedState state) {
     var quorum = state.quorum();
-    Predicate<MemberId> isServing =
-        id -> quorum.synced().contains(id) || quorum.observing().contains(id);
+    Predicate<MemberId> isServing = quorum::isSyncedOrObserving;
     return surplus.stream()
         .filter(id -> surplus.size() > missing.size() || !isServing.test(id))
         .min(
