@@ -11,10 +11,6 @@ import java.util.Optional;
  */
 public record Revisions(String voters, Optional<String> observers, boolean requiresSyncGuard) {
 
-  public Revisions(String voters, Optional<String> observers) {
-    this(voters, observers, false);
-  }
-
   /**
    * Returns the revision for the member's role, or empty for an observer if there should be none.
    */

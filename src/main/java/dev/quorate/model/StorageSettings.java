@@ -29,12 +29,7 @@ public sealed interface StorageSettings {
       String size,
       Optional<String> storageClassName,
       Optional<String> maxSize,
-      PvcSettings settings) {
-    /** Creates a volume without automatic expansion. */
-    public Volume(String size, Optional<String> storageClassName) {
-      this(size, storageClassName, Optional.empty(), PvcSettings.NONE);
-    }
-  }
+      PvcSettings settings) {}
 
   /** Returns the limit for automatic expansion of the PVCs of a PVC template. */
   default Optional<String> maxSize(String template) {

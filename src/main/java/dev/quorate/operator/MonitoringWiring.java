@@ -82,14 +82,16 @@ final class MonitoringWiring {
                       invalid.resourceNames(),
                       Map.of(),
                       defaultThresholds,
-                      advisoryWarnings(invalid, validationTables.versions()));
+                      advisoryWarnings(invalid, validationTables.versions()),
+                      false);
               case ReconcileSummary.Planned planned -> {
                 var ensemble = planned.validated().ensemble();
                 yield new DiagnosisContext(
                     ensemble.names(),
                     ZooCfg.userSettingsWithDefaults(ensemble),
                     defaultThresholds.withOverrides(ensemble.diagnosis().thresholds()),
-                    OpenAdvisory.warningsByVersion(planned.validated().advisories()));
+                    OpenAdvisory.warningsByVersion(planned.validated().advisories()),
+                    false);
               }
             },
         executor,

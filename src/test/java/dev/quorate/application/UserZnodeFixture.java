@@ -220,7 +220,7 @@ final class UserZnodeFixture implements AutoCloseable {
             new UserAndZnodeControllers.Dependencies(
                 new ControllerGroup.SharedContext(
                     client,
-                    new LoopSettings(Set.of(), 4, Duration.ofSeconds(1), TIMEOUT),
+                    new LoopSettings(Set.of(), 4, Duration.ofSeconds(1), TIMEOUT, _ -> {}),
                     new OperatorMeters(new SimpleMeterRegistry()),
                     _ -> {}),
                 "test",

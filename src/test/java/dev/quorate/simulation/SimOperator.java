@@ -358,7 +358,8 @@ final class SimOperator {
   private static Action.EvictPod eviction(int ordinal, SimState seen) {
     var id = MemberId.of(Role.VOTER, ordinal);
     var uid = seen.member(ordinal).pod().orElseThrow().uid();
-    return new Action.EvictPod(id, NAMES.pod(id), Integer.toString(uid), "1", false, "first");
+    return new Action.EvictPod(
+        id, NAMES.pod(id), Integer.toString(uid), "1", false, false, "first");
   }
 
   private static Action highestFirst(Action action, SimState seen) {

@@ -17,6 +17,7 @@ import dev.quorate.model.MemberId;
 import dev.quorate.model.NetworkAccess;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.PodSettings;
+import dev.quorate.model.PvcSettings;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.RestoreSource;
 import dev.quorate.model.ServerIdMapping;
@@ -297,14 +298,17 @@ public final class Ensembles {
    * retained.
    */
   public static StorageSettings.Persistent persistent(String size) {
-    return persistent(new StorageSettings.Volume(size, Optional.empty()));
+    return persistent(
+        new StorageSettings.Volume(size, Optional.empty(), Optional.empty(), PvcSettings.NONE));
   }
 
   /**
    * Returns storage with one volume of the given StorageClass per member, which is always retained.
    */
   public static StorageSettings.Persistent persistent(String size, String storageClass) {
-    return persistent(new StorageSettings.Volume(size, Optional.of(storageClass)));
+    return persistent(
+        new StorageSettings.Volume(
+            size, Optional.of(storageClass), Optional.empty(), PvcSettings.NONE));
   }
 
   private static StorageSettings.Persistent persistent(StorageSettings.Volume data) {

@@ -51,7 +51,7 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
 
   /** The default revision, as a plan reports it. */
   public static final Optional<Revisions> REVISIONS =
-      Optional.of(new Revisions(REVISION, Optional.empty()));
+      Optional.of(new Revisions(REVISION, Optional.empty(), false));
 
   /** Epoch of the healthy ensemble. */
   public static final long EPOCH = 3;

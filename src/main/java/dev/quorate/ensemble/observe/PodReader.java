@@ -48,11 +48,6 @@ final class PodReader {
 
   private PodReader() {}
 
-  /** Reads a pod whose PVC records no replace request. */
-  static PodFacts read(Pod pod, Optional<StatefulSet> statefulSet, VoterHostAliases hostAliases) {
-    return read(pod, statefulSet, hostAliases, Optional.empty());
-  }
-
   /**
    * @param statefulSet the StatefulSet of the pod, if it exists
    * @param replaceRequestPodUid see {@link UserRequestReader}

@@ -191,17 +191,6 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
       String message)
       implements Disruptive {
 
-    /** Evicts a pod that the PDB counts as healthy. */
-    public EvictPod(
-        MemberId member,
-        String pod,
-        String uid,
-        String resourceVersion,
-        boolean outage,
-        String message) {
-      this(member, pod, uid, resourceVersion, outage, false, message);
-    }
-
     /** Targets exactly the observed pod, by UID and resourceVersion. */
     public static EvictPod of(MemberId member, PodFacts pod, boolean outage, String message) {
       boolean alreadyUnavailable =

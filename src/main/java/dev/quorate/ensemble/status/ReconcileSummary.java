@@ -39,10 +39,6 @@ public sealed interface ReconcileSummary {
       ObservedState state,
       Optional<Planned> upkeep)
       implements ReconcileSummary {
-    public InvalidSpec(
-        ResourceNames resourceNames, ValidationResult.Invalid validated, ObservedState state) {
-      this(resourceNames, validated, state, Optional.empty());
-    }
 
     /** Returns one blocker for each violation. */
     public static List<Blocker> blockersOf(ValidationResult.Invalid invalid) {

@@ -27,12 +27,6 @@ public record LoopSettings(
     namespaces = Set.copyOf(namespaces);
   }
 
-  /** Creates settings that cache resources unchanged. */
-  public LoopSettings(
-      Set<String> namespaces, int workers, Duration resync, Duration shutdownTimeout) {
-    this(namespaces, workers, resync, shutdownTimeout, _ -> {});
-  }
-
   /** Returns a copy for resources that are reconciled at a different interval. */
   public LoopSettings withResync(Duration interval) {
     return new LoopSettings(namespaces, workers, interval, shutdownTimeout, trimmer);

@@ -87,7 +87,11 @@ class BackupControllersTest {
               new ControllerGroup.SharedContext(
                   client,
                   new LoopSettings(
-                      Set.of(NAMESPACE), 2, Duration.ofSeconds(10), Duration.ofSeconds(10)),
+                      Set.of(NAMESPACE),
+                      2,
+                      Duration.ofSeconds(10),
+                      Duration.ofSeconds(10),
+                      _ -> {}),
                   new OperatorMeters(new SimpleMeterRegistry()),
                   _ -> {}),
               "quorate",

@@ -48,7 +48,7 @@ class CrossNamespaceBackupTest {
           new BackupControllers.Dependencies(
               new ControllerGroup.SharedContext(
                   client,
-                  new LoopSettings(Set.of(), 2, timeout, timeout),
+                  new LoopSettings(Set.of(), 2, timeout, timeout, _ -> {}),
                   new OperatorMeters(new SimpleMeterRegistry()),
                   _ -> {}),
               "quorate",

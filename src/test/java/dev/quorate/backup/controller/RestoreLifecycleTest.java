@@ -69,7 +69,7 @@ class RestoreLifecycleTest {
             new BackupControllers.Dependencies(
                 new ControllerGroup.SharedContext(
                     client,
-                    new LoopSettings(Set.of("ns"), 2, timeout, timeout),
+                    new LoopSettings(Set.of("ns"), 2, timeout, timeout, _ -> {}),
                     new OperatorMeters(new SimpleMeterRegistry()),
                     _ -> {}),
                 "quorate",

@@ -10,6 +10,7 @@ import dev.quorate.ensemble.desired.object.PropertiesText;
 import dev.quorate.model.ClientServiceSettings;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.LoggingSettings;
+import dev.quorate.model.PvcSettings;
 import dev.quorate.model.StorageSettings;
 import dev.quorate.model.Topology;
 import dev.quorate.testing.Ensembles;
@@ -166,7 +167,7 @@ class RevisionTest {
 
   private static StorageSettings storageWithDeletePolicy() {
     return new StorageSettings.Persistent(
-        new StorageSettings.Volume("10Gi", Optional.empty()),
+        new StorageSettings.Volume("10Gi", Optional.empty(), Optional.empty(), PvcSettings.NONE),
         Optional.empty(),
         new StorageSettings.Retention(RetentionPolicy.DELETE, RetentionPolicy.DELETE));
   }

@@ -266,7 +266,7 @@ class KubernetesWriterTest extends ApiServerTestBase {
 
   private static Action.EvictPod evict(String uid, String resourceVersion) {
     return new Action.EvictPod(
-        new MemberId(1), "zk-0", uid, resourceVersion, false, "it is outdated");
+        new MemberId(1), "zk-0", uid, resourceVersion, false, false, "it is outdated");
   }
 
   /** The changed annotation makes the kubelet sync the pod. Nothing else in the pod may change. */

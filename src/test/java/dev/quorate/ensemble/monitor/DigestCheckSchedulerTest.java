@@ -53,7 +53,8 @@ class DigestCheckSchedulerTest {
 
   private void takeSamples(int times) {
     var diagnosisContext =
-        new DiagnosisContext(Ensembles.three().names(), Map.of(), Thresholds.defaults(), Map.of());
+        new DiagnosisContext(
+            Ensembles.three().names(), Map.of(), Thresholds.defaults(), Map.of(), false);
     for (int i = 0; i < times; i++) {
       var states = ObservedStates.healthy(3).at(now);
       List.of(1, 2, 3).forEach(id -> states.lagging(id, -written).leader(2));

@@ -75,7 +75,8 @@ class MissingClientTrackerTest {
 
   private List<MissingClient> update(ObservedStates states) {
     var diagnosisContext =
-        new DiagnosisContext(Ensembles.three().names(), Map.of(), Thresholds.defaults(), Map.of());
+        new DiagnosisContext(
+            Ensembles.three().names(), Map.of(), Thresholds.defaults(), Map.of(), false);
     return tracker.update(EnsembleSample.of(diagnosisContext, states.build(), Map.of()));
   }
 

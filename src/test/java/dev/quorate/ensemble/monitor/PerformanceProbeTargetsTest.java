@@ -57,7 +57,7 @@ class PerformanceProbeTargetsTest {
     assertThat(
             PerformanceProbeTargets.of(
                 new ReconcileSummary.InvalidSpec(
-                    Ensembles.three().names(), invalid, healthy(3).build())))
+                    Ensembles.three().names(), invalid, healthy(3).build(), Optional.empty())))
         .isEmpty();
   }
 

@@ -29,7 +29,7 @@ class PlannedRestartsTest {
 
   private static PlannedRestarts afterEviction(String uid) {
     var result = reconcileResult(ObservedStates.healthy(3));
-    var eviction = new Action.EvictPod(THIRD, "zk-2", uid, "1", false, "it is outdated");
+    var eviction = new Action.EvictPod(THIRD, "zk-2", uid, "1", false, false, "it is outdated");
     return PlannedRestarts.NONE.update(
         new ReconcileSummary.Planned(
             result.validated(),

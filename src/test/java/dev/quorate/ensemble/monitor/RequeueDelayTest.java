@@ -146,7 +146,8 @@ class RequeueDelayTest {
         new ReconcileSummary.InvalidSpec(
             Ensembles.three().names(),
             new ValidationResult.Invalid(List.of()),
-            ObservedStates.healthy(3).build());
+            ObservedStates.healthy(3).build(),
+            Optional.empty());
     assertThat(REQUEUE_DELAY.compute(result, computeStatus(result), Duration.ZERO, 1))
         .isEqualTo(MAX_DELAY);
     assertThat(REQUEUE_DELAY.compute(result, computeStatus(result), Duration.ZERO, 1000))

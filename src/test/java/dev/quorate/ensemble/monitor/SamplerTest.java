@@ -107,7 +107,7 @@ class SamplerTest implements ServerProbes {
   private DiagnosisContext diagnosisContext(ReconcileSummary reconcileSummary) {
     duringSetup.run();
     return new DiagnosisContext(
-        reconcileSummary.resourceNames(), Map.of(), Thresholds.defaults(), Map.of());
+        reconcileSummary.resourceNames(), Map.of(), Thresholds.defaults(), Map.of(), false);
   }
 
   private Instant now() {
@@ -123,7 +123,8 @@ class SamplerTest implements ServerProbes {
         Ensembles.three().names(),
         new ValidationResult.Invalid(
             List.of(new Violation("spec.replicas", "4 is even", "write 3"))),
-        states.build());
+        states.build(),
+        Optional.empty());
   }
 
   private void advanceSeconds(int count) {

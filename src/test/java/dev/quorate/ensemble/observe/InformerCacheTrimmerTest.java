@@ -84,8 +84,11 @@ class InformerCacheTrimmerTest {
             PodReader.read(
                 new InformerCacheTrimmer().trim(pod()),
                 Optional.empty(),
-                new VoterHostAliases(Map.of())))
-        .isEqualTo(PodReader.read(pod(), Optional.empty(), new VoterHostAliases(Map.of())));
+                new VoterHostAliases(Map.of()),
+                Optional.empty()))
+        .isEqualTo(
+            PodReader.read(
+                pod(), Optional.empty(), new VoterHostAliases(Map.of()), Optional.empty()));
     assertThat(new InformerCacheTrimmer().trim(pod()).getSpec().getContainers())
         .containsExactly(
             Yaml.parse(

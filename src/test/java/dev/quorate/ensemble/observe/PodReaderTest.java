@@ -193,6 +193,9 @@ class PodReaderTest {
             metadata,
             specOrStatus);
     return PodReader.read(
-        new InformerCacheTrimmer().trim(pod), Optional.empty(), new VoterHostAliases(Map.of()));
+        new InformerCacheTrimmer().trim(pod),
+        Optional.empty(),
+        new VoterHostAliases(Map.of()),
+        Optional.empty());
   }
 }

@@ -45,12 +45,14 @@ class PodReadinessIssueFinderTest {
         PodReader.read(
             new InformerCacheTrimmer().trim(Serialization.unmarshal(yaml, Pod.class)),
             Optional.empty(),
-            new VoterHostAliases(Map.of()));
+            new VoterHostAliases(Map.of()),
+            Optional.empty());
     assertThat(
             PodReader.read(
                 Serialization.unmarshal(yaml, Pod.class),
                 Optional.empty(),
-                new VoterHostAliases(Map.of())))
+                new VoterHostAliases(Map.of()),
+                Optional.empty()))
         .isEqualTo(fromCache);
     return fromCache;
   }

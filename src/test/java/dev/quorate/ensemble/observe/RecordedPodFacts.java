@@ -13,7 +13,8 @@ public final class RecordedPodFacts {
   /** Returns the facts of each recorded version of the pod. */
   public static List<PodFacts> of(RecordedPodStatuses recording) {
     return recording.pods().stream()
-        .map(pod -> PodReader.read(pod, Optional.empty(), new VoterHostAliases(Map.of())))
+        .map(pod ->
+            PodReader.read(pod, Optional.empty(), new VoterHostAliases(Map.of()), Optional.empty()))
         .toList();
   }
 }

@@ -12,6 +12,7 @@ import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.VolumeFacts.Expansion;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.PvcSettings;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
 import dev.quorate.model.StorageSettings;
@@ -298,8 +299,12 @@ class VolumeExpansionRuleTest {
   private static StorageSettings storageSettings(
       String size, Optional<String> storageClass, boolean log) {
     return new StorageSettings.Persistent(
-        new StorageSettings.Volume(size, storageClass),
-        log ? Optional.of(new StorageSettings.Volume("4Gi", Optional.empty())) : Optional.empty(),
+        new StorageSettings.Volume(size, storageClass, Optional.empty(), PvcSettings.NONE),
+        log
+            ? Optional.of(
+                new StorageSettings.Volume(
+                    "4Gi", Optional.empty(), Optional.empty(), PvcSettings.NONE))
+            : Optional.empty(),
         new StorageSettings.Retention(RetentionPolicy.RETAIN, RetentionPolicy.RETAIN));
   }
 

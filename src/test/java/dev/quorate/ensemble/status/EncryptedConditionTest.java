@@ -117,7 +117,8 @@ class EncryptedConditionTest {
         new ReconcileSummary.InvalidSpec(
             ENCRYPTED.names(),
             new ValidationResult.Invalid(List.of(violation), tlsOnly),
-            states.build()));
+            states.build(),
+            Optional.empty()));
   }
 
   /** The spec is applied, even though manual action will be needed soon. */

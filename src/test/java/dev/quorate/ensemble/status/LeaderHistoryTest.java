@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class LeaderHistoryTest {
   private static final Instant LATER = ObservedStates.NOW.plusSeconds(2);
   private static final Action EVICTION =
-      new Action.EvictPod(new MemberId(2), "zk-1", "uid", "1", false, "zk-1 is restarted");
+      new Action.EvictPod(new MemberId(2), "zk-1", "uid", "1", false, false, "zk-1 is restarted");
 
   private static final Action REMOVAL =
       new Action.Reconfigure(
@@ -101,7 +101,7 @@ class LeaderHistoryTest {
 
   @Test
   void followerRestartIsNotTheCauseOfAnElection() {
-    var follower = new Action.EvictPod(new MemberId(1), "zk-0", "uid", "1", false, "…");
+    var follower = new Action.EvictPod(new MemberId(1), "zk-0", "uid", "1", false, false, "…");
 
     assertThat(
             history(

@@ -75,7 +75,8 @@ final class ReconcileSummaries {
     return new ReconcileSummary.InvalidSpec(
         Ensembles.three().names(),
         new ValidationResult.Invalid(List.of(violations)),
-        states.build());
+        states.build(),
+        Optional.empty());
   }
 
   /** Returns a copy in which the first matching action failed. */
@@ -120,6 +121,6 @@ final class ReconcileSummaries {
         List.of(),
         desired.previousServices(),
         new Revisions(
-            ObservedStates.REVISION, desired.observers().map(_ -> ObservedStates.REVISION)));
+            ObservedStates.REVISION, desired.observers().map(_ -> ObservedStates.REVISION), false));
   }
 }

@@ -13,6 +13,7 @@ import dev.quorate.model.Ensemble.Rollout;
 import dev.quorate.model.LoggingSettings;
 import dev.quorate.model.MaintenanceWindow;
 import dev.quorate.model.MaintenanceWindows;
+import dev.quorate.model.PvcSettings;
 import dev.quorate.model.StorageSettings;
 import dev.quorate.testing.Ensembles;
 import java.time.Duration;
@@ -42,7 +43,8 @@ class EnsembleValidatorTest {
     assertThat(ensemble.storage())
         .isEqualTo(
             new StorageSettings.Persistent(
-                new StorageSettings.Volume("10Gi", Optional.empty()),
+                new StorageSettings.Volume(
+                    "10Gi", Optional.empty(), Optional.empty(), PvcSettings.NONE),
                 Optional.empty(),
                 new StorageSettings.Retention(RetentionPolicy.RETAIN, RetentionPolicy.RETAIN)));
     assertThat(ensemble.access().clientService())

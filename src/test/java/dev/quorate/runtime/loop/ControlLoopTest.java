@@ -96,7 +96,7 @@ class ControlLoopTest {
         client,
         reconciler,
         new LoopSettings(
-            Set.of("default"), workers, Duration.ofSeconds(10), Duration.ofSeconds(10)),
+            Set.of("default"), workers, Duration.ofSeconds(10), Duration.ofSeconds(10), _ -> {}),
         new OperatorMeters(registry),
         new ControlLoop.Callbacks(
             (namespace, name) -> deleted.add(namespace + "/" + name), informerFailures::add),

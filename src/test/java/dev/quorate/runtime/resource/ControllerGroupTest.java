@@ -30,7 +30,8 @@ class ControllerGroupTest {
       new ControllerGroup(
           new ControllerGroup.SharedContext(
               client,
-              new LoopSettings(Set.of("default"), 1, Duration.ofSeconds(10), Duration.ofSeconds(1)),
+              new LoopSettings(
+                  Set.of("default"), 1, Duration.ofSeconds(10), Duration.ofSeconds(1), _ -> {}),
               new OperatorMeters(registry),
               _ -> {}),
           Duration.ofMillis(10));

@@ -26,15 +26,6 @@ public record DiagnosisContext(
     defects = Map.copyOf(defects);
   }
 
-  /** Creates a context in which no rollout is on hold. */
-  public DiagnosisContext(
-      ResourceNames resourceNames,
-      Map<String, String> config,
-      Thresholds thresholds,
-      Map<ZooKeeperVersion, List<String>> defects) {
-    this(resourceNames, config, thresholds, defects, false);
-  }
-
   public DiagnosisContext withRolloutOnHold(boolean onHold) {
     return new DiagnosisContext(resourceNames, config, thresholds, defects, onHold);
   }
