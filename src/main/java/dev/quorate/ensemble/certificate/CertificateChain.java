@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.certificate;
 
+import dev.quorate.model.ResourceKeys;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertPathValidatorException;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.bouncycastle.asn1.x509.Extension;
 
@@ -30,11 +32,12 @@ record CertificateChain(List<X509Certificate> certificates) {
 
   /** Parses a PEM text. The chain is empty if the text is invalid. */
   static CertificateChain read(String pem) {
-    try {
-      return new CertificateChain(Pem.parseCertificates(pem));
-    } catch (GeneralSecurityException _) {
-      return new CertificateChain(List.of());
-    }
+    return new CertificateChain(Pem.findCertificates(pem));
+  }
+
+  /** Returns the separate chain for clients in the members' Secret; empty if there is none. */
+  static CertificateChain presented(Map<String, String> memberSecret) {
+    return read(memberSecret.getOrDefault(ResourceKeys.SERVER_PEM, ""));
   }
 
   static boolean isSignedBy(X509Certificate certificate, X509Certificate ca) {

@@ -6,7 +6,6 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -38,13 +37,8 @@ public final class CertificateReader {
 
   /** Returns the subjects of all certificates in the text; empty if the text is invalid. */
   public static SortedSet<String> subjects(String pem) {
-    try {
-      var names = new TreeSet<String>();
-      Pem.parseCertificates(pem).forEach(each -> names.add(subject(each)));
-      return names;
-    } catch (GeneralSecurityException _) {
-      return Collections.emptySortedSet();
-    }
+    return new TreeSet<>(
+        Pem.findCertificates(pem).stream().map(CertificateReader::subject).toList());
   }
 
   /**
@@ -52,11 +46,7 @@ public final class CertificateReader {
    * invalid.
    */
   public static boolean hasDuplicateSubjects(String pem) {
-    try {
-      return subjects(pem).size() < Pem.parseCertificates(pem).size();
-    } catch (GeneralSecurityException _) {
-      return false;
-    }
+    return subjects(pem).size() < Pem.findCertificates(pem).size();
   }
 
   /**

@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.SecureRandom;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
@@ -46,13 +44,7 @@ public record CertificateReloadProbe(Duration timeout) {
       // Probe the election port only during a CA rotation, because each probe leaves a warning in
       // the member's log.
       return (hasSingleCa || fetchFingerprint(host, ServerLine.ELECTION_PORT).equals(member))
-          && List.of(
-                  member,
-                  fingerprint(
-                      secretData,
-                      secretData.containsKey(ResourceKeys.SERVER_PEM)
-                          ? ResourceKeys.SERVER_PEM
-                          : ResourceKeys.MEMBER_PEM))
+          && List.of(member, fingerprint(secretData, ResourceKeys.SERVER_PEM))
               .contains(fetchFingerprintAsClient(host, clientPem));
     } catch (IOException | GeneralSecurityException _) {
       return false;
@@ -104,17 +96,9 @@ public record CertificateReloadProbe(Duration timeout) {
     }
   }
 
-  private static KeyManager[] keyManagers(String clientPem)
-      throws IOException, GeneralSecurityException {
-    var store = KeyStore.getInstance("PKCS12");
-    store.load(null, NO_PASSWORD);
-    store.setKeyEntry(
-        "own",
-        Pem.parseKey(clientPem),
-        NO_PASSWORD,
-        Pem.parseCertificates(clientPem).toArray(Certificate[]::new));
+  private static KeyManager[] keyManagers(String clientPem) throws GeneralSecurityException {
     var factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    factory.init(store, NO_PASSWORD);
+    factory.init(Pkcs12Stores.keyStore(clientPem, NO_PASSWORD), NO_PASSWORD);
     return factory.getKeyManagers();
   }
 

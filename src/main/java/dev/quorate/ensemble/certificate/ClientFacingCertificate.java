@@ -69,7 +69,7 @@ public record ClientFacingCertificate(
             new ClientFacingCertificate(
                 Optional.empty(),
                 previousLeaf(memberSecret),
-                trustBundle.neededFor(presentedChain(memberSecret))))
+                trustBundle.neededFor(CertificateChain.presented(memberSecret))))
         : Optional.empty();
   }
 
@@ -110,12 +110,8 @@ public record ClientFacingCertificate(
     // The first clients of a new ensemble have never trusted any other CA.
     var since = memberSecret.isEmpty() ? Instant.EPOCH : now;
     return ClientTrustBundle.read(memberSecret)
-        .neededFor(presentedChain(memberSecret))
+        .neededFor(CertificateChain.presented(memberSecret))
         .withAdded(Pem.parseCertificates(certificate.caPem()), since);
-  }
-
-  private static CertificateChain presentedChain(Map<String, String> memberSecret) {
-    return CertificateChain.read(memberSecret.getOrDefault(ResourceKeys.SERVER_PEM, ""));
   }
 
   private static String previousLeaf(Map<String, String> memberSecret) {
@@ -123,10 +119,7 @@ public record ClientFacingCertificate(
   }
 
   private static String leafPem(String pem) {
-    return CertificateChain.read(pem).certificates().stream()
-        .findFirst()
-        .map(Pem::encode)
-        .orElse("");
+    return Pem.findCertificates(pem).stream().findFirst().map(Pem::encode).orElse("");
   }
 
   /**
@@ -155,7 +148,7 @@ public record ClientFacingCertificate(
    */
   public boolean isRenewalOf(Map<String, String> memberSecret) {
     var next = CertificateChain.read(pem.orElse(""));
-    var presented = presentedChain(memberSecret);
+    var presented = CertificateChain.presented(memberSecret);
     var cas = trustBundle.certificates();
     return !next.equals(presented)
         && !Collections.disjoint(next.issuersIn(cas), presented.issuersIn(cas))

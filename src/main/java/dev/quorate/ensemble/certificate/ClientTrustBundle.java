@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * The CAs that are published to applications in addition to the member CA, each with the time of
@@ -46,14 +45,10 @@ record ClientTrustBundle(List<X509Certificate> certificates, Map<String, Instant
         publishedAt.put(fields[0], Instant.parse(fields[fields.length - 1]));
       }
       return new ClientTrustBundle(
-          certificates(memberSecret.getOrDefault(ResourceKeys.SERVER_CA, "")), publishedAt);
-    } catch (GeneralSecurityException | DateTimeParseException _) {
+          Pem.findCertificates(memberSecret.getOrDefault(ResourceKeys.SERVER_CA, "")), publishedAt);
+    } catch (DateTimeParseException _) {
       return new ClientTrustBundle(List.of(), Map.of());
     }
-  }
-
-  private static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
-    return text.isEmpty() ? List.of() : Pem.parseCertificates(text);
   }
 
   /** Returns the earliest publication time; empty if the bundle is empty. */
@@ -109,7 +104,7 @@ record ClientTrustBundle(List<X509Certificate> certificates, Map<String, Instant
   }
 
   String toPem() {
-    return certificates.stream().map(Pem::encode).collect(Collectors.joining());
+    return Pem.encode(certificates);
   }
 
   String formatPublicationTimes() throws GeneralSecurityException {
@@ -117,11 +112,7 @@ record ClientTrustBundle(List<X509Certificate> certificates, Map<String, Instant
     for (var each : certificates) {
       var since = publicationTime(each);
       if (since.isAfter(Instant.EPOCH)) {
-        lines
-            .append(CertificateReader.fingerprint(each))
-            .append(SEPARATOR)
-            .append(since)
-            .append('\n');
+        lines.append(CertificateReader.fingerprint(each) + SEPARATOR + since + "\n");
       }
     }
     return lines.toString();

@@ -14,7 +14,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -159,9 +158,7 @@ public record EnsembleCas(CaPair current, Optional<CaPair> next, Optional<CaPair
    */
   private static String orderForJava(String cas) throws GeneralSecurityException {
     return CertificateReader.hasDuplicateSubjects(cas)
-        ? Pem.parseCertificates(cas).reversed().stream()
-            .map(Pem::encode)
-            .collect(Collectors.joining())
+        ? Pem.encode(Pem.parseCertificates(cas).reversed())
         : cas;
   }
 
@@ -176,9 +173,6 @@ public record EnsembleCas(CaPair current, Optional<CaPair> next, Optional<CaPair
   }
 
   private String trustedCas(Function<CaPair, CertificateAuthority> purpose) {
-    return trustedCas()
-        .map(purpose)
-        .map(CertificateAuthority::certificatePem)
-        .collect(Collectors.joining());
+    return Pem.encode(trustedCas().map(purpose).map(CertificateAuthority::certificate).toList());
   }
 }

@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 
 /**
@@ -62,7 +61,8 @@ public record ExternalServerCertificate(String pem, String caPem, CertificateFac
     // Running clients may have only the root, so members also present the intermediates of ca.crt.
     var belowRoot = path.stream().filter(each -> !CertificateChain.isRoot(each)).toList();
     var presented = belowRoot.size() > chain.size() ? belowRoot : chain;
-    return new ExternalServerCertificate(Pem.encode(key) + toPem(presented), toPem(cas), facts);
+    return new ExternalServerCertificate(
+        Pem.encode(key) + Pem.encode(presented), Pem.encode(cas), facts);
   }
 
   /**
@@ -79,9 +79,7 @@ public record ExternalServerCertificate(String pem, String caPem, CertificateFac
     var trusting = bundle.filter(each -> path.isTrustedBy(each, now));
     boolean isAlreadyInUse =
         trusting.certificates().stream()
-            .anyMatch(
-                CertificateChain.read(memberSecret.getOrDefault(ResourceKeys.SERVER_PEM, ""))
-                    ::chainsTo);
+            .anyMatch(CertificateChain.presented(memberSecret)::chainsTo);
     return new ClientTrust(
         isAlreadyInUse ? Optional.of(Instant.EPOCH) : trusting.earliestPublishedAt(),
         bundle.certificates().containsAll(cas),
@@ -195,10 +193,6 @@ public record ExternalServerCertificate(String pem, String caPem, CertificateFac
               .formatted(ResourceKeys.TLS_CA, ResourceKeys.TLS_CERTIFICATE));
     }
     return cas;
-  }
-
-  private static String toPem(List<X509Certificate> certificates) {
-    return certificates.stream().map(Pem::encode).collect(Collectors.joining());
   }
 
   private static GeneralSecurityException rejection(String reason) {

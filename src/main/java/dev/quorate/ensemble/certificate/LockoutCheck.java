@@ -84,7 +84,7 @@ public final class LockoutCheck {
       Map<String, String> provided, Map<String, String> memberSecret, Instant now)
       throws GeneralSecurityException {
     var certificate = ExternalServerCertificate.read(provided, now);
-    var presented = new CertificateChain(certificates(memberSecret, ResourceKeys.SERVER_PEM));
+    var presented = CertificateChain.presented(memberSecret);
     var published = presented.issuersIn(ClientTrustBundle.read(memberSecret).certificates());
     var future = new ArrayList<>(published);
     future.addAll(Pem.parseCertificates(certificate.caPem()));
@@ -102,7 +102,7 @@ public final class LockoutCheck {
       return;
     }
     var keys = new TreeMap<String, PublicKey>(String.CASE_INSENSITIVE_ORDER);
-    for (var ca : CertificateChain.read(pem).certificates()) {
+    for (var ca : Pem.findCertificates(pem)) {
       var other = keys.put(CertificateReader.subject(ca), ca.getPublicKey());
       if (other != null && !other.equals(ca.getPublicKey())) {
         throw new GeneralSecurityException(
@@ -114,6 +114,6 @@ public final class LockoutCheck {
   }
 
   private static List<X509Certificate> certificates(Map<String, String> secret, String key) {
-    return CertificateChain.read(secret.getOrDefault(key, "")).certificates();
+    return Pem.findCertificates(secret.getOrDefault(key, ""));
   }
 }

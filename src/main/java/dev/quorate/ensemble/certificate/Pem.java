@@ -60,6 +60,10 @@ final class Pem {
     }
   }
 
+  static String encode(List<X509Certificate> certificates) {
+    return certificates.stream().map(Pem::encode).collect(Collectors.joining());
+  }
+
   private static String encodeBlock(String type, byte[] content) {
     var text = new StringWriter();
     try (var writer = new PemWriter(text)) {
@@ -92,6 +96,15 @@ final class Pem {
                   .generateCertificate(new ByteArrayInputStream(each.getBytes(US_ASCII))));
     }
     return found;
+  }
+
+  /** Like {@link #parseCertificates}, but empty if the text is invalid. */
+  static List<X509Certificate> findCertificates(String text) {
+    try {
+      return parseCertificates(text);
+    } catch (GeneralSecurityException _) {
+      return List.of();
+    }
   }
 
   /**

@@ -31,14 +31,14 @@ public final class Pkcs12Stores {
    * @throws GeneralSecurityException if the key or the certificate is missing
    */
   public static byte[] createKeyStore(String pem, String password) throws GeneralSecurityException {
-    return serialize(
-        store ->
-            store.setKeyEntry(
-                "client",
-                Pem.parseKey(pem),
-                password.toCharArray(),
-                Pem.parseCertificates(pem).toArray(Certificate[]::new)),
-        password);
+    return serialize(keyStore(pem, password.toCharArray()), password);
+  }
+
+  static KeyStore keyStore(String pem, char[] password) throws GeneralSecurityException {
+    var store = emptyStore();
+    var chain = Pem.parseCertificates(pem).toArray(Certificate[]::new);
+    store.setKeyEntry("client", Pem.parseKey(pem), password, chain);
+    return store;
   }
 
   /**
@@ -49,15 +49,11 @@ public final class Pkcs12Stores {
    */
   public static byte[] createTrustStore(String pem, String password)
       throws GeneralSecurityException {
-    return serialize(
-        store -> {
-          int number = 0;
-          for (var each : Pem.parseCertificates(pem)) {
-            number++;
-            store.setCertificateEntry("authority-" + number, each);
-          }
-        },
-        password);
+    var store = emptyStore();
+    for (var each : Pem.parseCertificates(pem)) {
+      store.setCertificateEntry("authority-" + (store.size() + 1), each);
+    }
+    return serialize(store, password);
   }
 
   /**
@@ -86,16 +82,13 @@ public final class Pkcs12Stores {
     }
   }
 
-  private interface StorePopulator {
-    void populate(KeyStore store) throws GeneralSecurityException;
+  private static KeyStore emptyStore() throws GeneralSecurityException {
+    return KeyStore.Builder.newInstance("PKCS12", null, new KeyStore.PasswordProtection(null))
+        .getKeyStore();
   }
 
-  private static byte[] serialize(StorePopulator populator, String password)
-      throws GeneralSecurityException {
+  private static byte[] serialize(KeyStore store, String password) throws GeneralSecurityException {
     try (var bytes = new ByteArrayOutputStream()) {
-      var store = KeyStore.getInstance("PKCS12");
-      store.load(null, null);
-      populator.populate(store);
       store.store(bytes, password.toCharArray());
       return bytes.toByteArray();
     } catch (IOException e) {

@@ -9,7 +9,6 @@ import dev.quorate.ensemble.certificate.Pkcs12Stores;
 import dev.quorate.ensemble.desired.CertificateHostNames;
 import dev.quorate.ensemble.desired.CertificateSecrets;
 import dev.quorate.ensemble.plan.WriteResult;
-import dev.quorate.model.CertificateSource;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceKeys;
@@ -64,7 +63,7 @@ record CertificateWriter(
 
   void createCertificates(Instant now) throws GeneralSecurityException {
     var signing = loadOrCreateSigningKeys(now);
-    var previous = decodedData(cachedSecret.apply(ensemble.names().tlsSecret()));
+    var previous = cachedData(ensemble.names().tlsSecret());
     var serverKeys = serverKeys(previous, signing.toFacts().createdAt(), now);
     var memberEntries =
         new TreeMap<>(signing.issueForMembers(CertificateHostNames.all(ensemble), now));
@@ -103,12 +102,8 @@ record CertificateWriter(
     var trusted = texts.get(ResourceKeys.MEMBERS_CA);
     if (current.containsKey(ResourceKeys.TRUST_STORE)
         || CertificateReader.hasDuplicateSubjects(trusted)) {
-      secret
-          .getData()
-          .put(
-              ResourceKeys.TRUST_STORE,
-              Base64.getEncoder()
-                  .encodeToString(Pkcs12Stores.createPasswordlessTrustStore(trusted)));
+      var store = Pkcs12Stores.createPasswordlessTrustStore(trusted);
+      secret.getData().put(ResourceKeys.TRUST_STORE, Base64.getEncoder().encodeToString(store));
     }
     return secret;
   }
@@ -124,8 +119,8 @@ record CertificateWriter(
     if (found.isPresent()) {
       return LockoutCheck.readCas(
           decodedData(found),
-          decodedData(cachedSecret.apply(ensemble.names().tlsSecret())),
-          decodedData(cachedSecret.apply(ensemble.names().clientTlsSecret())));
+          cachedData(ensemble.names().tlsSecret()),
+          cachedData(ensemble.names().clientTlsSecret()));
     }
     if (cachedSecret.apply(ensemble.names().caSecret()).isPresent()) {
       throw new GeneralSecurityException("the Secret was just deleted");
@@ -158,10 +153,7 @@ record CertificateWriter(
     var tls = ensemble.tls().orElseGet(() -> new TlsSettings(false, Collections.emptySortedSet()));
     var external =
         tls.certificate()
-            .map(CertificateSource::secret)
-            .flatMap(cachedSecret)
-            .flatMap(
-                secret -> readExternalCertificate(decodedData(Optional.of(secret)), previous, now));
+            .flatMap(source -> readExternalCertificate(cachedData(source.secret()), previous, now));
     return external.isPresent()
         ? Optional.of(
             ClientFacingCertificate.withExternal(previous, tls, external.get(), caCreatedAt, now))
@@ -188,6 +180,10 @@ record CertificateWriter(
 
   private void apply(Secret secret) {
     new ObjectWriter(client).apply(secret);
+  }
+
+  private Map<String, String> cachedData(String secret) {
+    return decodedData(cachedSecret.apply(secret));
   }
 
   private static Map<String, String> decodedData(Optional<HasMetadata> secret) {

@@ -4,7 +4,6 @@ import dev.quorate.ensemble.certificate.LockoutCheck;
 import dev.quorate.ensemble.state.ExternalCertificate;
 import dev.quorate.model.CertificateSource;
 import dev.quorate.model.ResourceNames;
-import dev.quorate.model.SecretData;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -59,7 +58,7 @@ record ExternalCertificateLookup(List<HasMetadata> objects, ExternalCertificate 
                         .inNamespace(resourceNames.namespace())
                         .withName(source.secret())
                         .get()));
-    var memberSecretData = decodeData(live.get(Secret.class, resourceNames.tlsSecret()));
+    var memberSecretData = TlsReader.decodeData(live.get(Secret.class, resourceNames.tlsSecret()));
     Function<String, ExternalCertificate> evaluator =
         missingReason -> evaluate(secret, memberSecretData, now, missingReason);
     return source.issuer().isPresent()
@@ -67,10 +66,6 @@ record ExternalCertificateLookup(List<HasMetadata> objects, ExternalCertificate 
         : new ExternalCertificateLookup(
             List.copyOf(secret.stream().toList()),
             evaluator.apply("the Secret does not exist; create it"));
-  }
-
-  private static Map<String, String> decodeData(Optional<Secret> secret) {
-    return secret.map(SuperuserReader::secretData).map(SecretData::decodeAll).orElseGet(Map::of);
   }
 
   /**
@@ -88,7 +83,7 @@ record ExternalCertificateLookup(List<HasMetadata> objects, ExternalCertificate 
     }
     try {
       var certificate =
-          LockoutCheck.readServerCertificate(decodeData(secret), memberSecretData, now);
+          LockoutCheck.readServerCertificate(TlsReader.decodeData(secret), memberSecretData, now);
       return new ExternalCertificate.Usable(
           certificate.facts(), certificate.assessClientTrust(memberSecretData, now));
     } catch (GeneralSecurityException e) {

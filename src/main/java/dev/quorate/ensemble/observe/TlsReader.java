@@ -102,7 +102,7 @@ public final class TlsReader {
         countSessionsAtRisk(resourceNames, desired, tlsPods));
   }
 
-  private static Map<String, String> decodeData(Optional<Secret> secret) {
+  static Map<String, String> decodeData(Optional<Secret> secret) {
     return secret.map(SuperuserReader::secretData).map(SecretData::decodeAll).orElse(Map.of());
   }
 

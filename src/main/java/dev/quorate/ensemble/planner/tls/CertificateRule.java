@@ -46,14 +46,14 @@ public final class CertificateRule implements PlanningRule {
    * cannot load certificates, so that check counts only while all are healthy.
    */
   public static List<Blocker> findProblems(PlanInput input) {
-    var certificateState = new CertificateState(input);
+    var certificates = new CertificateState(input);
     return Stream.of(
-            checkSecretsLost(certificateState)
-                .or(() -> checkCaSecretLost(certificateState))
+            checkSecretsLost(certificates)
+                .or(() -> checkCaSecretLost(certificates))
                 .or(() -> checkCaUsable(input)),
-            checkProvidedCertificate(certificateState),
-            checkExpiry(certificateState),
-            checkLoadedByMembers(certificateState).filter(_ -> input.state().isFullyHealthy()))
+            checkProvidedCertificate(certificates),
+            checkExpiry(certificates),
+            checkLoadedByMembers(certificates).filter(_ -> input.state().isFullyHealthy()))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -65,10 +65,9 @@ public final class CertificateRule implements PlanningRule {
         .map(blocker -> new DisruptionBlocker(blocker, Instant.MAX));
   }
 
-  private static Optional<Blocker> checkSecretsLost(CertificateState certificateState) {
-    var resourceNames = certificateState.input().ensemble().names();
-    return cannotBeIssued(certificateState)
-            && !certificateState.secretExists(resourceNames.tlsSecret())
+  private static Optional<Blocker> checkSecretsLost(CertificateState certificates) {
+    var resourceNames = certificates.names();
+    return cannotBeIssued(certificates) && !certificates.secretExists(resourceNames.tlsSecret())
         ? Optional.of(
             Blocker.of(
                 Reason.CERTIFICATES_LOST,
@@ -83,15 +82,15 @@ public final class CertificateRule implements PlanningRule {
   }
 
   /** Members keep using their current certificate while it is valid. */
-  private static Optional<Blocker> checkCaSecretLost(CertificateState certificateState) {
-    var resourceNames = certificateState.input().ensemble().names();
-    return cannotBeIssued(certificateState)
+  private static Optional<Blocker> checkCaSecretLost(CertificateState certificates) {
+    var resourceNames = certificates.names();
+    return cannotBeIssued(certificates)
         ? Optional.of(
             Blocker.of(
                 Reason.CERTIFICATES_LOST,
                 "cannot renew the member certificate in Secret %s because %s"
                     .formatted(
-                        resourceNames.tlsSecret(), describeUnusableCa(certificateState.input()))))
+                        resourceNames.tlsSecret(), describeUnusableCa(certificates.input()))))
         : Optional.empty();
   }
 
@@ -121,56 +120,52 @@ public final class CertificateRule implements PlanningRule {
                 : "is unreadable or does not have the CAs that are in use");
   }
 
-  private static boolean cannotBeIssued(CertificateState certificateState) {
-    return certificateState.areNeeded()
-        && !certificateState.areCurrent()
-        && !certificateState.shouldIssue();
+  private static boolean cannotBeIssued(CertificateState certificates) {
+    return certificates.areNeeded() && !certificates.areCurrent() && !certificates.shouldIssue();
   }
 
   /** Reports why clients are not served the certificate that the spec requests. */
-  private static Optional<Blocker> checkProvidedCertificate(CertificateState certificateState) {
-    return certificateState
-        .source()
-        .map(CertificateSource::secret)
-        .flatMap(secret ->
-            switch (certificateState.tls().externalCertificate()) {
-              case ExternalCertificate.NotRequested _ -> Optional.empty();
-              case ExternalCertificate.Pending(var detail) ->
-                  pendingBlocker(certificateState, secret, detail);
-              case ExternalCertificate.Unavailable(var detail) ->
-                  pendingBlocker(certificateState, secret, detail);
-              case ExternalCertificate.Unusable(var detail) ->
-                  invalidBlocker(certificateState, secret, detail);
-              case ExternalCertificate.Usable offered ->
-                  checkUsableCertificate(certificateState, secret, offered);
-            });
+  private static Optional<Blocker> checkProvidedCertificate(CertificateState certificates) {
+    if (certificates.source().isEmpty()) {
+      return Optional.empty();
+    }
+    var secret = certificates.source().orElseThrow().secret();
+    return switch (certificates.tls().externalCertificate()) {
+      case ExternalCertificate.NotRequested _ -> Optional.empty();
+      case ExternalCertificate.Pending(var detail) -> pendingBlocker(certificates, secret, detail);
+      case ExternalCertificate.Unavailable(var detail) ->
+          pendingBlocker(certificates, secret, detail);
+      case ExternalCertificate.Unusable(var detail) -> invalidBlocker(certificates, secret, detail);
+      case ExternalCertificate.Usable offered ->
+          checkUsableCertificate(certificates, secret, offered);
+    };
   }
 
   private static Optional<Blocker> checkUsableCertificate(
-      CertificateState certificateState, String secret, ExternalCertificate.Usable offered) {
-    var missingHost = certificateState.findMissingHost(offered.certificate());
+      CertificateState certificates, String secret, ExternalCertificate.Usable offered) {
+    var missingHost = certificates.findMissingHost(offered.certificate());
     if (missingHost.isPresent()) {
-      return certificateState.certManagerRequest().isPresent()
+      return certificates.certManagerRequest().isPresent()
           ? pendingBlocker(
-              certificateState,
+              certificates,
               secret,
               "waiting for cert-manager to reissue the certificate with the new host names")
           : invalidBlocker(
-              certificateState,
+              certificates,
               secret,
               "the certificate is not valid for %s; reissue it with that subject alternative name (SAN)"
                   .formatted(missingHost.get()));
     }
-    return checkNewCa(certificateState, secret, offered)
+    return checkNewCa(certificates, secret, offered)
         .or(() -> checkRootCa(secret, offered))
-        .or(() -> checkAddedHosts(certificateState, secret, offered));
+        .or(() -> checkAddedHosts(certificates, secret, offered));
   }
 
   /** The certificate is served, because the previous one was not valid for this host either. */
   private static Optional<Blocker> checkAddedHosts(
-      CertificateState certificateState, String secret, ExternalCertificate.Usable offered) {
+      CertificateState certificates, String secret, ExternalCertificate.Usable offered) {
     return CertificateHostNames.findUncoveredHost(
-            certificateState.input().ensemble(), offered.certificate()::matchesHost, _ -> true)
+            certificates.input().ensemble(), offered.certificate()::matchesHost, _ -> true)
         .map(host ->
             Blocker.of(
                 Reason.SPEC_WARNING,
@@ -180,15 +175,15 @@ public final class CertificateRule implements PlanningRule {
 
   /** Running applications do not trust the new CA yet, so the user is warned before the switch. */
   private static Optional<Blocker> checkNewCa(
-      CertificateState certificateState, String secret, ExternalCertificate.Usable offered) {
-    var resourceNames = certificateState.input().ensemble().names();
-    var now = certificateState.input().state().now();
-    var due = certificateState.activationTime(offered);
+      CertificateState certificates, String secret, ExternalCertificate.Usable offered) {
+    var resourceNames = certificates.names();
+    var now = certificates.now();
+    var due = certificates.activationTime(offered);
     var publishedAt = offered.trust().publishedAt().orElse(now).truncatedTo(ChronoUnit.SECONDS);
     // A fixed time makes the command safe to repeat. A second, later time would start a rotation of
     // the operator's CA.
     var earliestSwitchTime = publishedAt.plusSeconds(1);
-    return due.isAfter(now) && !certificateState.isServedToClients(offered.certificate())
+    return due.isAfter(now) && !certificates.isServedToClients(offered.certificate())
         ? Optional.of(
             Blocker.of(
                 Reason.CHANGING_AUTHORITIES,
@@ -221,26 +216,26 @@ public final class CertificateRule implements PlanningRule {
   }
 
   private static Optional<Blocker> pendingBlocker(
-      CertificateState certificateState, String secret, String detail) {
+      CertificateState certificates, String secret, String detail) {
     return Optional.of(
         Blocker.of(
             Reason.CERTIFICATE_PENDING,
-            "Secret %s: %s. %s".formatted(secret, detail, describeFallback(certificateState))));
+            "Secret %s: %s. %s".formatted(secret, detail, describeFallback(certificates))));
   }
 
   private static Optional<Blocker> invalidBlocker(
-      CertificateState certificateState, String secret, String detail) {
+      CertificateState certificates, String secret, String detail) {
     return Optional.of(
         Blocker.of(
             Reason.CERTIFICATE_INVALID,
             "Secret %s cannot be used: %s. %s"
-                .formatted(secret, detail, describeFallback(certificateState))));
+                .formatted(secret, detail, describeFallback(certificates))));
   }
 
-  private static String describeFallback(CertificateState certificateState) {
-    return certificateState.usesFallbackCertificate()
+  private static String describeFallback(CertificateState certificates) {
+    return certificates.usesFallbackCertificate()
         ? "Until then, members serve a certificate issued by the operator, whose CA is in Secret %s"
-            .formatted(certificateState.input().ensemble().names().clientTlsSecret())
+            .formatted(certificates.names().clientTlsSecret())
         : "Until then, members keep their current certificate";
   }
 
@@ -248,16 +243,16 @@ public final class CertificateRule implements PlanningRule {
    * Warns if two thirds of the certificate's lifetime have passed and its issuer has not renewed
    * it.
    */
-  private static Optional<Blocker> checkExpiry(CertificateState certificateState) {
-    var namespace = certificateState.input().ensemble().names().namespace();
-    var now = certificateState.input().state().now();
-    return certificateState
+  private static Optional<Blocker> checkExpiry(CertificateState certificates) {
+    var namespace = certificates.names().namespace();
+    var now = certificates.now();
+    return certificates
         .source()
         .flatMap(source ->
-            certificateState
+            certificates
                 .tls()
                 .detailedServerCertificate()
-                .filter(server -> !certificateState.usesFallbackCertificate())
+                .filter(server -> !certificates.usesFallbackCertificate())
                 .filter(server -> !now.isBefore(server.renewalTime()))
                 .map(server ->
                     Blocker.of(
@@ -292,8 +287,8 @@ public final class CertificateRule implements PlanningRule {
                     .formatted(end)));
   }
 
-  private static Optional<Blocker> checkLoadedByMembers(CertificateState certificateState) {
-    var state = certificateState.input().state();
+  private static Optional<Blocker> checkLoadedByMembers(CertificateState certificates) {
+    var state = certificates.input().state();
     return !state.tls().isReloadOverdue(state.now())
         ? Optional.empty()
         : Optional.of(
@@ -304,8 +299,8 @@ public final class CertificateRule implements PlanningRule {
                     .formatted(
                         state.tls().writtenAt(),
                         state.tls().outdatedMembers().stream()
-                            .map(certificateState.input()::podName)
+                            .map(certificates.input()::podName)
                             .collect(Collectors.joining(", ")),
-                        certificateState.input().ensemble().names().tlsSecret())));
+                        certificates.names().tlsSecret())));
   }
 }

@@ -12,6 +12,7 @@ import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.ensemble.state.TlsFacts.TrustStore;
 import dev.quorate.model.CertificateSource;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.ResourceNames;
 import dev.quorate.model.TlsSettings;
 import dev.quorate.model.TlsStage;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -31,7 +32,7 @@ public record CertificateState(PlanInput input) {
     if (!areNeeded()) {
       return false;
     }
-    var resourceNames = ensemble().names();
+    var resourceNames = names();
     boolean complete =
         areCurrent()
             && secretExists(resourceNames.clientTlsSecret())
@@ -45,7 +46,7 @@ public record CertificateState(PlanInput input) {
    * An attempt with unusable CAs would fail, and abort the plan although members can still start.
    */
   private boolean maySign() {
-    return secretExists(ensemble().names().caSecret())
+    return secretExists(names().caSecret())
         && (tls().cas().isPresent() || tls().memberCertificate().isEmpty());
   }
 
@@ -73,32 +74,23 @@ public record CertificateState(PlanInput input) {
   }
 
   private boolean isServerCurrent(CertificateFacts member) {
-    return source().isEmpty()
-        ? tls()
-            .serverCertificate()
-            .filter(server -> !server.fingerprint().equals(member.fingerprint()))
-            .isEmpty()
-        : tls()
-            .serverCertificate()
-            .filter(server ->
-                server.fingerprint().equals(selectServerCertificate(server, member).fingerprint()))
-            .filter(_ ->
-                findUsableCertificate()
-                    .filter(offered -> !offered.trust().allCasPublished())
-                    .isEmpty())
-            .isPresent();
+    if (source().isEmpty()) {
+      return tls().serverCertificate().isEmpty() || isServedToClients(member);
+    }
+    return findUsableCertificate().stream().allMatch(offered -> offered.trust().allCasPublished())
+        && isServedToClients(selectServerCertificate(member));
   }
 
   /**
    * Returns the best available certificate: the provided one once it is due, else the current one
    * while it lasts, else the member certificate.
    */
-  private CertificateFacts selectServerCertificate(
-      CertificateFacts server, CertificateFacts member) {
+  private CertificateFacts selectServerCertificate(CertificateFacts member) {
     return findUsableCertificate()
         .filter(offered -> !activationTime(offered).isAfter(now()))
         .map(ExternalCertificate.Usable::certificate)
-        .orElse(server.isUsableAt(now()) ? server : member);
+        .or(() -> tls().serverCertificate().filter(server -> server.isUsableAt(now())))
+        .orElse(member);
   }
 
   /**
@@ -106,17 +98,8 @@ public record CertificateState(PlanInput input) {
    * one.
    */
   boolean usesFallbackCertificate() {
-    return tls()
-        .serverCertificate()
-        .filter(server -> !isMemberCertificate(server) && server.isUsableAt(now()))
-        .isEmpty();
-  }
-
-  boolean isMemberCertificate(CertificateFacts server) {
-    return tls()
-        .memberCertificate()
-        .filter(member -> member.fingerprint().equals(server.fingerprint()))
-        .isPresent();
+    return tls().memberCertificate().stream().anyMatch(this::isServedToClients)
+        || tls().serverCertificate().stream().noneMatch(server -> server.isUsableAt(now()));
   }
 
   boolean isServedToClients(CertificateFacts offered) {
@@ -134,7 +117,11 @@ public record CertificateState(PlanInput input) {
         .switchTime(offered.trust(), ensemble().tls().orElseThrow(), now());
   }
 
-  private Instant now() {
+  ResourceNames names() {
+    return ensemble().names();
+  }
+
+  Instant now() {
     return input.state().now();
   }
 
