@@ -106,4 +106,19 @@ class CertManagerApiServerIT {
         () -> assertThat(zk.resource().get().getStatus().tls().issuer()).isEqualTo("CN=company"));
     zk.awaitReady();
   }
+
+  @Test
+  @Order(4)
+  void certificateResourceOfTheUserIsNotOverwritten() {
+    cluster.kubectl(
+        "patch",
+        "certificate/zk-server-tls",
+        "--type=merge",
+        "-p",
+        "{\"metadata\":{\"labels\":null},\"spec\":{\"secretName\":\"mine\"}}");
+    zk.apply(1, "tls: {clients: Accepted, certificate: {issuerRef: {name: other}}}");
+    awaitBlockerMessage("does not manage the Certificate");
+    assertThat(cluster.kubectl("get", "certificate/zk-server-tls", "-o", "yaml"))
+        .contains("secretName: mine");
+  }
 }

@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.ExecutionResult;
 import dev.quorate.ensemble.plan.ExecutionResult.Failure;
 import dev.quorate.ensemble.plan.WriteResult;
 import dev.quorate.model.Reason;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,12 +68,17 @@ final class ExecutionProgress {
 
   private void record(Failure failure) {
     var action = failure.action();
+    boolean canContinue = failure.reason() == Reason.API_REFUSED && actionPrerequisites.isPresent();
     if (action instanceof Action.Apply apply && apply.isOptional()) {
+      // Nothing else shows that a request has not reached cert-manager.
+      if (canContinue && apply.desired() instanceof GenericKubernetesResource) {
+        rejected.add(failure);
+      }
       return;
     }
     if (action.isDisruptive()) {
       failed.add(failure);
-    } else if (failure.reason() == Reason.API_REFUSED && actionPrerequisites.isPresent()) {
+    } else if (canContinue) {
       rejected.add(failure);
     } else {
       failed.add(failure);

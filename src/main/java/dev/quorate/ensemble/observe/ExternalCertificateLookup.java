@@ -3,6 +3,7 @@ package dev.quorate.ensemble.observe;
 import dev.quorate.ensemble.certificate.LockoutCheck;
 import dev.quorate.ensemble.state.ExternalCertificate;
 import dev.quorate.model.CertificateSource;
+import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceNames;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -100,10 +101,7 @@ record ExternalCertificateLookup(List<HasMetadata> objects, ExternalCertificate 
       GenericKubernetesResource request, Function<String, ExternalCertificate> evaluator) {
     var statusMessage = "cert-manager reports: " + statusMessage(request);
     // In this state, the certificate in the Secret does not match the request or has expired.
-    boolean issuingFailed =
-        conditionMessage(request, "Issuing", "False").isPresent()
-            && conditionMessage(request, "Ready", "True").isEmpty();
-    return issuingFailed
+    return conditionMessage(request, "Ready", "False").isPresent()
         ? new ExternalCertificate.Pending(statusMessage)
         : withRenewalTime(request, evaluator.apply(statusMessage));
   }
@@ -136,6 +134,13 @@ record ExternalCertificateLookup(List<HasMetadata> objects, ExternalCertificate 
               .inNamespace(resourceNames.namespace())
               .withName(resourceNames.serverCertificate())
               .get();
+      if (request != null && !isManaged(request, resourceNames)) {
+        return new ExternalCertificateLookup(
+            List.of(),
+            new ExternalCertificate.Unavailable(
+                "the operator does not manage the Certificate with this name; delete it, or replace"
+                    + " issuerRef with the secretName of that Certificate"));
+      }
       if (request != null) {
         objects.add(request);
         return new ExternalCertificateLookup(objects, evaluateWithStatus(request, evaluator));
@@ -158,6 +163,11 @@ record ExternalCertificateLookup(List<HasMetadata> objects, ExternalCertificate 
                   + " certManager.enabled=true in the operator's Helm chart, or apply"
                   + " deploy/cert-manager.yaml"));
     }
+  }
+
+  private static boolean isManaged(HasMetadata request, ResourceNames resourceNames) {
+    var expected = Labels.clusterSelector(resourceNames.cluster());
+    return request.getMetadata().getLabels().entrySet().containsAll(expected.entrySet());
   }
 
   private static String statusMessage(GenericKubernetesResource request) {

@@ -3,11 +3,14 @@ package dev.quorate.ensemble.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.quorate.ensemble.desired.CertManagerCertificate;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.ExecutionResult;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.WriteResult;
 import dev.quorate.ensemble.planner.PlannerFixture;
+import dev.quorate.model.CertificateSource.Issuer;
+import dev.quorate.model.CertificateSource.RequestOptions;
 import dev.quorate.model.Reason;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
@@ -100,6 +103,18 @@ class RejectedWritesTest {
     assertThat(calls).doesNotContain("evictPod");
     assertThat(executionResult.failure().orElseThrow().message())
         .contains("blocks the next step: evict pod zk-2");
+  }
+
+  @Test
+  void rejectedCertManagerCertificateIsReportedAndBlocksNothing() {
+    var issuer = new Issuer("company", "Issuer", "cert-manager.io", RequestOptions.DEFAULT);
+    var apply = new Action.Apply(CertManagerCertificate.of(Ensembles.of(3).build(), issuer));
+    var executionResult =
+        execute(restart().withFirstActions(List.of(apply)), "apply Certificate .*");
+    assertThat(executionResult.done()).anyMatch(Action::isDisruptive);
+    assertThat(executionResult.otherFailures())
+        .extracting(ExecutionResult.Failure::action)
+        .containsExactly(apply);
   }
 
   @Test

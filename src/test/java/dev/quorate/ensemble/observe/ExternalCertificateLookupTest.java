@@ -51,6 +51,17 @@ class ExternalCertificateLookupTest {
                     .isEqualTo(ISSUED_AT.plus(overdueAfter)));
   }
 
+  /**
+   * cert-manager waits without a limit for an issuer that does not exist, and reports no failure.
+   */
+  @Test
+  void certificateOfThePreviousIssuerIsReportedAsPending() {
+    var status =
+        "{conditions: [{type: Ready, status: 'False', message: new issuer}, {type: Issuing, status: 'True'}]}";
+    assertThat(evaluate(Duration.ofDays(90), status))
+        .isEqualTo(new ExternalCertificate.Pending("cert-manager reports: new issuer"));
+  }
+
   /** Ready stays True if only a renewal has failed. */
   @Test
   void failedIssuanceIsReportedUnlessTheCertificateIsStillReady() {
