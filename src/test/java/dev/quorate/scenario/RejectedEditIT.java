@@ -171,6 +171,7 @@ class RejectedEditIT extends EnsembleTestBase {
   private void storeCertificate(String... names) throws Exception {
     var hosts = new TreeSet<>(List.of(names));
     hosts.add("*.default.svc.cluster.local");
+    hosts.add("*.zk-members.default.svc.cluster.local");
     var secret =
         new SecretBuilder()
             .withNewMetadata()

@@ -101,6 +101,12 @@ public final class ExternalCa {
     return issue(builder);
   }
 
+  /** Returns a new certificate for the existing key of the given CA, as PEM. */
+  public String certify(ExternalCa subject, Instant notAfter)
+      throws GeneralSecurityException, IOException {
+    return toPem(sign(subject, notAfter, true));
+  }
+
   private KeyPair newKeys() throws GeneralSecurityException {
     var generator = KeyPairGenerator.getInstance(algorithm);
     generator.initialize(algorithm.equals("RSA") ? 2048 : 256);

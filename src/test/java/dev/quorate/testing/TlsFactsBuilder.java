@@ -7,7 +7,7 @@ import dev.quorate.ensemble.state.CertificateFacts;
 import dev.quorate.ensemble.state.ExternalCertificate;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.TlsFacts;
-import dev.quorate.ensemble.state.TlsFacts.TrustStore;
+import dev.quorate.ensemble.state.TlsFacts.ClientSecret;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import java.time.Duration;
@@ -32,7 +32,7 @@ public final class TlsFactsBuilder {
   private Optional<CaFacts> caFacts = Optional.empty();
   private Optional<CertificateFacts> server = Optional.empty();
   private ExternalCertificate offered = new ExternalCertificate.NotRequested();
-  private TrustStore trustStore = TrustStore.UNNEEDED;
+  private ClientSecret clientSecret = new ClientSecret(true, false);
   private CertificateFacts member;
 
   private TlsFactsBuilder(SortedSet<String> hosts) {
@@ -111,8 +111,8 @@ public final class TlsFactsBuilder {
     return this;
   }
 
-  public TlsFactsBuilder trustStore(TrustStore state) {
-    trustStore = state;
+  public TlsFactsBuilder clientSecret(ClientSecret state) {
+    clientSecret = state;
     return this;
   }
 
@@ -133,7 +133,7 @@ public final class TlsFactsBuilder {
         trustedCas,
         caFacts,
         offered,
-        trustStore,
+        clientSecret,
         ISSUED_AT,
         outdated,
         sessionsAtRisk);

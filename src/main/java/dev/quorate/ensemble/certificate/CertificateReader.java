@@ -2,12 +2,16 @@ package dev.quorate.ensemble.certificate;
 
 import dev.quorate.ensemble.state.CertificateFacts;
 import dev.quorate.model.HostName;
+import dev.quorate.model.ResourceKeys;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -21,11 +25,35 @@ public final class CertificateReader {
 
   /** Reads the first certificate and its chain. The text may also contain a private key. */
   public static CertificateFacts read(String pem) {
+    return read(pem, List.of());
+  }
+
+  private static CertificateFacts read(String pem, List<X509Certificate> cas) {
     try {
-      return toFacts(Pem.parseCertificates(pem));
+      var chain = Pem.parseCertificates(pem);
+      var path = new ArrayList<>(chain);
+      // A root that was renewed with the same key also validates the certificates of its
+      // predecessor.
+      new CertificateChain(chain)
+          .issuersIn(cas).stream()
+              .filter(CertificateChain::isRoot)
+              .max(Comparator.comparing(X509Certificate::getNotAfter))
+              .ifPresent(path::add);
+      return toFacts(chain, path);
     } catch (GeneralSecurityException _) {
       return CertificateFacts.UNREADABLE;
     }
+  }
+
+  /**
+   * Reads the certificate that clients see from the data of the members' Secret. It expires with
+   * its root CA at the latest.
+   */
+  public static CertificateFacts readPresented(Map<String, String> memberSecret) {
+    var member = memberSecret.getOrDefault(ResourceKeys.MEMBER_PEM, "");
+    return read(
+        memberSecret.getOrDefault(ResourceKeys.SERVER_PEM, member),
+        ClientTrustBundle.read(memberSecret).certificates());
   }
 
   /** Returns when the first certificate expires; empty if the text is invalid. */
@@ -51,9 +79,10 @@ public final class CertificateReader {
 
   /**
    * Returns the facts of the first certificate. For clients, it expires as soon as any certificate
-   * in the chain does.
+   * on the path to its root does.
    */
-  static CertificateFacts toFacts(List<X509Certificate> chain) throws GeneralSecurityException {
+  static CertificateFacts toFacts(List<X509Certificate> chain, List<X509Certificate> path)
+      throws GeneralSecurityException {
     var certificate = chain.getFirst();
     SortedSet<String> names = new TreeSet<>();
     var alternatives = certificate.getSubjectAlternativeNames();
@@ -62,11 +91,11 @@ public final class CertificateReader {
           name -> HostName.normalize(name.get(1).toString()).ifPresent(names::add));
     }
     var validityPeriod = ValidityPeriod.of(certificate);
-    for (var each : chain) {
+    for (var each : path) {
       validityPeriod = validityPeriod.cappedAt(ValidityPeriod.of(each).notAfter());
     }
     return new CertificateFacts(
-        fingerprint(certificate),
+        fingerprint(chain.toArray(X509Certificate[]::new)),
         certificate.getIssuerX500Principal().getName(),
         names,
         validityPeriod.issuedAt(),
@@ -78,8 +107,11 @@ public final class CertificateReader {
     return certificate.getSubjectX500Principal().getName();
   }
 
-  static String fingerprint(X509Certificate certificate) throws GeneralSecurityException {
-    return HexFormat.of()
-        .formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
+  static String fingerprint(X509Certificate... certificates) throws GeneralSecurityException {
+    var digest = MessageDigest.getInstance("SHA-256");
+    for (var each : certificates) {
+      digest.update(each.getEncoded());
+    }
+    return HexFormat.of().formatHex(digest.digest());
   }
 }

@@ -35,7 +35,10 @@ public record CertificateReloadProbe(Duration timeout) {
   /** Returns false if the member has not loaded the certificates or does not respond. */
   public boolean hasReloaded(String host, Map<String, String> secretData) {
     try {
-      var member = fingerprint(secretData, ResourceKeys.MEMBER_PEM);
+      var memberPem = secretData.getOrDefault(ResourceKeys.MEMBER_PEM, "");
+      var member = Pem.parseCertificate(memberPem);
+      var server =
+          Pem.parseCertificate(secretData.getOrDefault(ResourceKeys.SERVER_PEM, memberPem));
       var clientPem =
           secretData.getOrDefault(
               ResourceKeys.NEXT_OPERATOR_PEM, secretData.get(ResourceKeys.OPERATOR_PEM));
@@ -43,20 +46,15 @@ public record CertificateReloadProbe(Duration timeout) {
           CertificateReader.subjects(secretData.get(ResourceKeys.MEMBERS_CA)).size() == 1;
       // Probe the election port only during a CA rotation, because each probe leaves a warning in
       // the member's log.
-      return (hasSingleCa || fetchFingerprint(host, ServerLine.ELECTION_PORT).equals(member))
-          && List.of(member, fingerprint(secretData, ResourceKeys.SERVER_PEM))
-              .contains(fetchFingerprintAsClient(host, clientPem));
+      return (hasSingleCa || fetchCertificate(host, ServerLine.ELECTION_PORT).equals(member))
+          && List.of(member, server).contains(fetchCertificateAsClient(host, clientPem));
     } catch (IOException | GeneralSecurityException _) {
       return false;
     }
   }
 
-  private static String fingerprint(Map<String, String> secretData, String key) {
-    return CertificateReader.read(secretData.getOrDefault(key, "")).fingerprint();
-  }
-
   /** The server sends its certificate before it rejects a client without one. */
-  private String fetchFingerprint(String host, int port)
+  private X509Certificate fetchCertificate(String host, int port)
       throws IOException, GeneralSecurityException {
     var recorder = new CertificateChainRecorder();
     try (var socket = connect(host, port, new KeyManager[0], recorder)) {
@@ -66,10 +64,10 @@ public record CertificateReloadProbe(Duration timeout) {
         throw e;
       }
     }
-    return CertificateReader.fingerprint(recorder.serverCertificate);
+    return recorder.serverCertificate;
   }
 
-  private String fetchFingerprintAsClient(String host, String clientPem)
+  private X509Certificate fetchCertificateAsClient(String host, String clientPem)
       throws IOException, GeneralSecurityException {
     var recorder = new CertificateChainRecorder();
     try (var socket = connect(host, ServerLine.TLS_CLIENT_PORT, keyManagers(clientPem), recorder)) {
@@ -78,7 +76,7 @@ public record CertificateReloadProbe(Duration timeout) {
         throw new IOException("the member closed the connection without a response");
       }
     }
-    return CertificateReader.fingerprint(recorder.serverCertificate);
+    return recorder.serverCertificate;
   }
 
   private SSLSocket connect(String host, int port, KeyManager[] keys, TrustManager trust)

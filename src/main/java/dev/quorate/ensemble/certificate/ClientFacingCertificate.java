@@ -54,23 +54,26 @@ public record ClientFacingCertificate(
    * available.
    *
    * @param memberSecret the current data of the members' Secret
+   * @param tls empty while TLS is being disabled
    * @return empty if members need no separate file
    */
   public static Optional<ClientFacingCertificate> withoutExternal(
-      Map<String, String> memberSecret, TlsSettings tls, Instant now) {
-    var trustBundle = ClientTrustBundle.read(memberSecret);
-    if (tls.certificate().isPresent()) {
-      return Optional.of(
-          new ClientFacingCertificate(
-              currentExternalPem(memberSecret, now), previousLeaf(memberSecret), trustBundle));
+      Map<String, String> memberSecret, Optional<TlsSettings> tls, Instant now)
+      throws GeneralSecurityException {
+    boolean isRequested = tls.flatMap(TlsSettings::certificate).isPresent();
+    if (!isRequested && !memberSecret.containsKey(ResourceKeys.SERVER_PEM)) {
+      return Optional.empty();
     }
-    return memberSecret.containsKey(ResourceKeys.SERVER_PEM)
-        ? Optional.of(
-            new ClientFacingCertificate(
-                Optional.empty(),
-                previousLeaf(memberSecret),
-                trustBundle.neededFor(CertificateChain.presented(memberSecret))))
-        : Optional.empty();
+    var bundle = ClientTrustBundle.read(memberSecret);
+    var chain = CertificateChain.presented(memberSecret);
+    var previous = previousLeaf(memberSecret);
+    return Optional.of(
+        isRequested || tls.isEmpty()
+            ? new ClientFacingCertificate(
+                currentExternalPem(memberSecret, now),
+                previous,
+                bundle.withoutGracePeriodFor(chain))
+            : new ClientFacingCertificate(Optional.empty(), previous, bundle.neededFor(chain)));
   }
 
   private static boolean isSwitchDue(
@@ -80,11 +83,9 @@ public record ClientFacingCertificate(
       Instant tlsEnabledAt,
       Instant now)
       throws GeneralSecurityException {
-    var presented =
-        memberSecret.getOrDefault(
-            ResourceKeys.SERVER_PEM, memberSecret.get(ResourceKeys.MEMBER_PEM));
-    return presented == null
-        || !new CertificateSwitchSchedule(CertificateReader.read(presented), tlsEnabledAt)
+    return !memberSecret.containsKey(ResourceKeys.MEMBER_PEM)
+        || !new CertificateSwitchSchedule(
+                CertificateReader.readPresented(memberSecret), tlsEnabledAt)
             .switchTime(certificate.assessClientTrust(memberSecret, now), tls, now)
             .isAfter(now);
   }
@@ -97,7 +98,7 @@ public record ClientFacingCertificate(
       Map<String, String> memberSecret, Instant now) {
     return Optional.ofNullable(memberSecret.get(ResourceKeys.SERVER_PEM))
         .filter(server -> !server.equals(memberSecret.get(ResourceKeys.MEMBER_PEM)))
-        .filter(server -> CertificateReader.read(server).isUsableAt(now));
+        .filter(_ -> CertificateReader.readPresented(memberSecret).isUsableAt(now));
   }
 
   /**

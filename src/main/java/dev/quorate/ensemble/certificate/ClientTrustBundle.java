@@ -69,6 +69,18 @@ record ClientTrustBundle(List<X509Certificate> certificates, Map<String, Instant
     return new ClientTrustBundle(chain.issuersIn(certificates), publishedAt);
   }
 
+  /**
+   * Records that applications trust the CAs of this chain, so that a renewal after its expiry is no
+   * change of the CA.
+   */
+  ClientTrustBundle withoutGracePeriodFor(CertificateChain chain) throws GeneralSecurityException {
+    var times = new TreeMap<>(publishedAt);
+    for (var ca : chain.issuersIn(certificates)) {
+      times.remove(CertificateReader.fingerprint(ca));
+    }
+    return new ClientTrustBundle(certificates, times);
+  }
+
   ClientTrustBundle filter(Predicate<X509Certificate> predicate) {
     return new ClientTrustBundle(certificates.stream().filter(predicate).toList(), publishedAt);
   }

@@ -6,8 +6,8 @@ import dev.quorate.model.ResourceKeys;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -24,10 +24,13 @@ import java.util.stream.Stream;
  * @param current the CAs that sign new certificates
  * @param next the CAs that will sign next and are already trusted
  * @param previous the CAs that signed before and are still trusted
+ * @param firstCreatedAt when the ensemble got its first CAs; a rotation keeps this time
  */
-public record EnsembleCas(CaPair current, Optional<CaPair> next, Optional<CaPair> previous) {
+public record EnsembleCas(
+    CaPair current, Optional<CaPair> next, Optional<CaPair> previous, Instant firstCreatedAt) {
   private static final String NEXT_PREFIX = "next-";
   private static final String FORMER_PREFIX = "former-";
+  private static final String FIRST_CREATED_AT = "first-created-at";
 
   /**
    * The validity of certificates that the operator renews automatically. Application certificates
@@ -38,7 +41,7 @@ public record EnsembleCas(CaPair current, Optional<CaPair> next, Optional<CaPair
   private static final SortedSet<String> NO_HOSTS = Collections.emptySortedSet();
 
   public static EnsembleCas create(Instant now) {
-    return new EnsembleCas(CaPair.create(now), Optional.empty(), Optional.empty());
+    return new EnsembleCas(CaPair.create(now), Optional.empty(), Optional.empty(), now);
   }
 
   /**
@@ -47,10 +50,15 @@ public record EnsembleCas(CaPair current, Optional<CaPair> next, Optional<CaPair
    * @throws GeneralSecurityException if an entry is missing or invalid
    */
   public static EnsembleCas read(Map<String, String> secretData) throws GeneralSecurityException {
-    return new EnsembleCas(
-        CaPair.read(secretData, ""),
-        readOptional(secretData, NEXT_PREFIX),
-        readOptional(secretData, FORMER_PREFIX));
+    var current = CaPair.read(secretData, "");
+    var previous = readOptional(secretData, FORMER_PREFIX);
+    var oldest = ValidityPeriod.of(previous.orElse(current).members().certificate()).issuedAt();
+    try {
+      var first = Instant.parse(secretData.getOrDefault(FIRST_CREATED_AT, oldest.toString()));
+      return new EnsembleCas(current, readOptional(secretData, NEXT_PREFIX), previous, first);
+    } catch (DateTimeParseException e) {
+      throw new GeneralSecurityException(FIRST_CREATED_AT + " is not a timestamp", e);
+    }
   }
 
   private static Optional<CaPair> readOptional(Map<String, String> secretData, String keyPrefix)
@@ -63,6 +71,7 @@ public record EnsembleCas(CaPair current, Optional<CaPair> next, Optional<CaPair
   /** Returns the data of the CA Secret. */
   public Map<String, String> toSecretData() {
     var secretData = new TreeMap<>(current.toSecretData(""));
+    secretData.put(FIRST_CREATED_AT, firstCreatedAt.toString());
     next.ifPresent(cas -> secretData.putAll(cas.toSecretData(NEXT_PREFIX)));
     previous.ifPresent(cas -> secretData.putAll(cas.toSecretData(FORMER_PREFIX)));
     return secretData;
@@ -71,11 +80,12 @@ public record EnsembleCas(CaPair current, Optional<CaPair> next, Optional<CaPair
   /** Returns the state after the next step of a CA rotation. The first step creates the new CAs. */
   public EnsembleCas advanceRotation(Instant now) {
     if (next.isPresent()) {
-      return new EnsembleCas(next.get(), Optional.empty(), Optional.of(current));
+      return new EnsembleCas(next.get(), Optional.empty(), Optional.of(current), firstCreatedAt);
     }
     return previous.isPresent()
-        ? new EnsembleCas(current, Optional.empty(), Optional.empty())
-        : new EnsembleCas(current, Optional.of(CaPair.create(now)), Optional.empty());
+        ? new EnsembleCas(current, Optional.empty(), Optional.empty(), firstCreatedAt)
+        : new EnsembleCas(
+            current, Optional.of(CaPair.create(now)), Optional.empty(), firstCreatedAt);
   }
 
   public CaFacts toFacts() {
@@ -86,10 +96,7 @@ public record EnsembleCas(CaPair current, Optional<CaPair> next, Optional<CaPair
         next.isPresent()
             ? RotationStep.INTRODUCED
             : previous.isPresent() ? RotationStep.REPLACED : RotationStep.SETTLED,
-        trustedCas()
-            .map(a -> ValidityPeriod.of(a.members().certificate()).issuedAt())
-            .min(Comparator.naturalOrder())
-            .orElseThrow(),
+        firstCreatedAt,
         ValidityPeriod.of(current.members().certificate()).renewalTime());
   }
 

@@ -52,15 +52,15 @@ public record ExternalServerCertificate(String pem, String caPem, CertificateFac
     checkKeyUsage(leaf);
     var cas = readCas(secretData, chain);
     var path = new CertificateChain(chain).validate(cas, now);
-    var facts = CertificateReader.toFacts(path);
+    // Running clients may have only the root, so members also present the intermediates of ca.crt.
+    var belowRoot = path.stream().filter(each -> !CertificateChain.isRoot(each)).toList();
+    var presented = belowRoot.size() > chain.size() ? belowRoot : chain;
+    var facts = CertificateReader.toFacts(presented, path);
     if (!facts.isUsableAt(now)) {
       throw rejection(
           "the certificate expires at %s, too soon for the members to load it; renew it"
               .formatted(facts.expiresAt()));
     }
-    // Running clients may have only the root, so members also present the intermediates of ca.crt.
-    var belowRoot = path.stream().filter(each -> !CertificateChain.isRoot(each)).toList();
-    var presented = belowRoot.size() > chain.size() ? belowRoot : chain;
     return new ExternalServerCertificate(
         Pem.encode(key) + Pem.encode(presented), Pem.encode(cas), facts);
   }

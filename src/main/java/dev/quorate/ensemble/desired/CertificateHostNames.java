@@ -30,6 +30,14 @@ public final class CertificateHostNames {
   }
 
   /**
+   * Returns the names for the member certificate. While TLS is being disabled, it keeps its current
+   * names, because clients may still use them.
+   */
+  public static SortedSet<String> forMembers(Ensemble ensemble, SortedSet<String> current) {
+    return ensemble.tls().isEmpty() && !current.isEmpty() ? current : all(ensemble);
+  }
+
+  /**
    * Returns the fully qualified Service names that clients are given, and the external hosts from
    * the spec.
    */
@@ -37,8 +45,7 @@ public final class CertificateHostNames {
     var resourceNames = ensemble.names();
     SortedSet<String> hosts = new TreeSet<>();
     for (String service : services(resourceNames)) {
-      hosts.add(
-          service + "." + resourceNames.namespace() + ".svc." + resourceNames.clusterDomain());
+      hosts.add(qualify(service, resourceNames));
     }
     additionalHosts(ensemble).forEach(hosts::add);
     return hosts;
@@ -67,7 +74,19 @@ public final class CertificateHostNames {
    */
   public static Optional<String> findUncoveredHost(
       Ensemble ensemble, Predicate<String> isCovered, Predicate<String> worksNow) {
-    return Stream.concat(requiredHosts(ensemble), additionalHosts(ensemble).filter(worksNow))
+    var names = ensemble.names();
+    var required = new ArrayList<String>();
+    var additional = new ArrayList<>(additionalHosts(ensemble).toList());
+    // The clients of an adopted ensemble keep the names that its certificate was issued for.
+    if (ensemble.auth().previousTlsPort().isEmpty()) {
+      required.add(qualify(names.clientService(), names));
+      for (var id : ensemble.voterIds()) {
+        required.add(qualify(names.memberService(id), names));
+        // Curator switches to the host names of the dynamic configuration.
+        additional.add(names.host(id));
+      }
+    }
+    return Stream.concat(required.stream(), additional.stream().filter(worksNow))
         .filter(Predicate.not(isCovered))
         .findFirst();
   }
@@ -81,25 +100,12 @@ public final class CertificateHostNames {
     ensemble.tls().ifPresent(tls -> hosts.addAll(tls.externalNames()));
     ensemble.access().clientService().externalHosts().forEach(hosts::add);
     if (ensemble.observers().replicas() > 0) {
-      hosts.add(
-          names.observerClientService()
-              + "."
-              + names.namespace()
-              + ".svc."
-              + names.clusterDomain());
+      hosts.add(qualify(names.observerClientService(), names));
     }
     return hosts.stream();
   }
 
-  private static Stream<String> requiredHosts(Ensemble ensemble) {
-    // The clients of an adopted ensemble keep the names that its certificate was issued for.
-    if (ensemble.auth().previousTlsPort().isPresent()) {
-      return Stream.empty();
-    }
-    var resourceNames = ensemble.names();
-    return Stream.concat(
-            Stream.of(resourceNames.endpoint()),
-            ensemble.voterIds().stream().map(resourceNames::endpoint))
-        .map(endpoint -> endpoint.substring(0, endpoint.indexOf(':')));
+  private static String qualify(String service, ResourceNames names) {
+    return service + "." + names.namespace() + ".svc." + names.clusterDomain();
   }
 }

@@ -21,7 +21,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -64,12 +63,18 @@ record CertificateWriter(
   void createCertificates(Instant now) throws GeneralSecurityException {
     var signing = loadOrCreateSigningKeys(now);
     var previous = cachedData(ensemble.names().tlsSecret());
-    var serverKeys = serverKeys(previous, signing.toFacts().createdAt(), now);
-    var memberEntries =
-        new TreeMap<>(signing.issueForMembers(CertificateHostNames.all(ensemble), now));
+    var serverKeys = serverKeys(previous, signing.firstCreatedAt(), now);
+    var member = CertificateReader.read(previous.getOrDefault(ResourceKeys.MEMBER_PEM, ""));
+    var hosts = CertificateHostNames.forMembers(ensemble, member.dnsNames());
+    var memberEntries = new TreeMap<>(signing.issueForMembers(hosts, now));
     if (serverKeys.isPresent()) {
+      boolean hasSameCas =
+          memberEntries.get(ResourceKeys.MEMBERS_CA).equals(previous.get(ResourceKeys.MEMBERS_CA));
       // The steps of a CA rotation are timed from the member certificate, so a renewal keeps it.
-      if (serverKeys.get().isRenewalOf(previous) && isCurrent(previous, memberEntries, now)) {
+      if (serverKeys.get().isRenewalOf(previous)
+          && now.isBefore(member.renewalTime())
+          && member.dnsNames().equals(hosts)
+          && hasSameCas) {
         memberEntries.replaceAll(previous::getOrDefault);
       }
       memberEntries.putAll(serverKeys.get().toSecretData(memberEntries));
@@ -86,14 +91,6 @@ record CertificateWriter(
       apply(clientSecret);
     }
     apply(CertificateSecrets.membersSecret(ensemble, memberEntries));
-  }
-
-  /** Whether the previous member certificate is not due, and has the same names and CAs. */
-  private boolean isCurrent(Map<String, String> previous, Map<String, String> issued, Instant now) {
-    var member = CertificateReader.read(previous.getOrDefault(ResourceKeys.MEMBER_PEM, ""));
-    return now.isBefore(member.renewalTime())
-        && member.dnsNames().equals(CertificateHostNames.all(ensemble))
-        && issued.get(ResourceKeys.MEMBERS_CA).equals(previous.get(ResourceKeys.MEMBERS_CA));
   }
 
   private Secret clientSecret(Map<String, String> texts, Map<String, String> current)
@@ -150,23 +147,21 @@ record CertificateWriter(
   private Optional<ClientFacingCertificate> serverKeys(
       Map<String, String> previous, Instant caCreatedAt, Instant now)
       throws GeneralSecurityException {
-    var tls = ensemble.tls().orElseGet(() -> new TlsSettings(false, Collections.emptySortedSet()));
+    var tls = ensemble.tls();
     var external =
-        tls.certificate()
+        tls.flatMap(TlsSettings::certificate)
             .flatMap(source -> readExternalCertificate(cachedData(source.secret()), previous, now));
     return external.isPresent()
         ? Optional.of(
-            ClientFacingCertificate.withExternal(previous, tls, external.get(), caCreatedAt, now))
+            ClientFacingCertificate.withExternal(
+                previous, tls.orElseThrow(), external.get(), caCreatedAt, now))
         : ClientFacingCertificate.withoutExternal(previous, tls, now);
   }
 
   /** An invalid certificate is ignored here; the planner has already reported the problem. */
   private Optional<ExternalServerCertificate> readExternalCertificate(
       Map<String, String> texts, Map<String, String> previous, Instant now) {
-    var presented =
-        CertificateReader.read(
-            previous.getOrDefault(
-                ResourceKeys.SERVER_PEM, previous.getOrDefault(ResourceKeys.MEMBER_PEM, "")));
+    var presented = CertificateReader.readPresented(previous);
     try {
       return Optional.of(LockoutCheck.readServerCertificate(texts, previous, now))
           .filter(certificate ->

@@ -8,7 +8,7 @@ import dev.quorate.ensemble.state.ExternalCertificate;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.TlsFacts;
-import dev.quorate.ensemble.state.TlsFacts.TrustStore;
+import dev.quorate.ensemble.state.TlsFacts.ClientSecret;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
@@ -90,11 +90,12 @@ public final class TlsReader {
     return new TlsFacts(
         secret.map(
             _ -> CertificateReader.read(secretData.getOrDefault(ResourceKeys.MEMBER_PEM, ""))),
-        Optional.ofNullable(secretData.get(ResourceKeys.SERVER_PEM)).map(CertificateReader::read),
+        Optional.ofNullable(secretData.get(ResourceKeys.SERVER_PEM))
+            .map(_ -> CertificateReader.readPresented(secretData)),
         CertificateReader.subjects(secretData.getOrDefault(ResourceKeys.MEMBERS_CA, "")),
         cas,
         externalCertificate,
-        trustStore(clientData),
+        readClientSecret(clientData, secretData),
         secret.map(s -> SecretCheckCache.lastChangedAt(s.getMetadata())).orElse(Instant.MIN),
         secret
             .map(s -> findOutdatedMembers(resourceNames, s, secretData, cas, tlsPods))
@@ -106,13 +107,15 @@ public final class TlsReader {
     return secret.map(SuperuserReader::secretData).map(SecretData::decodeAll).orElse(Map.of());
   }
 
-  private static TrustStore trustStore(Map<String, String> clientSecretData) {
-    return clientSecretData.containsKey(ResourceKeys.TRUST_STORE)
-        ? TrustStore.PRESENT
-        : CertificateReader.hasDuplicateSubjects(
-                clientSecretData.getOrDefault(ResourceKeys.MEMBERS_CA, ""))
-            ? TrustStore.MISSING
-            : TrustStore.UNNEEDED;
+  private static ClientSecret readClientSecret(
+      Map<String, String> clientData, Map<String, String> memberData) {
+    var cas =
+        memberData.getOrDefault(ResourceKeys.MEMBERS_CA, "")
+            + memberData.getOrDefault(ResourceKeys.SERVER_CA, "");
+    boolean hasTrustStore = clientData.containsKey(ResourceKeys.TRUST_STORE);
+    boolean hasAllFormats = hasTrustStore || !CertificateReader.hasDuplicateSubjects(cas);
+    return new ClientSecret(
+        hasAllFormats && cas.equals(clientData.get(ResourceKeys.TLS_CA)), hasTrustStore);
   }
 
   private static Optional<CaFacts> readCas(

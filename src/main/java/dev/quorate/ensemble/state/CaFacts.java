@@ -11,7 +11,7 @@ import java.util.TreeSet;
  * @param signingCa name of the CA that signs new certificates
  * @param trustedCas names of all CAs that members should accept as issuers of member certificates
  * @param step progress of the CA rotation
- * @param createdAt when the oldest CA was created
+ * @param createdAt when the ensemble got its first CA
  * @param renewalTime when the next CA rotation is due
  */
 public record CaFacts(

@@ -9,6 +9,7 @@ import java.util.TreeSet;
 /**
  * The properties of an X.509 certificate that the operator needs for its decisions.
  *
+ * @param fingerprint identifies the certificate and the intermediate CAs that are presented with it
  * @param issuer who signed the certificate
  * @param dnsNames the host names that the certificate is valid for
  * @param createdAt when the operator created the certificate, if it did

@@ -4,6 +4,7 @@ import dev.quorate.model.MemberId;
 import dev.quorate.model.TlsSettings;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -23,7 +24,7 @@ import java.util.TreeSet;
  * @param cas the signing CAs; empty if there are none, their keys cannot be read, or they are not
  *     those in use
  * @param externalCertificate the client-facing certificate that the user or cert-manager provides
- * @param trustStore whether the trusted CAs are also published to clients as a Java trust store
+ * @param clientSecret the state of the Secret for applications
  * @param writtenAt when the members' certificates were last written
  * @param outdatedMembers the checked members that have not loaded these certificates yet
  * @param sessionsAtRisk the number of sessions on each member that the next change of TLS would
@@ -35,7 +36,7 @@ public record TlsFacts(
     SortedSet<String> trustedCas,
     Optional<CaFacts> cas,
     ExternalCertificate externalCertificate,
-    TrustStore trustStore,
+    ClientSecret clientSecret,
     Instant writtenAt,
     SortedSet<MemberId> outdatedMembers,
     SortedMap<MemberId, Probed<Integer>> sessionsAtRisk) {
@@ -45,12 +46,13 @@ public record TlsFacts(
    */
   private static final Duration RELOAD_TIMEOUT = Duration.ofMinutes(5);
 
-  /** The state of the trust store, which Java clients need if two CAs have the same name. */
-  public enum TrustStore {
-    UNNEEDED,
-    MISSING,
-    PRESENT
-  }
+  /**
+   * The state of the Secret for applications.
+   *
+   * @param isCurrent whether it has the CAs that the members' Secret records, in all needed formats
+   * @param hasTrustStore whether it has the trust store that Java needs if two CAs share a name
+   */
+  public record ClientSecret(boolean isCurrent, boolean hasTrustStore) {}
 
   /** The state of an ensemble without certificates. */
   public static final TlsFacts NONE =
@@ -60,7 +62,7 @@ public record TlsFacts(
           Collections.emptySortedSet(),
           Optional.empty(),
           new ExternalCertificate.NotRequested(),
-          TrustStore.UNNEEDED,
+          new ClientSecret(true, false),
           Instant.MIN,
           Collections.emptySortedSet(),
           Collections.emptySortedMap());
@@ -89,6 +91,9 @@ public record TlsFacts(
                       : since.plus(CertificateSwitchSchedule.TRUST_GRACE_PERIOD);
               return desired
                   .renewCasAt()
+                  // Certificates record whole seconds, so a fraction would also request the step
+                  // after.
+                  .map(time -> time.truncatedTo(ChronoUnit.SECONDS))
                   .filter(time -> time.isAfter(since) && time.isBefore(defaultTime))
                   .orElse(defaultTime);
             }));
@@ -99,16 +104,20 @@ public record TlsFacts(
     return !outdatedMembers.isEmpty() && !writtenAt.plus(RELOAD_TIMEOUT).isAfter(now);
   }
 
-  /**
-   * Like {@link #serverCertificate}, but with details that only the certificate's Secret and issuer
-   * provide: the expiry of the root CA and the renewal time.
-   */
+  /** Like {@link #serverCertificate}, but with the renewal time that its issuer has planned. */
   public Optional<CertificateFacts> detailedServerCertificate() {
     return serverCertificate.map(presented ->
         externalCertificate instanceof ExternalCertificate.Usable(var certificate, _)
                 && certificate.fingerprint().equals(presented.fingerprint())
             ? certificate
             : presented);
+  }
+
+  /** Whether clients see a certificate that the operator has not issued. */
+  public boolean presentsExternalCertificate() {
+    return !clientFacingCertificate()
+        .map(CertificateFacts::fingerprint)
+        .equals(memberCertificate.map(CertificateFacts::fingerprint));
   }
 
   /** The certificate that clients see; empty if there is none. */

@@ -61,7 +61,8 @@ class ClientFacingCertificateTest {
         external.isPresent()
             ? ClientFacingCertificate.withExternal(
                 memberSecret, tls, external.get(), tlsEnabledAt, now)
-            : ClientFacingCertificate.withoutExternal(memberSecret, tls, now).orElseThrow();
+            : ClientFacingCertificate.withoutExternal(memberSecret, Optional.of(tls), now)
+                .orElseThrow();
     texts.putAll(keys.toSecretData(texts));
     memberSecret = texts;
   }

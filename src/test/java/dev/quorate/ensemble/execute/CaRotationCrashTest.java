@@ -125,7 +125,7 @@ class CaRotationCrashTest extends ApiServerTestBase {
         CertificateReader.subjects(current.get(ResourceKeys.MEMBERS_CA)),
         Optional.of(cas().toFacts()),
         new ExternalCertificate.NotRequested(),
-        TlsFacts.TrustStore.UNNEEDED,
+        TlsFacts.NONE.clientSecret(),
         now,
         outdated,
         new TreeMap<>());

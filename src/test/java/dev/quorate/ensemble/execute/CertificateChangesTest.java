@@ -261,8 +261,7 @@ class CertificateChangesTest extends ApiServerTestBase {
   }
 
   private void assertPresented(Map<String, String> files) {
-    assertThat(CertificateReader.read(secret("zk-tls").get(ResourceKeys.SERVER_PEM)).fingerprint())
-        .isEqualTo(CertificateReader.read(files.get("tls.crt")).fingerprint());
+    assertThat(secret("zk-tls").get(ResourceKeys.SERVER_PEM)).contains(files.get("tls.crt"));
   }
 
   private void assertHandshake(String trustedCas) throws Exception {

@@ -11,7 +11,7 @@ import dev.quorate.ensemble.state.CaFacts.RotationStep;
 import dev.quorate.ensemble.state.ExternalCertificate;
 import dev.quorate.ensemble.state.ExternalCertificate.ClientTrust;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.TlsFacts.TrustStore;
+import dev.quorate.ensemble.state.TlsFacts.ClientSecret;
 import dev.quorate.model.CertificateSource;
 import dev.quorate.model.CertificateSource.Issuer;
 import dev.quorate.model.CertificateSource.RequestOptions;
@@ -270,12 +270,13 @@ class CertificatesTest {
   /** A pod does not start if its configuration names a file that does not exist. */
   @Test
   void clientPropertiesUseThePkcs12StoreOnceItExists() {
-    var certificates = TlsFactsBuilder.of(OPERATOR_CA).trustStore(TrustStore.MISSING);
+    var certificates = TlsFactsBuilder.of(OPERATOR_CA).clientSecret(new ClientSecret(false, false));
     assertThat(issuesCertificates(steps.plan(OPERATOR_CA, members(certificates)))).isTrue();
     assertThat(trustStore()).endsWith("/zookeeper-tls/ca.pem");
     assertThat(
             issuesCertificates(
-                steps.plan(OPERATOR_CA, members(certificates.trustStore(TrustStore.PRESENT)))))
+                steps.plan(
+                    OPERATOR_CA, members(certificates.clientSecret(new ClientSecret(true, true))))))
         .isFalse();
     assertThat(trustStore()).endsWith("/zookeeper-tls/ca.p12");
   }

@@ -7,7 +7,6 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.StatefulSetFacts;
-import dev.quorate.ensemble.state.TlsFacts.TrustStore;
 import dev.quorate.ensemble.state.health.EphemeralData;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.ensemble.state.health.MembershipDiff;
@@ -81,7 +80,7 @@ public final class TopologyResolver {
             NextTlsStage.of(ensemble, state),
             NextAuthStage.of(ensemble, state),
             hasServerCertificate(ensemble, state),
-            state.tls().trustStore() == TrustStore.PRESENT,
+            state.tls().clientSecret().hasTrustStore(),
             AdminAddressDefault.isLoopback(state)),
         new Topology.StoredData(
             // A member that bootstraps records no history, and would discard its data at its next
@@ -116,6 +115,10 @@ public final class TopologyResolver {
   /** A pod does not start if it mounts a certificate that does not exist. */
   private static boolean hasServerCertificate(Ensemble ensemble, ObservedState state) {
     var tls = state.tls();
+    if (ensemble.tls().isEmpty()) {
+      // Clients may trust only that certificate until they have left TLS.
+      return tls.presentsExternalCertificate();
+    }
     return ensemble.tls().flatMap(TlsSettings::certificate).isPresent()
         && (tls.memberCertificate().isEmpty() || tls.serverCertificate().isPresent());
   }

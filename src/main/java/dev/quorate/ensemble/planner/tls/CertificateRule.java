@@ -263,8 +263,8 @@ public final class CertificateRule implements PlanningRule {
 
   private static String remedy(CertificateSource source, String namespace) {
     return source.issuer().isPresent()
-        ? "either its CA expires at that time, or cert-manager has failed"
-            + " to renew it: "
+        ? "if its CA expires at that time, renew the CA and then the Certificate (cmctl renew)."
+            + " Otherwise, cert-manager has failed to renew it: "
             + ShellLine.format("kubectl describe certificate %s -n %s", source.secret(), namespace)
         : "store a renewed certificate in Secret " + source.secret();
   }

@@ -9,7 +9,6 @@ import dev.quorate.ensemble.state.CertificateSwitchSchedule;
 import dev.quorate.ensemble.state.ExternalCertificate;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.TlsFacts;
-import dev.quorate.ensemble.state.TlsFacts.TrustStore;
 import dev.quorate.model.CertificateSource;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceNames;
@@ -36,7 +35,7 @@ public record CertificateState(PlanInput input) {
     boolean complete =
         areCurrent()
             && secretExists(resourceNames.clientTlsSecret())
-            && tls().trustStore() != TrustStore.MISSING;
+            && tls().clientSecret().isCurrent();
     boolean anySigned =
         secretExists(resourceNames.tlsSecret()) || secretExists(resourceNames.clientTlsSecret());
     return !complete && (maySign() || (!anySigned && !areInUse()));
@@ -58,7 +57,10 @@ public record CertificateState(PlanInput input) {
     return tls()
         .memberCertificate()
         .filter(member -> input.state().now().isBefore(member.renewalTime()))
-        .filter(member -> member.dnsNames().equals(CertificateHostNames.all(ensemble())))
+        .filter(member ->
+            member
+                .dnsNames()
+                .equals(CertificateHostNames.forMembers(ensemble(), member.dnsNames())))
         .filter(this::isSignedByCurrentCa)
         .filter(this::isServerCurrent)
         .isPresent();
@@ -74,8 +76,11 @@ public record CertificateState(PlanInput input) {
   }
 
   private boolean isServerCurrent(CertificateFacts member) {
-    if (source().isEmpty()) {
-      return tls().serverCertificate().isEmpty() || isServedToClients(member);
+    if (tls().serverCertificate().isEmpty()) {
+      return source().isEmpty();
+    }
+    if (source().isEmpty() && ensemble().tls().isPresent()) {
+      return isServedToClients(member);
     }
     return findUsableCertificate().stream().allMatch(offered -> offered.trust().allCasPublished())
         && isServedToClients(selectServerCertificate(member));
@@ -98,7 +103,7 @@ public record CertificateState(PlanInput input) {
    * one.
    */
   boolean usesFallbackCertificate() {
-    return tls().memberCertificate().stream().anyMatch(this::isServedToClients)
+    return !tls().presentsExternalCertificate()
         || tls().serverCertificate().stream().noneMatch(server -> server.isUsableAt(now()));
   }
 
