@@ -52,9 +52,4 @@ public record TlsSettings(
         renewCasAt,
         TlsMetrics.PLAINTEXT);
   }
-
-  /** Creates settings with operator-issued certificates and no forced steps. */
-  public TlsSettings(boolean required, SortedSet<String> externalNames) {
-    this(required, externalNames, Optional.empty(), false, Optional.empty());
-  }
 }

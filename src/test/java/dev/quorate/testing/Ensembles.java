@@ -173,7 +173,9 @@ public final class Ensembles {
 
   /** Enables TLS, which is either required or optional for clients. */
   public Ensembles tls(boolean required) {
-    tlsSettings = Optional.of(new TlsSettings(required, new TreeSet<>()));
+    tlsSettings =
+        Optional.of(
+            new TlsSettings(required, new TreeSet<>(), Optional.empty(), false, Optional.empty()));
     return this;
   }
 

@@ -37,10 +37,11 @@ public record ClientFacingCertificate(
       Instant tlsEnabledAt,
       Instant now)
       throws GeneralSecurityException {
-    var pem =
-        isSwitchDue(memberSecret, tls, certificate, tlsEnabledAt, now)
-            ? Optional.of(certificate.pem())
-            : currentExternalPem(memberSecret, now);
+    var switchTime =
+        new CertificateSwitchSchedule(CertificateReader.readPresented(memberSecret), tlsEnabledAt)
+            .switchTime(certificate.assessClientTrust(memberSecret, now), tls, now);
+    boolean isDue = !memberSecret.containsKey(ResourceKeys.MEMBER_PEM) || !switchTime.isAfter(now);
+    var pem = isDue ? Optional.of(certificate.pem()) : currentExternalPem(memberSecret, now);
     var path = CertificateChain.read(pem.orElse(""));
     var bundle = updateTrustBundle(memberSecret, certificate, now);
     return new ClientFacingCertificate(
@@ -74,20 +75,6 @@ public record ClientFacingCertificate(
                 previous,
                 bundle.withoutGracePeriodFor(chain))
             : new ClientFacingCertificate(Optional.empty(), previous, bundle.neededFor(chain)));
-  }
-
-  private static boolean isSwitchDue(
-      Map<String, String> memberSecret,
-      TlsSettings tls,
-      ExternalServerCertificate certificate,
-      Instant tlsEnabledAt,
-      Instant now)
-      throws GeneralSecurityException {
-    return !memberSecret.containsKey(ResourceKeys.MEMBER_PEM)
-        || !new CertificateSwitchSchedule(
-                CertificateReader.readPresented(memberSecret), tlsEnabledAt)
-            .switchTime(certificate.assessClientTrust(memberSecret, now), tls, now)
-            .isAfter(now);
   }
 
   /**

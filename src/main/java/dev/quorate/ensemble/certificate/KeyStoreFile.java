@@ -9,7 +9,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.UnrecoverableKeyException;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -68,8 +67,7 @@ public final class KeyStoreFile {
     }
     var store = load(content, password);
     for (String alias : Collections.list(store.aliases())) {
-      Certificate certificate = store.getCertificate(alias);
-      if (certificate instanceof X509Certificate x509) {
+      if (store.getCertificate(alias) instanceof X509Certificate x509) {
         file.trusted.add(x509);
       }
     }
@@ -119,7 +117,7 @@ public final class KeyStoreFile {
         ResourceKeys.TLS_KEY,
         Pem.encode(keys.getFirst()),
         ResourceKeys.TLS_CERTIFICATE,
-        chain.stream().map(Pem::encode).collect(Collectors.joining()),
+        Pem.encode(chain),
         ResourceKeys.TLS_CA,
         trustStore.trustedPem());
   }

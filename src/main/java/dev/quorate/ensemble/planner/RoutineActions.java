@@ -10,7 +10,6 @@ import dev.quorate.ensemble.planner.membership.NameConflictCheck;
 import dev.quorate.ensemble.planner.membership.RecoveryRule;
 import dev.quorate.ensemble.planner.membership.RestoreTrialRule;
 import dev.quorate.ensemble.planner.quorum.BootstrapDecision;
-import dev.quorate.ensemble.planner.tls.CaRotation;
 import dev.quorate.ensemble.planner.tls.CertificateState;
 import dev.quorate.ensemble.planner.volume.PvcRecords;
 import dev.quorate.ensemble.planner.volume.PvcTemplates;
@@ -105,7 +104,7 @@ final class RoutineActions {
     certificateState.certManagerRequest().map(Action.Apply::new).ifPresent(actions::add);
     if (certificateState.shouldIssue()) {
       actions.add(new Action.CreateCertificates());
-    } else if (CaRotation.isNextStepDue(certificateState)) {
+    } else if (certificateState.isCaRotationStepDue()) {
       actions.add(new Action.AdvanceCaRotation());
     }
     return actions;

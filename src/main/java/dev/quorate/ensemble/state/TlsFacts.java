@@ -81,22 +81,18 @@ public record TlsFacts(
    *     one step only, because members get a new certificate after each step
    */
   public Optional<Instant> nextCaRotationStepTime(TlsSettings desired) {
-    return cas.flatMap(currentCas ->
-        memberCertificate
-            .map(CertificateFacts::createdAt)
-            .map(since -> {
-              Instant defaultTime =
-                  currentCas.step() == CaFacts.RotationStep.SETTLED
-                      ? currentCas.renewalTime()
-                      : since.plus(CertificateSwitchSchedule.TRUST_GRACE_PERIOD);
-              return desired
-                  .renewCasAt()
-                  // Certificates record whole seconds, so a fraction would also request the step
-                  // after.
-                  .map(time -> time.truncatedTo(ChronoUnit.SECONDS))
-                  .filter(time -> time.isAfter(since) && time.isBefore(defaultTime))
-                  .orElse(defaultTime);
-            }));
+    if (cas.isEmpty() || memberCertificate.isEmpty()) {
+      return Optional.empty();
+    }
+    var since = memberCertificate.orElseThrow().createdAt();
+    var defaultTime =
+        cas.orElseThrow().step() == CaFacts.RotationStep.SETTLED
+            ? cas.orElseThrow().renewalTime()
+            : since.plus(CertificateSwitchSchedule.TRUST_GRACE_PERIOD);
+    // Certificates record whole seconds, so a fraction would also request the step after this one.
+    var requested = desired.renewCasAt().orElse(Instant.MAX).truncatedTo(ChronoUnit.SECONDS);
+    return Optional.of(
+        requested.isAfter(since) && requested.isBefore(defaultTime) ? requested : defaultTime);
   }
 
   /** Whether some members have not loaded their certificates although they should have by now. */

@@ -54,14 +54,11 @@ public final class TlsMapper {
 
   private static Optional<CertificateSource> certificateSource(
       CertificateSpec spec, ResourceNames resourceNames) {
-    return Optional.ofNullable(spec.secretName())
-        .map(secret -> new CertificateSource(secret, Optional.empty()))
-        .or(() ->
-            Optional.ofNullable(spec.issuerRef())
-                .map(issuer ->
-                    new CertificateSource(
-                        resourceNames.serverCertificate(),
-                        Optional.of(issuer(issuer, spec.request())))));
+    if (spec.secretName() != null) {
+      return Optional.of(new CertificateSource(spec.secretName(), Optional.empty()));
+    }
+    var issuer = Optional.ofNullable(spec.issuerRef()).map(ref -> issuer(ref, spec.request()));
+    return issuer.map(_ -> new CertificateSource(resourceNames.serverCertificate(), issuer));
   }
 
   private static Issuer issuer(IssuerSpec spec, CertificateRequestSpec request) {

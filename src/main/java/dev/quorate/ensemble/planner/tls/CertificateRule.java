@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -66,32 +65,24 @@ public final class CertificateRule implements PlanningRule {
   }
 
   private static Optional<Blocker> checkSecretsLost(CertificateState certificates) {
-    var resourceNames = certificates.names();
-    return cannotBeIssued(certificates) && !certificates.secretExists(resourceNames.tlsSecret())
-        ? Optional.of(
-            Blocker.of(
-                Reason.CERTIFICATES_LOST,
-                ("the TLS Secrets %s and %s are missing, so no member can start. Restore one of them."
-                        + " Otherwise, create new CAs, which causes an outage: set spec.stopped to true, delete"
-                        + " Secret %s after all pods have terminated, and set spec.stopped to false")
-                    .formatted(
-                        resourceNames.caSecret(),
-                        resourceNames.tlsSecret(),
-                        resourceNames.clientTlsSecret())))
-        : Optional.empty();
+    var names = certificates.names();
+    return reportIf(
+        cannotBeIssued(certificates) && !certificates.secretExists(names.tlsSecret()),
+        Reason.CERTIFICATES_LOST,
+        ("the TLS Secrets %s and %s are missing, so no member can start. Restore one of them."
+                + " Otherwise, create new CAs, which causes an outage: set spec.stopped to true, delete"
+                + " Secret %s after all pods have terminated, and set spec.stopped to false")
+            .formatted(names.caSecret(), names.tlsSecret(), names.clientTlsSecret()));
   }
 
   /** Members keep using their current certificate while it is valid. */
   private static Optional<Blocker> checkCaSecretLost(CertificateState certificates) {
-    var resourceNames = certificates.names();
-    return cannotBeIssued(certificates)
-        ? Optional.of(
-            Blocker.of(
-                Reason.CERTIFICATES_LOST,
-                "cannot renew the member certificate in Secret %s because %s"
-                    .formatted(
-                        resourceNames.tlsSecret(), describeUnusableCa(certificates.input()))))
-        : Optional.empty();
+    var names = certificates.names();
+    return reportIf(
+        cannotBeIssued(certificates),
+        Reason.CERTIFICATES_LOST,
+        "cannot renew the member certificate in Secret %s because %s"
+            .formatted(names.tlsSecret(), describeUnusableCa(certificates.input())));
   }
 
   /** Warns long before the renewal, while backups may still have the CA Secret. */
@@ -176,7 +167,7 @@ public final class CertificateRule implements PlanningRule {
   /** Running applications do not trust the new CA yet, so the user is warned before the switch. */
   private static Optional<Blocker> checkNewCa(
       CertificateState certificates, String secret, ExternalCertificate.Usable offered) {
-    var resourceNames = certificates.names();
+    var names = certificates.names();
     var now = certificates.now();
     var due = certificates.activationTime(offered);
     var publishedAt = offered.trust().publishedAt().orElse(now).truncatedTo(ChronoUnit.SECONDS);
@@ -196,8 +187,8 @@ public final class CertificateRule implements PlanningRule {
                         publishedAt,
                         ShellLine.format(
                             "kubectl annotate --overwrite zkc %s -n %s %s=%s %s",
-                            resourceNames.cluster(),
-                            resourceNames.namespace(),
+                            names.cluster(),
+                            names.namespace(),
                             Labels.RENEW_CAS,
                             earliestSwitchTime,
                             Labels.FLUX_FIELD_MANAGER_OPTION))))
@@ -205,14 +196,12 @@ public final class CertificateRule implements PlanningRule {
   }
 
   private static Optional<Blocker> checkRootCa(String secret, ExternalCertificate.Usable offered) {
-    return offered.trust().hasRootCa()
-        ? Optional.empty()
-        : Optional.of(
-            Blocker.of(
-                Reason.ROOT_MISSING,
-                ("ca.crt in Secret %s lacks the root CA, so clients based on OpenSSL, such as"
-                        + " Node.js, reject the certificate; add the root CA to ca.crt")
-                    .formatted(secret)));
+    return reportIf(
+        !offered.trust().hasRootCa(),
+        Reason.ROOT_MISSING,
+        ("ca.crt in Secret %s lacks the root CA, so clients based on OpenSSL, such as"
+                + " Node.js, reject the certificate; add the root CA to ca.crt")
+            .formatted(secret));
   }
 
   private static Optional<Blocker> pendingBlocker(
@@ -244,21 +233,16 @@ public final class CertificateRule implements PlanningRule {
    * it.
    */
   private static Optional<Blocker> checkExpiry(CertificateState certificates) {
-    var namespace = certificates.names().namespace();
-    var now = certificates.now();
-    return certificates
-        .source()
-        .flatMap(source ->
-            certificates
-                .tls()
-                .detailedServerCertificate()
-                .filter(server -> !certificates.usesFallbackCertificate())
-                .filter(server -> !now.isBefore(server.renewalTime()))
-                .map(server ->
-                    Blocker.of(
-                        Reason.CERTIFICATE_EXPIRING,
-                        "the server certificate for clients expires at %s; %s"
-                            .formatted(server.expiresAt(), remedy(source, namespace)))));
+    if (certificates.source().isEmpty() || certificates.usesFallbackCertificate()) {
+      return Optional.empty();
+    }
+    var server = certificates.tls().detailedServerCertificate().orElseThrow();
+    var remedy = remedy(certificates.source().orElseThrow(), certificates.names().namespace());
+    return reportIf(
+        !certificates.now().isBefore(server.renewalTime()),
+        Reason.CERTIFICATE_EXPIRING,
+        "the server certificate for clients expires at %s; %s"
+            .formatted(server.expiresAt(), remedy));
   }
 
   private static String remedy(CertificateSource source, String namespace) {
@@ -289,18 +273,19 @@ public final class CertificateRule implements PlanningRule {
 
   private static Optional<Blocker> checkLoadedByMembers(CertificateState certificates) {
     var state = certificates.input().state();
-    return !state.tls().isReloadOverdue(state.now())
-        ? Optional.empty()
-        : Optional.of(
-            Blocker.of(
-                Reason.CERTIFICATE_NOT_TAKEN,
-                ("the certificates were updated at %s, but %s have not loaded them from Secret %s;"
-                        + " check the kubelet on their nodes, or restart these members")
-                    .formatted(
-                        state.tls().writtenAt(),
-                        state.tls().outdatedMembers().stream()
-                            .map(certificates.input()::podName)
-                            .collect(Collectors.joining(", ")),
-                        certificates.names().tlsSecret())));
+    var pods = state.tls().outdatedMembers().stream().map(certificates.input()::podName).toList();
+    return reportIf(
+        state.tls().isReloadOverdue(state.now()),
+        Reason.CERTIFICATE_NOT_TAKEN,
+        ("the certificates were updated at %s, but %s have not loaded them from Secret %s;"
+                + " check the kubelet on their nodes, or restart these members")
+            .formatted(
+                state.tls().writtenAt(),
+                String.join(", ", pods),
+                certificates.names().tlsSecret()));
+  }
+
+  private static Optional<Blocker> reportIf(boolean applies, Reason reason, String message) {
+    return applies ? Optional.of(Blocker.of(reason, message)) : Optional.empty();
   }
 }

@@ -4,6 +4,7 @@ import dev.quorate.ensemble.desired.CertManagerCertificate;
 import dev.quorate.ensemble.desired.CertificateHostNames;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.CaFacts;
+import dev.quorate.ensemble.state.CaFacts.RotationStep;
 import dev.quorate.ensemble.state.CertificateFacts;
 import dev.quorate.ensemble.state.CertificateSwitchSchedule;
 import dev.quorate.ensemble.state.ExternalCertificate;
@@ -47,6 +48,20 @@ public record CertificateState(PlanInput input) {
   private boolean maySign() {
     return secretExists(names().caSecret())
         && (tls().cas().isPresent() || tls().memberCertificate().isEmpty());
+  }
+
+  /**
+   * Whether a CA rotation advances. The new CA is first trusted everywhere, then signs
+   * certificates, and only then is the old CA removed. Members are probed to confirm each step, so
+   * all of them must be up. Client applications cannot be probed and get a grace period instead.
+   */
+  public boolean isCaRotationStepDue() {
+    boolean isFirstStep = tls().cas().stream().anyMatch(cas -> cas.step() == RotationStep.SETTLED);
+    var dueAt = ensemble().tls().flatMap(tls()::nextCaRotationStepTime).orElse(Instant.MAX);
+    return (isFirstStep || tls().outdatedMembers().isEmpty())
+        && input.state().isFullyHealthy()
+        && areCurrent()
+        && !dueAt.isAfter(now());
   }
 
   boolean areNeeded() {

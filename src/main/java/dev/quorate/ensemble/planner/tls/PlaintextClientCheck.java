@@ -11,9 +11,8 @@ import dev.quorate.model.Reason;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ShellLine;
 import dev.quorate.model.TlsSettings;
+import java.util.ArrayList;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Blocks a restart that makes a member require mutual TLS while clients still lack it. Sessions are
@@ -30,28 +29,12 @@ public final class PlaintextClientCheck {
             && input
                 .pod(next)
                 .filter(pod -> !pod.has(PodFacts.Flag.REJECTS_PLAINTEXT))
-                .filter(PlaintextClientCheck::servesTls)
+                .filter(pod -> pod.tls().servesTls())
                 .isPresent();
-    return disablesPlaintext
-        ? checkUnknownCounts(input).or(() -> checkPlaintextSessions(input))
-        : Optional.empty();
+    return disablesPlaintext ? checkSessions(input) : Optional.empty();
   }
 
-  private static boolean servesTls(PodFacts pod) {
-    return pod.tls().servesTls();
-  }
-
-  /** Unknown is unsafe (invariant I2). */
-  private static Optional<Blocker> checkUnknownCounts(PlanInput input) {
-    return input.state().tls().sessionsAtRisk().entrySet().stream()
-        .flatMap(entry ->
-            entry.getValue() instanceof Probed.Unknown<Integer>(String cause)
-                ? Stream.of(findBlocker(input, entry.getKey(), cause))
-                : Stream.empty())
-        .findFirst();
-  }
-
-  private static Blocker findBlocker(PlanInput input, MemberId member, String cause) {
+  private static Blocker unknownCount(PlanInput input, MemberId member, String cause) {
     return Blocker.of(
         Reason.CLIENTS_IN_PLAINTEXT,
         input.podName(member),
@@ -70,15 +53,17 @@ public final class PlaintextClientCheck {
             Labels.FLUX_FIELD_MANAGER_OPTION);
   }
 
-  private static Optional<Blocker> checkPlaintextSessions(PlanInput input) {
-    var sessionsByMember =
-        input.state().tls().sessionsAtRisk().entrySet().stream()
-            .filter(entry -> entry.getValue().ifKnown().orElse(0) > 0)
-            .map(entry ->
-                "%d on %s"
-                    .formatted(
-                        entry.getValue().ifKnown().orElseThrow(), input.podName(entry.getKey())))
-            .collect(Collectors.joining(", "));
+  private static Optional<Blocker> checkSessions(PlanInput input) {
+    var sessionsByMember = new ArrayList<String>();
+    for (var entry : input.state().tls().sessionsAtRisk().entrySet()) {
+      // Unknown is unsafe (invariant I2).
+      if (entry.getValue() instanceof Probed.Unknown<Integer>(String cause)) {
+        return Optional.of(unknownCount(input, entry.getKey(), cause));
+      }
+      if (entry.getValue() instanceof Probed.Known<Integer>(Integer count) && count > 0) {
+        sessionsByMember.add("%d on %s".formatted(count, input.podName(entry.getKey())));
+      }
+    }
     return sessionsByMember.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -88,7 +73,7 @@ public final class PlaintextClientCheck {
                         + " %s. Switch them to port %d with a certificate, or set spec.tls.clients to Accepted. %s")
                     .formatted(
                         ServerLine.CLIENT_PORT,
-                        sessionsByMember,
+                        String.join(", ", sessionsByMember),
                         ServerLine.TLS_CLIENT_PORT,
                         remedy(input))));
   }

@@ -6,7 +6,7 @@
  *   <li>{@link NextTlsStage}: the protocols that members use after their next restart (decision
  *       35).
  *   <li>{@link CertificateState}: which certificate is served to clients, and when it is replaced.
- *   <li>{@link CaRotation}: the steps of a CA rotation (decision 36).
+ *   <li>{@link CertificateState#isCaRotationStepDue}: the steps of a CA rotation (decision 36).
  * </ul>
  */
 package dev.quorate.ensemble.planner.tls;

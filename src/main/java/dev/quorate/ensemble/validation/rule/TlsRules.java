@@ -78,15 +78,9 @@ public final class TlsRules {
               + summarize(users.byCertificate()),
           "change their spec.type to Password first");
     }
-    boolean isForced =
-        "true"
-            .equals(
-                SpecValues.sortedMapOrEmpty(input.metadata().getAnnotations())
-                    .get(Labels.REFUSE_PLAINTEXT));
-    if (tls != null
-        && tls.clients() == TlsClients.REQUIRED
-        && !users.byPassword().isEmpty()
-        && !isForced) {
+    var annotations = SpecValues.sortedMapOrEmpty(input.metadata().getAnnotations());
+    boolean isForced = "true".equals(annotations.get(Labels.REFUSE_PLAINTEXT));
+    if (isTlsRequiredForClients(input) && !users.byPassword().isEmpty() && !isForced) {
       report.reject(
           "spec.tls.clients",
           "Required rejects clients without a certificate, which would lock out the"
