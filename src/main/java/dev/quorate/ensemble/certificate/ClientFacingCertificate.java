@@ -55,26 +55,20 @@ public record ClientFacingCertificate(
    * available.
    *
    * @param memberSecret the current data of the members' Secret
-   * @param tls empty while TLS is being disabled
-   * @return empty if members need no separate file
    */
-  public static Optional<ClientFacingCertificate> withoutExternal(
-      Map<String, String> memberSecret, Optional<TlsSettings> tls, Instant now)
+  public static ClientFacingCertificate withCurrent(Map<String, String> memberSecret, Instant now)
       throws GeneralSecurityException {
-    boolean isRequested = tls.flatMap(TlsSettings::certificate).isPresent();
-    if (!isRequested && !memberSecret.containsKey(ResourceKeys.SERVER_PEM)) {
-      return Optional.empty();
-    }
-    var bundle = ClientTrustBundle.read(memberSecret);
     var chain = CertificateChain.presented(memberSecret);
-    var previous = previousLeaf(memberSecret);
-    return Optional.of(
-        isRequested || tls.isEmpty()
-            ? new ClientFacingCertificate(
-                currentExternalPem(memberSecret, now),
-                previous,
-                bundle.withoutGracePeriodFor(chain))
-            : new ClientFacingCertificate(Optional.empty(), previous, bundle.neededFor(chain)));
+    var bundle = ClientTrustBundle.read(memberSecret).withoutGracePeriodFor(chain);
+    return new ClientFacingCertificate(
+        currentExternalPem(memberSecret, now), previousLeaf(memberSecret), bundle);
+  }
+
+  /** Returns to the operator's certificate. */
+  public static ClientFacingCertificate withoutExternal(Map<String, String> memberSecret) {
+    var chain = CertificateChain.presented(memberSecret);
+    var bundle = ClientTrustBundle.read(memberSecret).neededFor(chain);
+    return new ClientFacingCertificate(Optional.empty(), previousLeaf(memberSecret), bundle);
   }
 
   /**

@@ -148,14 +148,20 @@ record CertificateWriter(
       Map<String, String> previous, Instant caCreatedAt, Instant now)
       throws GeneralSecurityException {
     var tls = ensemble.tls();
-    var external =
-        tls.flatMap(TlsSettings::certificate)
-            .flatMap(source -> readExternalCertificate(cachedData(source.secret()), previous, now));
-    return external.isPresent()
-        ? Optional.of(
-            ClientFacingCertificate.withExternal(
-                previous, tls.orElseThrow(), external.get(), caCreatedAt, now))
-        : ClientFacingCertificate.withoutExternal(previous, tls, now);
+    var source = tls.flatMap(TlsSettings::certificate).map(found -> cachedData(found.secret()));
+    if (source.isEmpty() && !previous.containsKey(ResourceKeys.SERVER_PEM)) {
+      return Optional.empty();
+    }
+    // While TLS is being disabled, clients still need the current certificate.
+    if (source.isEmpty() && tls.isPresent()) {
+      return Optional.of(ClientFacingCertificate.withoutExternal(previous));
+    }
+    var external = source.flatMap(data -> readExternalCertificate(data, previous, now));
+    return Optional.of(
+        external.isPresent()
+            ? ClientFacingCertificate.withExternal(
+                previous, tls.orElseThrow(), external.get(), caCreatedAt, now)
+            : ClientFacingCertificate.withCurrent(previous, now));
   }
 
   /** An invalid certificate is ignored here; the planner has already reported the problem. */

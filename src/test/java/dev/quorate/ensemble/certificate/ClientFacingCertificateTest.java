@@ -61,8 +61,7 @@ class ClientFacingCertificateTest {
         external.isPresent()
             ? ClientFacingCertificate.withExternal(
                 memberSecret, tls, external.get(), tlsEnabledAt, now)
-            : ClientFacingCertificate.withoutExternal(memberSecret, Optional.of(tls), now)
-                .orElseThrow();
+            : ClientFacingCertificate.withCurrent(memberSecret, now);
     texts.putAll(keys.toSecretData(texts));
     memberSecret = texts;
   }
