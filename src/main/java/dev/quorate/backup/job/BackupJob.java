@@ -52,12 +52,9 @@ public record BackupJob(
       deleteUnfinished(backupRepository);
       var pruningStorage =
           new PruneOnFullStorage(store, () -> removed.addAll(pruneToFreeSpace(backupRepository)));
-      var copy =
-          new EnsembleCopier(task, address, key, work, syncTimeout, clock)
-              .copyAndStore(
-                  new BackupRepository(pruningStorage, key, work),
-                  task.name(),
-                  work.resolve("member"));
+      var destination = new BackupRepository(pruningStorage, key, work);
+      var copier = new EnsembleCopier(task, address, destination, syncTimeout, clock);
+      var copy = copier.copyAndStore(task.name(), work.resolve("member"));
       var backup = copy.backup();
       var pruned =
           task.keep() == null

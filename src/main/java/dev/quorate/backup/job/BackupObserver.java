@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import javax.security.sasl.SaslException;
@@ -110,8 +109,7 @@ final class BackupObserver implements AutoCloseable {
     Optional.ofNullable(task.settings().get(BackupTask.JAAS_FILE_SETTING))
         .ifPresent(file -> System.setProperty("java.security.auth.login.config", file));
     return new BackupObserver(
-        buildConfig(task.servers(), task.settings(), address, dataDir),
-        new ObserverMain(clock, lastContact, savesSnapshots));
+        buildConfig(task, address, dataDir), new ObserverMain(clock, lastContact, savesSnapshots));
   }
 
   /**
@@ -194,9 +192,7 @@ final class BackupObserver implements AutoCloseable {
     isClosed = true;
     try {
       while (!awaitTermination(POLL_INTERVAL)) {
-        Optional.ofNullable(observerMain.peer)
-            .filter(QuorumPeer::isAlive)
-            .ifPresent(QuorumPeer::shutdown);
+        peer().filter(QuorumPeer::isAlive).ifPresent(QuorumPeer::shutdown);
       }
       // A peer that has crashed keeps its ports, which the next observer needs.
       peer()
@@ -212,17 +208,16 @@ final class BackupObserver implements AutoCloseable {
    * Builds the configuration of a joining server. Like any joiner, it learns the ensemble's dynamic
    * configuration, which does not contain it.
    */
-  private static QuorumPeerConfig buildConfig(
-      List<String> servers, Map<String, String> settings, String address, Path dataDir)
+  private static QuorumPeerConfig buildConfig(BackupTask task, String address, Path dataDir)
       throws IOException {
     Files.createDirectories(dataDir);
     // Derive the ID from the address, because several observers may run at the same time.
     int id = FIRST_ID + Math.floorMod(address.hashCode(), ID_COUNT);
     Files.writeString(dataDir.resolve("myid"), Integer.toString(id));
-    List<String> serverLines = new ArrayList<>(servers);
+    List<String> serverLines = new ArrayList<>(task.servers());
     serverLines.add(ServerLine.of(new MemberId(id), address, Role.OBSERVER).render());
     var properties = new Properties();
-    properties.putAll(settings);
+    properties.putAll(task.settings());
     properties.setProperty("dataDir", dataDir.toString());
     properties.setProperty(
         "dynamicConfigFile",

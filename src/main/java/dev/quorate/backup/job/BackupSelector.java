@@ -170,12 +170,9 @@ public final class BackupSelector {
             .filter(candidate -> !earliestRestoreTime(candidate).isAfter(until))
             .findFirst()
             .orElse(backups.getFirst());
+    var manifest = backup.backupManifest();
     return "%s (%s, taken at %s, %d znodes)"
-        .formatted(
-            backup.file(),
-            backup.backupManifest().cluster(),
-            backup.takenAt(),
-            backup.backupManifest().nodes());
+        .formatted(backup.file(), manifest.cluster(), backup.takenAt(), manifest.nodes());
   }
 
   /**
@@ -242,17 +239,13 @@ public final class BackupSelector {
             .map(BackupSelector::earliestRestoreTime)
             .filter(time -> time.isAfter(until))
             .min(Comparator.naturalOrder());
-    var hints =
-        new ArrayList<>(
-            List.of(
-                end.equals(Instant.EPOCH)
-                    ? "no transactions are archived before that time"
-                    : "the archive ends at " + end));
-    nextRestorable
-        .map(time -> "the next restorable period starts at " + time)
-        .ifPresent(hints::add);
+    var before =
+        end.equals(Instant.EPOCH)
+            ? "no transactions are archived before that time"
+            : "the archive ends at " + end;
+    var after = nextRestorable.map(time -> ", and the next restorable period starts at " + time);
     return ("the transaction log archive is incomplete for the target time %s: %s. Set"
             + " spec.restoreFrom.until to an archived time, or remove that field")
-        .formatted(until, String.join(", and ", hints));
+        .formatted(until, before + after.orElse(""));
   }
 }

@@ -32,15 +32,13 @@ import org.slf4j.LoggerFactory;
  * verifies the snapshot by reading it back, encrypts it and uploads it.
  *
  * @param address the address at which members can reach this pod
- * @param key the encryption key; empty for no encryption
- * @param work a directory for temporary files
+ * @param repository receives the backup, and has the key and the directory for temporary files
  * @param syncTimeout how long to wait for a leader to appear and send all data
  */
 record EnsembleCopier(
     BackupTask task,
     String address,
-    Optional<BackupKey> key,
-    Path work,
+    BackupRepository repository,
     Duration syncTimeout,
     InstantSource clock) {
   private static final Logger LOG = LoggerFactory.getLogger(EnsembleCopier.class);
@@ -55,9 +53,8 @@ record EnsembleCopier(
    *
    * @param dataDir an empty directory, which becomes the observer's data directory
    */
-  Result copyAndStore(BackupRepository backupRepository, String name, Path dataDir)
-      throws IOException, InterruptedException {
-    return store(backupRepository, name, copyForBackup(dataDir), null);
+  Result copyAndStore(String name, Path dataDir) throws IOException, InterruptedException {
+    return store(name, copyForBackup(dataDir), null);
   }
 
   /** Starts an observer without data, in an empty directory. */
@@ -72,35 +69,31 @@ record EnsembleCopier(
    *
    * @param observer a new observer that saves its snapshots in the directory
    */
-  Result storeLogBase(
-      BackupRepository backupRepository, String name, BackupObserver observer, Path dataDir)
+  Result storeLogBase(String name, BackupObserver observer, Path dataDir)
       throws IOException, InterruptedException {
     var observed = awaitData(observer);
     var plain = newPlainFile();
     var summary = observer.writeBackupWhileRunning(plain);
     if (summary.isPresent()) {
-      return verifyAndStore(
-          backupRepository, name, plain, new Contents(summary.get(), now(), true));
+      return verifyAndStore(name, plain, new Contents(summary.get(), now(), true));
     }
     observer.close();
-    return store(backupRepository, name, copyThroughFiles(observed, dataDir), true);
+    return store(name, copyThroughFiles(observed, dataDir), true);
   }
 
   private Path newPlainFile() throws IOException {
-    var plain = work.resolve("plain");
+    var plain = repository.work().resolve("plain");
     Files.deleteIfExists(plain);
     return plain;
   }
 
-  private Result store(BackupRepository backupRepository, String name, Copy copy, Boolean isLogBase)
-      throws IOException {
+  private Result store(String name, Copy copy, Boolean isLogBase) throws IOException {
     var plain = newPlainFile();
     DataSummary summary;
     try (var _ = new BackupProgress(BackupStep.WRITE, () -> sizeOf(plain) + " so far")) {
       summary = copy.writer().writeBackup(plain);
     }
-    return verifyAndStore(
-        backupRepository, name, plain, new Contents(summary, copy.taken(), isLogBase));
+    return verifyAndStore(name, plain, new Contents(summary, copy.taken(), isLogBase));
   }
 
   /** The data of the ensemble at one time. */
@@ -201,17 +194,16 @@ record EnsembleCopier(
    * Encrypts and uploads the file while it is verified. The backup exists only after both have
    * succeeded.
    */
-  private Result verifyAndStore(
-      BackupRepository backupRepository, String name, Path plain, Contents contents)
-      throws IOException {
+  private Result verifyAndStore(String name, Path plain, Contents contents) throws IOException {
     var summary = contents.summary();
-    var data = key.isPresent() ? work.resolve("encrypted") : plain;
+    var key = repository.key();
+    var data = key.isPresent() ? repository.work().resolve("encrypted") : plain;
     Callable<StoredBackup> encryptAndUpload =
         () -> {
           if (key.isPresent()) {
             key.get().encrypt(plain, data);
           }
-          return backupRepository.upload(name, data, describe(data, contents));
+          return repository.upload(name, data, describe(data, contents));
         };
     try (var upload = BackgroundTask.start(encryptAndUpload)) {
       List<String> warnings;
@@ -228,7 +220,7 @@ record EnsembleCopier(
         if (key.isPresent()) {
           Files.delete(plain);
         }
-        backupRepository.complete(backup, data);
+        repository.complete(backup, data);
         Files.delete(data);
         LOG.info("uploaded backup {}: {} bytes", name, backup.backupManifest().size());
         return new Result(backup, warnings);
@@ -253,7 +245,7 @@ record EnsembleCopier(
         Version.getVersion(),
         Files.size(data),
         BackupRepository.sha256(data),
-        key.map(BackupKey::fingerprint).orElse(null),
+        repository.key().map(BackupKey::fingerprint).orElse(null),
         contents.isLogBase());
   }
 }

@@ -1,7 +1,6 @@
 package dev.quorate.backup.job;
 
 import dev.quorate.backup.OfflineDatabase;
-import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.StoredBackup;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.backup.storage.TransactionLogArchive.Segment;
@@ -24,8 +23,7 @@ import org.slf4j.LoggerFactory;
  * the state at the end of the existing archive, so that the leader sends only newer transactions.
  * Otherwise it takes a new base backup for the archive to continue from.
  */
-record LogArchiveBootstrap(
-    EnsembleCopier copier, BackupRepository backupRepository, TransactionLogArchive log) {
+record LogArchiveBootstrap(EnsembleCopier copier, TransactionLogArchive log) {
   private static final Logger LOG = LoggerFactory.getLogger(LogArchiveBootstrap.class);
   private static final DateTimeFormatter NAME_TIME_FORMAT =
       DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -75,7 +73,7 @@ record LogArchiveBootstrap(
   private Optional<StartPosition> load(List<Segment> segments, Segment lastSegment, Path dataDir)
       throws IOException {
     var backup =
-        backupRepository.scan("").backups().stream()
+        copier.repository().scan("").backups().stream()
             .filter(candidate -> candidate.logArchiveName().equals(log.archiveName()))
             .filter(candidate ->
                 TransactionLogArchive.lastReachableZxid(segments, candidate.zxid())
@@ -84,7 +82,7 @@ record LogArchiveBootstrap(
     if (backup.isEmpty()) {
       return Optional.empty();
     }
-    var offlineDatabase = backupRepository.read(backup.get(), OfflineDatabase::loadFromBackup);
+    var offlineDatabase = copier.repository().read(backup.get(), OfflineDatabase::loadFromBackup);
     new PointInTimeReplayer(log, segments, new StorageDamage())
         .replayAvailable(offlineDatabase, (_, _, _) -> {});
     var files = Files.createDirectories(dataDir.resolve("version-2"));
@@ -98,13 +96,9 @@ record LogArchiveBootstrap(
   StartPosition startFromNewBackup(BackupObserver observer, Path dataDir)
       throws IOException, InterruptedException {
     // Include the address, because two pods may start in the same second.
-    var name =
-        "%s-log-%s-%08x"
-            .formatted(
-                copier.task().name(),
-                NAME_TIME_FORMAT.format(copier.clock().instant()),
-                copier.address().hashCode());
-    var backup = copier.storeLogBase(backupRepository, name, observer, dataDir).backup();
+    var time = NAME_TIME_FORMAT.format(copier.clock().instant());
+    var name = "%s-log-%s-%08x".formatted(copier.task().name(), time, copier.address().hashCode());
+    var backup = copier.storeLogBase(name, observer, dataDir).backup();
     return new StartPosition(backup.zxid(), Instant.EPOCH, backup.takenAt());
   }
 }

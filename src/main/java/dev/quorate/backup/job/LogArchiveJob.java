@@ -77,23 +77,27 @@ public record LogArchiveJob(
   }
 
   /**
-   * Runs the job.
+   * What the steps of one run share.
    *
    * @param uploadLock is held while there may be transactions to upload
    */
+  private record Run(
+      BackupStorageBackend store, BooleanSupplier shouldStop, Semaphore uploadLock) {}
+
   private void run(BooleanSupplier shouldStop, Semaphore uploadLock)
       throws IOException, InterruptedException {
     FileTxnLog.setTxnLogSizeLimit(MAX_LOG_FILE_BYTES);
     FileTxnLog.setPreallocSize(0);
 
     try (var store = BackupStorageFactory.open(task.place())) {
+      var run = new Run(store, shouldStop, uploadLock);
       var startPosition = newBootstrap(store).resume(dataDir());
       while (!shouldStop.getAsBoolean()) {
         if (startPosition.isPresent()) {
-          followFromFiles(store, startPosition.get(), shouldStop, uploadLock);
+          followFromFiles(run, startPosition.get());
           startPosition = Optional.empty();
         } else {
-          startPosition = followFromNewBackup(store, shouldStop, uploadLock);
+          startPosition = followFromNewBackup(run);
         }
       }
     }
@@ -103,34 +107,29 @@ public record LogArchiveJob(
     return work.resolve("member");
   }
 
-  private void followFromFiles(
-      BackupStorageBackend store,
-      StartPosition position,
-      BooleanSupplier shouldStop,
-      Semaphore uploadLock)
+  private void followFromFiles(Run run, StartPosition position)
       throws IOException, InterruptedException {
     var lastContact = Optional.of(position.lastContact());
     try (var observer =
         BackupObserver.start(task, address, dataDir(), progress.clock(), lastContact, true)) {
-      follow(store, observer, position, shouldStop, uploadLock);
+      follow(run, observer, position);
     }
   }
 
   /**
    * Returns the position from which a new observer must continue, if the backup closed this one.
    */
-  private Optional<StartPosition> followFromNewBackup(
-      BackupStorageBackend store, BooleanSupplier shouldStop, Semaphore uploadLock)
+  private Optional<StartPosition> followFromNewBackup(Run run)
       throws IOException, InterruptedException {
     progress.recordBlocker("a full copy of the data is being taken first");
     Directories.deleteRecursively(dataDir());
-    var bootstrap = newBootstrap(store);
+    var bootstrap = newBootstrap(run.store());
     try (var observer = bootstrap.copier().startObserver(dataDir(), true)) {
       var position = bootstrap.startFromNewBackup(observer, dataDir());
       if (observer.isClosed()) {
         return Optional.of(position);
       }
-      follow(store, observer, position, shouldStop, uploadLock);
+      follow(run, observer, position);
       return Optional.empty();
     }
   }
@@ -142,65 +141,53 @@ public record LogArchiveJob(
 
   private LogArchiveBootstrap newBootstrap(BackupStorageBackend store) throws IOException {
     var log = openLogArchive(store);
-    return new LogArchiveBootstrap(
-        new EnsembleCopier(task, address, log.key(), work, syncTimeout, progress.clock()),
-        new BackupRepository(store, log.key(), work),
-        log);
+    var repository = new BackupRepository(store, log.key(), work);
+    var copier = new EnsembleCopier(task, address, repository, syncTimeout, progress.clock());
+    return new LogArchiveBootstrap(copier, log);
   }
 
   /**
    * Returns when the job should stop, or when transactions were missed and the archive needs a new
    * base backup.
    */
-  private void follow(
-      BackupStorageBackend store,
-      BackupObserver observer,
-      StartPosition startPosition,
-      BooleanSupplier shouldStop,
-      Semaphore uploadLock)
+  private void follow(Run run, BackupObserver observer, StartPosition startPosition)
       throws IOException, InterruptedException {
     var segmentDir = Files.createDirectories(work.resolve("parts"));
+    var logDir = dataDir().resolve("version-2");
     var uploader =
         new LogSegmentUploader(
-            dataDir().resolve("version-2"),
-            segmentDir,
-            startPosition,
-            LogSegmentUploader.Limits.DEFAULT);
+            logDir, segmentDir, startPosition, LogSegmentUploader.Limits.DEFAULT);
     LOG.info("archiving transactions after zxid 0x{}", Long.toHexString(startPosition.zxid()));
-    uploadLock.acquire();
+    run.uploadLock().acquire();
     var stopReporting =
         new ArchiveScanner(task, work, progress.clock()).startReporting(startPosition.zxid());
     try {
-      uploadUntilStopped(observer, uploader, store, shouldStop);
+      uploadUntilStopped(run, observer, uploader);
     } catch (MissingTransactionsException e) {
       reportGap(e.getMessage());
     } finally {
-      uploadLock.release();
+      run.uploadLock().release();
       stopReporting.run();
     }
   }
 
-  private void uploadUntilStopped(
-      BackupObserver observer,
-      LogSegmentUploader uploader,
-      BackupStorageBackend store,
-      BooleanSupplier shouldStop)
+  private void uploadUntilStopped(Run run, BackupObserver observer, LogSegmentUploader uploader)
       throws IOException, InterruptedException {
     boolean hasEnded = false;
     long lastUploadNanos = System.nanoTime();
     while (!hasEnded
-        && !shouldStop.getAsBoolean()
+        && !run.shouldStop().getAsBoolean()
         && observer.peer().filter(GapDetectingPeer::hasGap).isEmpty()) {
       var elapsed = Duration.ofNanos(System.nanoTime() - lastUploadNanos);
       var peer = observer.peer();
       if (peer.isPresent()
           && isUploadDue(elapsed, !uploader.hasUploaded(peer.get().requestedZxid()))) {
-        uploadNewTransactions(peer.get(), uploader, store);
+        uploadNewTransactions(peer.get(), uploader, run.store());
         lastUploadNanos = System.nanoTime();
       }
       hasEnded = observer.awaitTermination(POLL_INTERVAL);
     }
-    uploadRemaining(observer, uploader, store);
+    uploadRemaining(observer, uploader, run.store());
     if (hasEnded) {
       throw new IOException("the observer that receives the ensemble's transactions has stopped");
     }

@@ -119,10 +119,11 @@ final class LogSegmentUploader {
     long last = TxnLogFiles.copy(logDir, uploadedZxid, upTo, directory);
     boolean hasTransactions = last != uploadedZxid;
     if (hasTransactions && previousCompleteUntil.filter(until::isAfter).isPresent()) {
-      compareClocks(
-          previousCompleteUntil.get(),
-          TxnLogFiles.scan(directory, uploadedZxid, until).latestTime(),
-          until);
+      var written = TxnLogFiles.scan(directory, uploadedZxid, until).latestTime();
+      boolean isAhead = clockSkew.update(previousCompleteUntil.get(), written, until);
+      if (isAhead && completeUntil.isAfter(written)) {
+        completeUntil = written;
+      }
     }
     // A zxid with the counter 0 marks the start of an epoch and belongs to no transaction.
     boolean isComplete = Long.compareUnsigned(last, upTo) >= 0 || (int) upTo == 0;
@@ -135,12 +136,6 @@ final class LogSegmentUploader {
     addSegment(
         log, last, isComplete && time.isAfter(completeUntil) ? time : completeUntil, directory);
     return isComplete;
-  }
-
-  private void compareClocks(Instant previousCompleteUntil, Instant written, Instant until) {
-    if (clockSkew.update(previousCompleteUntil, written, until) && completeUntil.isAfter(written)) {
-      completeUntil = written;
-    }
   }
 
   private void addSegment(

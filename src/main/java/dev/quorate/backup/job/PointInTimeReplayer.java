@@ -65,7 +65,7 @@ public final class PointInTimeReplayer {
     while (!remaining.isEmpty()) {
       var segment = remaining.remove();
       var directory =
-          continuesFrom(segment, offlineDatabase.zxid())
+          segment.continuesFrom(offlineDatabase.zxid())
               ? download(segment)
               : Optional.<Path>empty();
       if (directory.isPresent()) {
@@ -87,11 +87,6 @@ public final class PointInTimeReplayer {
         .flatMap(segment -> Stream.ofNullable(segment.completeUntil()))
         .map(time -> time.minus(MAX_CLOCK_SKEW))
         .reduce(Instant.EPOCH, BinaryOperator.maxBy(Comparator.naturalOrder()));
-  }
-
-  private static boolean continuesFrom(Segment segment, long zxid) {
-    return Long.compareUnsigned(segment.afterZxid(), zxid) <= 0
-        && Long.compareUnsigned(segment.lastZxid(), zxid) > 0;
   }
 
   /**

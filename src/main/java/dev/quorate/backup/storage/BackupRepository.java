@@ -39,11 +39,8 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
   private static final String FETCHED_FILE = "backup";
   private static final Pattern DATA_NAME =
       Pattern.compile(
-          "(?<file>.+)"
-              + Pattern.quote(DATA_SUFFIX)
-              + "("
-              + Pattern.quote(ENCRYPTED_SUFFIX)
-              + ")?");
+          "(?<file>.+)%s(%s)?"
+              .formatted(Pattern.quote(DATA_SUFFIX), Pattern.quote(ENCRYPTED_SUFFIX)));
 
   /** Kubernetes terminates a backup pod after half of this time. */
   private static final Duration MAX_JOB_DURATION = Duration.ofHours(12);
@@ -195,28 +192,25 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
   public <T> T fetch(StoredBackup backup, DataReader<T> reader) throws IOException {
     var target = work.resolve(FETCHED_FILE);
     Files.deleteIfExists(target);
-    var decryptionKey = findKey(backup);
-    if (decryptionKey.isEmpty()) {
+    if (backup.backupManifest().key() == null) {
       return readAndVerify(backup, locate(backup, target), reader);
     }
+    var decryptionKey = requireKey(backup);
     var scratch = work.resolve("stored");
     readAndVerify(
         backup,
         locate(backup, scratch),
         stored -> {
-          decryptionKey.get().decrypt(stored, target);
+          decryptionKey.decrypt(stored, target);
           return target;
         });
     Files.deleteIfExists(scratch);
     return reader.read(target);
   }
 
-  /** Returns empty if the backup is not encrypted. */
-  private Optional<BackupKey> findKey(StoredBackup backup) throws IOException {
+  private BackupKey requireKey(StoredBackup backup) throws IOException {
     var fingerprint = backup.backupManifest().key();
-    if (fingerprint == null) {
-      return Optional.empty();
-    }
+
     if (key.filter(candidate -> candidate.canDecrypt(fingerprint)).isEmpty()) {
       throw new IOException(
           ("backup %s is encrypted with the key %s, but the provided key is %s; set"
@@ -224,7 +218,7 @@ public record BackupRepository(BackupStorageBackend storage, Optional<BackupKey>
               .formatted(
                   backup.name(), fingerprint, key.map(BackupKey::fingerprint).orElse("none")));
     }
-    return key;
+    return key.orElseThrow();
   }
 
   /** Computes the checksum while the reader runs, because both take seconds for a large backup. */

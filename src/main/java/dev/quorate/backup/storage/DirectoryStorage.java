@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Stores backup files in a directory on a mounted volume. Each file is written under a temporary
  * name and then renamed atomically.
  */
-public final class DirectoryStorage implements BackupStorageBackend {
+public record DirectoryStorage(Path directory) implements BackupStorageBackend {
   private static final Logger LOG = LoggerFactory.getLogger(DirectoryStorage.class);
 
   /** Marks a file that is still being written, so that it is not listed. */
@@ -34,12 +34,6 @@ public final class DirectoryStorage implements BackupStorageBackend {
 
   /** The Linux error messages for a full volume and for an exceeded disk quota. */
   private static final Pattern DISK_FULL_MESSAGE = Pattern.compile("No space left|quota exceeded");
-
-  private final Path directory;
-
-  public DirectoryStorage(Path directory) {
-    this.directory = directory;
-  }
 
   /** Deletes the partial file if it does not fit, so that smaller files can still be written. */
   @Override

@@ -7,7 +7,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
-import software.amazon.awssdk.core.SdkBytes;
 
 /**
  * Describes an error response from an S3 service, or from a proxy in front of it, for a status
@@ -57,13 +56,9 @@ record S3Error(AwsServiceException exception, String permission) {
 
   /** Returns the start of the text in a human-readable error page, such as a proxy sends. */
   private static String excerpt(AwsErrorDetails details) {
-    var body =
-        Optional.ofNullable(details.rawResponse())
-            .map(SdkBytes::asByteArrayUnsafe)
-            .map(bytes ->
-                new String(
-                    bytes, 0, Math.min(bytes.length, MAX_BODY_BYTES), StandardCharsets.UTF_8))
-            .orElse("");
+    var bytes =
+        details.rawResponse() == null ? new byte[0] : details.rawResponse().asByteArrayUnsafe();
+    var body = new String(bytes, 0, Math.min(bytes.length, MAX_BODY_BYTES), StandardCharsets.UTF_8);
     var text = MARKUP.matcher(body).replaceAll(" ").replaceAll(" +", " ").strip();
     if (text.isEmpty()) {
       return details.sdkHttpResponse().statusText().orElse("no reason given");

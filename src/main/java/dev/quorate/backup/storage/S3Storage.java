@@ -54,10 +54,6 @@ public final class S3Storage implements BackupStorageBackend {
     }
   }
 
-  private interface S3Call<T> {
-    T execute(S3Client client);
-  }
-
   /**
    * Creates a storage. Sends no request.
    *
@@ -159,10 +155,11 @@ public final class S3Storage implements BackupStorageBackend {
         client -> client.deleteObject(request -> request.bucket(bucket).key(prefix + name)));
   }
 
-  private <T> T execute(Operation operation, String name, S3Call<T> call) throws IOException {
+  private <T> T execute(Operation operation, String name, Function<S3Client, T> call)
+      throws IOException {
     var client = connection.client();
     try {
-      return call.execute(client);
+      return call.apply(client);
     } catch (AwsServiceException e) {
       var error = new S3Error(e, operation.permission);
       var message =

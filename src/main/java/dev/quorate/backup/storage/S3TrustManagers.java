@@ -42,19 +42,16 @@ final class S3TrustManagers {
   }
 
   private static Collection<? extends Certificate> parse(String text) throws IOException {
-    Collection<? extends Certificate> found;
+    var pem = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
     try {
-      found =
-          CertificateFactory.getInstance("X.509")
-              .generateCertificates(
-                  new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+      var found = CertificateFactory.getInstance("X.509").generateCertificates(pem);
+      if (found.isEmpty()) {
+        throw new IOException(invalidCaMessage());
+      }
+      return found;
     } catch (CertificateException e) {
       throw new IOException(invalidCaMessage(), e);
     }
-    if (found.isEmpty()) {
-      throw new IOException(invalidCaMessage());
-    }
-    return found;
   }
 
   private static String invalidCaMessage() {

@@ -71,6 +71,11 @@ public record TransactionLogArchive(
     public boolean isEmpty() {
       return afterZxid == lastZxid;
     }
+
+    /** Returns whether the segment has the transaction that follows this zxid. */
+    public boolean continuesFrom(long zxid) {
+      return Long.compareUnsigned(afterZxid, zxid) <= 0 && Long.compareUnsigned(lastZxid, zxid) > 0;
+    }
   }
 
   /**
@@ -101,14 +106,14 @@ public record TransactionLogArchive(
    */
   public List<Segment> listSegments() throws IOException {
     var segments = new ArrayList<Segment>();
-    var legacyFiles = new TreeMap<String, String>();
+    var legacyFiles = new TreeMap<String, Matcher>();
     for (var name : storage.list()) {
       var segment = SEGMENT_NAME.matcher(name);
       var file = LEGACY_FILE_NAME.matcher(name);
       if (segment.matches() && segment.group("owner").equals(archiveName)) {
         parseSegment(segment).ifPresent(segments::add);
       } else if (!segment.matches() && file.matches() && file.group("owner").equals(archiveName)) {
-        legacyFiles.put(file.group("state") + file.group("first"), name);
+        legacyFiles.put(file.group("state") + file.group("first"), file);
       }
     }
     segments.sort(Comparator.comparing(Segment::lastZxid, (a, b) -> Long.compareUnsigned(b, a)));
@@ -134,20 +139,13 @@ public record TransactionLogArchive(
   }
 
   /** Each legacy file ends just before the next file with the same start zxid. */
-  private static List<Segment> toLegacySegments(List<String> fileNames) {
+  private static List<Segment> toLegacySegments(List<Matcher> names) {
     var segments = new ArrayList<Segment>();
-    for (int i = 0; i < fileNames.size(); i++) {
-      var file = LEGACY_FILE_NAME.matcher(fileNames.get(i));
-      var next = LEGACY_FILE_NAME.matcher(i + 1 < fileNames.size() ? fileNames.get(i + 1) : "");
-      if (file.matches()) {
-        boolean isLast = !next.matches() || !next.group("state").equals(file.group("state"));
-        segments.add(
-            new Segment(
-                fileNames.get(i),
-                parseZxid(file.group("state")),
-                isLast ? MAX_ZXID : parseZxid(next.group("first")) - 1,
-                null));
-      }
+    for (int i = 0; i < names.size(); i++) {
+      var start = names.get(i).group("state");
+      boolean isLast = i + 1 == names.size() || !names.get(i + 1).group("state").equals(start);
+      long end = isLast ? MAX_ZXID : parseZxid(names.get(i + 1).group("first")) - 1;
+      segments.add(new Segment(names.get(i).group(), parseZxid(start), end, null));
     }
     return segments;
   }
@@ -160,8 +158,7 @@ public record TransactionLogArchive(
   public static long lastReachableZxid(List<Segment> segments, long zxid) {
     long end = zxid;
     for (var segment : segments) {
-      if (Long.compareUnsigned(segment.afterZxid(), end) <= 0
-          && Long.compareUnsigned(segment.lastZxid(), end) > 0) {
+      if (segment.continuesFrom(end)) {
         end = segment.lastZxid();
       }
     }
@@ -181,11 +178,9 @@ public record TransactionLogArchive(
 
   /** Names the file that would precede the segment. Only its last zxid is known. */
   public String describeGapBefore(Segment segment) {
+    var suffix = segment.name().endsWith(ENCRYPTED_SUFFIX) ? ENCRYPTED_SUFFIX : "";
     return "file %s.*.%016x.*.log.gz%s is missing or was never written"
-        .formatted(
-            archiveName,
-            segment.afterZxid(),
-            segment.name().endsWith(ENCRYPTED_SUFFIX) ? ENCRYPTED_SUFFIX : "");
+        .formatted(archiveName, segment.afterZxid(), suffix);
   }
 
   /**
@@ -201,14 +196,8 @@ public record TransactionLogArchive(
         Files.copy(file, out);
       }
     }
-    var name =
-        String.format(
-            Locale.ROOT,
-            "%s.%016x.%016x.%s.log.gz",
-            archiveName,
-            afterZxid,
-            lastZxid,
-            TIME_FORMAT.format(completeUntil));
+    var time = TIME_FORMAT.format(completeUntil);
+    var name = "%s.%016x.%016x.%s.log.gz".formatted(archiveName, afterZxid, lastZxid, time);
     if (key.isPresent()) {
       var encrypted = work.resolve("log.encrypted");
       key.get().encrypt(gzipped, encrypted);

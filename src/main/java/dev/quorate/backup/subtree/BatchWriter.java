@@ -72,11 +72,8 @@ record BatchWriter(SubtreeSession session, int maxBuffer) {
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
-      size +=
-          OPERATION_HEADER_BYTES
-              + Math.max(
-                  request.size(),
-                  RESULT_BYTES + operation.getPath().getBytes(StandardCharsets.UTF_8).length);
+      int responseSize = RESULT_BYTES + operation.getPath().getBytes(StandardCharsets.UTF_8).length;
+      size += OPERATION_HEADER_BYTES + Math.max(request.size(), responseSize);
     }
     return size;
   }

@@ -37,14 +37,9 @@ final class ChangeRecorder {
     String path;
 
     ChangeReport.Group toGroup() {
+      var session = "0x" + Long.toHexString(key.session());
       return new ChangeReport.Group(
-          format(from),
-          format(to),
-          "0x" + Long.toHexString(key.session()),
-          key.operation(),
-          count,
-          bytes,
-          path);
+          format(from), format(to), session, key.operation(), count, bytes, path);
     }
   }
 

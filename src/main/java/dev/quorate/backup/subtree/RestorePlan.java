@@ -192,16 +192,11 @@ final class RestorePlan {
 
   private void raiseVersion(String path, int from, ZnodeState wanted) {
     if (from < wanted.version()) {
-      steps.add(
-          new Step(
-              from,
-              wanted.version(),
-              version ->
-                  List.of(
-                      Op.setData(
-                          path,
-                          version == wanted.version() - 1 ? wanted.data() : UNFINISHED,
-                          version))));
+      int last = wanted.version() - 1;
+      IntFunction<List<Op>> write =
+          version ->
+              List.of(Op.setData(path, version == last ? wanted.data() : UNFINISHED, version));
+      steps.add(new Step(from, wanted.version(), write));
     }
   }
 
@@ -210,14 +205,9 @@ final class RestorePlan {
     if (reached < source.get(path).counter()) {
       raisedCounters.add(path);
       var child = path + COUNTER_CHILD;
-      steps.add(
-          new Step(
-              reached,
-              source.get(path).counter(),
-              _ ->
-                  List.of(
-                      Op.create(child, null, ZooDefs.Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT),
-                      Op.delete(child, -1))));
+      var create = Op.create(child, null, ZooDefs.Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
+      var createAndDelete = List.of(create, Op.delete(child, -1));
+      steps.add(new Step(reached, source.get(path).counter(), _ -> createAndDelete));
     }
   }
 

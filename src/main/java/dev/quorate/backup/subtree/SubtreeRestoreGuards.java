@@ -112,18 +112,10 @@ record SubtreeRestoreGuards(SubtreeSession session, SubtreeTask task) {
         sum(plan.created, path, ZnodeState::size)
             - sum(plan.deleted, path, ZnodeState::size)
             + sum(plan.growth, path, Integer::longValue);
-    checkLimit(
-        path,
-        "znodes",
-        usage.getCount(),
-        znodes,
-        Math.max(limits.getCount(), limits.getCountHardLimit()));
-    checkLimit(
-        path,
-        "bytes",
-        usage.getBytes(),
-        bytes,
-        Math.max(limits.getBytes(), limits.getByteHardLimit()));
+    long maxZnodes = Math.max(limits.getCount(), limits.getCountHardLimit());
+    long maxBytes = Math.max(limits.getBytes(), limits.getByteHardLimit());
+    checkLimit(path, "znodes", usage.getCount(), znodes, maxZnodes);
+    checkLimit(path, "bytes", usage.getBytes(), bytes, maxBytes);
   }
 
   private static <T> long sum(Map<String, T> znodes, String root, ToLongFunction<T> value) {

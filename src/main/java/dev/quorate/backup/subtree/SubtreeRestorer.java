@@ -87,11 +87,8 @@ record SubtreeRestorer(SubtreeSession session, SubtreeTask task, Sleeper sleeper
   }
 
   private List<AclEntry> readParentAcl() throws RequestFailedException {
-    return session
-        .session()
-        .readAcl(ZnodePaths.parent(task.request().path()))
-        .map(ZnodeWithAcl::acl)
-        .orElse(List.of());
+    var parent = ZnodePaths.parent(task.request().path());
+    return session.session().readAcl(parent).map(ZnodeWithAcl::acl).orElse(List.of());
   }
 
   /**

@@ -106,16 +106,14 @@ class BackupWorkloadIT {
     var pod = Files.createDirectory(work.resolve("backup"));
     var timeout = Duration.ofMinutes(1);
     if (isLogBase) {
-      var copier =
-          new EnsembleCopier(task, address, Optional.empty(), pod, timeout, InstantSource.system());
+
       var dataDir = pod.resolve("member");
-      try (var store = BackupStorageFactory.open(storage);
-          var observer = copier.startObserver(dataDir, true)) {
+      try (var store = BackupStorageFactory.open(storage)) {
         var repository = new BackupRepository(store, Optional.empty(), pod);
-        return copier
-            .storeLogBase(repository, task.name(), observer, dataDir)
-            .backup()
-            .backupManifest();
+        var copier = new EnsembleCopier(task, address, repository, timeout, InstantSource.system());
+        try (var observer = copier.startObserver(dataDir, true)) {
+          return copier.storeLogBase(task.name(), observer, dataDir).backup().backupManifest();
+        }
       }
     }
     var result =

@@ -233,9 +233,8 @@ final class SimulatedHistory {
         new BackupTask(
             "nightly", "ns/zk", UID, pod.historyId, "nightly", List.of(), null, null, null, null);
     var copy =
-        new EnsembleCopier(
-            task, "", Optional.empty(), folder, Duration.ZERO, InstantSource.fixed(now));
-    var startPosition = new LogArchiveBootstrap(copy, backupRepository(), log(pod)).resume(data);
+        new EnsembleCopier(task, "", backupRepository(), Duration.ZERO, InstantSource.fixed(now));
+    var startPosition = new LogArchiveBootstrap(copy, log(pod)).resume(data);
     // Check for a leader of another history, as the observer does.
     long epoch = tree.lastProcessedZxid >>> Integer.SIZE;
     if (pod.hasGap
