@@ -60,10 +60,8 @@ record ClientCertificateIssuer(String name, Supplier<String> passwordGenerator) 
       var pemFiles = EnsembleCas.read(caSecret).clientTrustData(additionalCas);
       var data = new TreeMap<>(SecretData.encode(pemFiles));
       if (usesTrustStore) {
-        data.put(
-            ResourceKeys.TRUST_STORE,
-            base64(
-                Pkcs12Stores.createPasswordlessTrustStore(pemFiles.get(ResourceKeys.MEMBERS_CA))));
+        var cas = pemFiles.get(ResourceKeys.MEMBERS_CA);
+        data.put(ResourceKeys.TRUST_STORE, base64(Pkcs12Stores.createPasswordlessTrustStore(cas)));
       }
       return data;
     }
@@ -111,13 +109,11 @@ record ClientCertificateIssuer(String name, Supplier<String> passwordGenerator) 
       Map<String, String> pemFiles, Map<String, String> data) throws GeneralSecurityException {
     // Keep the existing password, because applications may have copied it into their configuration.
     var password = SecretData.decode(data, STORE_PASSWORD).orElseGet(passwordGenerator);
+    var keyStore = Pkcs12Stores.createKeyStore(pemFiles.get(ResourceKeys.CLIENT_PEM), password);
+    var trustStore = Pkcs12Stores.createTrustStore(pemFiles.get(ResourceKeys.MEMBERS_CA), password);
     var entries = new TreeMap<>(SecretData.encode(Map.of(STORE_PASSWORD, password)));
-    entries.put(
-        KEY_STORE,
-        base64(Pkcs12Stores.createKeyStore(pemFiles.get(ResourceKeys.CLIENT_PEM), password)));
-    entries.put(
-        TRUST_STORE,
-        base64(Pkcs12Stores.createTrustStore(pemFiles.get(ResourceKeys.MEMBERS_CA), password)));
+    entries.put(KEY_STORE, base64(keyStore));
+    entries.put(TRUST_STORE, base64(trustStore));
     return entries;
   }
 

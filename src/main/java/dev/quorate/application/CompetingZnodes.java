@@ -198,12 +198,7 @@ record CompetingZnodes(
     var recorded = keptPaths.get(ZnodePath.of(outer));
     // Earlier releases compared the ages, so the first record after an upgrade does too.
     return recorded == null
-        ? index.hasPath(inner)
-            && inner
-                    .getMetadata()
-                    .getCreationTimestamp()
-                    .compareTo(outer.getMetadata().getCreationTimestamp())
-                < 0
+        ? index.hasPath(inner) && createdAt(inner).compareTo(createdAt(outer)) < 0
         : recorded.stream().anyMatch(kept -> ZnodePath.isWithin(ZnodePath.of(inner), kept));
   }
 
@@ -244,7 +239,11 @@ record CompetingZnodes(
   }
 
   private static String creationOrderKey(ZookeeperZnode znode) {
-    return znode.getMetadata().getCreationTimestamp() + " " + uid(znode);
+    return createdAt(znode) + " " + uid(znode);
+  }
+
+  private static String createdAt(ZookeeperZnode znode) {
+    return znode.getMetadata().getCreationTimestamp();
   }
 
   DesiredSubtree.Neighbors neighbors() {

@@ -72,20 +72,17 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
 
   /** Returns the identity that the Secret describes; empty if the Secret never had credentials. */
   Optional<UserIdentity> findIdentity(CurrentSecret secret, Instant now) {
-    return LoginHistory.fromSecret(name, secret.data(), secret.annotations(), now)
-        .or(() -> LoginHistory.ofLostCredentials(secret.annotations(), now))
-        .map(history ->
-            history
-                .withoutExpired(now)
-                .toIdentity(
-                    name,
-                    secret.pendingPassword().map(p -> UserIdentity.passwordLogin(name, p)),
-                    now))
-        .or(() ->
-            Optional.of(UserIdentity.revoked(name))
-                .filter(_ ->
-                    !LoginHistory.subjectSuffix(secret.annotations()).isEmpty()
-                        && !secret.data().containsKey(SaslCredentials.JAAS_KEY)));
+    var history =
+        LoginHistory.fromSecret(name, secret.data(), secret.annotations(), now)
+            .or(() -> LoginHistory.ofLostCredentials(secret.annotations(), now));
+    if (history.isPresent()) {
+      var next = secret.pendingPassword().map(text -> UserIdentity.passwordLogin(name, text));
+      return Optional.of(history.get().withoutExpired(now).toIdentity(name, next, now));
+    }
+    boolean isRevoked =
+        !LoginHistory.subjectSuffix(secret.annotations()).isEmpty()
+            && !secret.data().containsKey(SaslCredentials.JAAS_KEY);
+    return isRevoked ? Optional.of(UserIdentity.revoked(name)) : Optional.empty();
   }
 
   /**
@@ -115,11 +112,8 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
     if (needsRotation) {
       return rotate(request, secret, history, acls, now);
     }
-    var desired =
-        new DesiredLogin(
-            history,
-            currentPassword(secret),
-            isRotationRequested ? request.rotationId() : secret.completedRotationId());
+    var completedId = isRotationRequested ? request.rotationId() : secret.completedRotationId();
+    var desired = new DesiredLogin(history, currentPassword(secret), completedId);
     return toCredentials(desired, request, secret, now);
   }
 
@@ -127,11 +121,8 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
       throws GeneralSecurityException {
     var password = passwordGenerator.get();
     var history = LoginHistory.start(loginOf(request, secret, password), secret.annotations(), now);
-    return toCredentials(
-        new DesiredLogin(history, Optional.of(password), request.rotationId()),
-        request,
-        secret,
-        now);
+    var first = new DesiredLogin(history, Optional.of(password), request.rotationId());
+    return toCredentials(first, request, secret, now);
   }
 
   private String subjectName(CurrentSecret secret) {
@@ -163,12 +154,9 @@ record CredentialIssuer(String name, Supplier<String> passwordGenerator) {
     // reconciliation would generate a different one.
     boolean isPersisted = !request.isPassword() || secret.pendingPassword().isPresent();
     if (isPersisted && acls.allContain(logins)) {
-      return toCredentials(
-          new DesiredLogin(
-              history.withNewLogin(login, now), Optional.of(password), request.rotationId()),
-          request,
-          secret,
-          now);
+      var nextHistory = history.withNewLogin(login, now);
+      var rotated = new DesiredLogin(nextHistory, Optional.of(password), request.rotationId());
+      return toCredentials(rotated, request, secret, now);
     }
     var waiting = toCredentials(unchanged, request, secret, now);
     var data = new TreeMap<>(waiting.data());

@@ -116,10 +116,8 @@ record CredentialRevoker(
       saslLogins.revoke(user, cached);
     }
     saslLogins.endRevoked(user, cached, revocations);
-    if (endsSecret) {
-      secret
-          .filter(_ -> canChangeAcls(cached))
-          .ifPresent(existing -> removeCredentials(user, existing, entry));
+    if (endsSecret && canChangeAcls(cached)) {
+      secret.ifPresent(existing -> removeCredentials(user, existing, entry));
     }
   }
 

@@ -48,12 +48,9 @@ record IssuedCredentials(
 
   /** Returns a copy that also reports the rotation of a SASL password, which changes no ACL. */
   IssuedCredentials withProgressOf(SaslCredentials sasl) {
-    return new IssuedCredentials(
-        userIdentity,
-        data,
-        annotations,
-        previousValidUntil.or(sasl::previousValidUntil),
-        sasl.condition().orElse(condition));
+    var validUntil = previousValidUntil.or(sasl::previousValidUntil);
+    var ready = sasl.condition().orElse(condition);
+    return new IssuedCredentials(userIdentity, data, annotations, validUntil, ready);
   }
 
   /** Returns when the client certificate expires; empty if the user logs in with a password. */
@@ -71,18 +68,13 @@ record IssuedCredentials(
 
   /** Returns the event that reports these credentials as new. */
   ClusterEvent rotationEvent(String secretName) {
+    var expiry = isCertificate() ? certificateExpiry() : Optional.<Instant>empty();
+    var credential = expiry.map(end -> "certificate, which expires at " + end).orElse("password");
+    var deadline = previousValidUntil.map(end -> " before " + end.truncatedTo(ChronoUnit.SECONDS));
     return ClusterEvent.of(
         Reason.CREDENTIALS_ROTATED,
         "Secret %s has a new %s; restart the applications that use it%s"
-            .formatted(
-                secretName,
-                certificateExpiry()
-                    .filter(_ -> isCertificate())
-                    .map(end -> "certificate, which expires at " + end)
-                    .orElse("password"),
-                previousValidUntil
-                    .map(end -> " before " + end.truncatedTo(ChronoUnit.SECONDS))
-                    .orElse("")));
+            .formatted(secretName, credential, deadline.orElse("")));
   }
 
   private boolean isCertificate() {

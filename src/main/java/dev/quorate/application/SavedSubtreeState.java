@@ -22,10 +22,7 @@ record SavedSubtreeState(
     Optional<RootZnodeOrigin> rootOrigin) {
   static final SavedSubtreeState NONE =
       new SavedSubtreeState(
-          SubtreeOwnership.UNKNOWN,
-          Collections.emptySortedSet(),
-          Collections.emptySortedSet(),
-          Optional.empty());
+          SubtreeOwnership.UNKNOWN, new TreeSet<>(), new TreeSet<>(), Optional.empty());
 
   SavedSubtreeState {
     granted = Collections.unmodifiableSortedSet(new TreeSet<>(granted));

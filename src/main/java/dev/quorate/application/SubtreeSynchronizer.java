@@ -97,6 +97,11 @@ record SubtreeSynchronizer(
       boolean isPremature,
       Duration requeueDelay,
       List<ClusterEvent> events) {
+    static Result premature(ConditionValue condition, boolean isProvisioned) {
+      return new Result(
+          condition, Optional.empty(), isProvisioned, true, ResourceRequeueDelays.SOON, List.of());
+    }
+
     static Result rejected(ConditionValue condition, boolean isProvisioned) {
       boolean isManaged = isProvisioned && condition.reason() != Reason.NAMESPACE_NOT_ADMITTED;
       return new Result(
@@ -197,13 +202,7 @@ record SubtreeSynchronizer(
     return switch (resolver.resolve(state.now())) {
       case ZnodeSpecResolver.Result.Rejected(ConditionValue condition) -> reject(state, condition);
       case ZnodeSpecResolver.Result.UserPending(ConditionValue condition) ->
-          new Result(
-              condition,
-              Optional.empty(),
-              state.isProvisioned(),
-              true,
-              ResourceRequeueDelays.SOON,
-              List.of());
+          Result.premature(condition, state.isProvisioned());
       case ZnodeSpecResolver.Result.Resolved(var tree, var lostUser) ->
           provision(state, tree, lostUser);
     };
@@ -242,11 +241,8 @@ record SubtreeSynchronizer(
         state.competitors().recordKeptPaths(state.session(), state.ensemble().ensemble());
         var quotaError = provisioner.applyQuota(tree);
         var walkStatus = scheduleWalk(state, tree);
-        updateIndex(
-            state,
-            tree,
-            walkStatus,
-            saveState(state, tree, Optional.of(origin), walkStatus.isCurrent()));
+        var savedState = saveState(state, tree, Optional.of(origin), walkStatus.isCurrent());
+        updateIndex(state, tree, walkStatus, savedState);
         yield new Result(
             lostUser
                 .or(() -> quotaError)

@@ -138,14 +138,12 @@ public final class UserAndZnodeControllers implements AutoCloseable {
    * existing.
    */
   private boolean userExists(ResourceID user) {
-    return !users.isOpen()
-        || users.resources().map(ResourceID::fromResource).anyMatch(user::equals);
+    return !users.isOpen() || cachedUsers().map(ResourceID::fromResource).anyMatch(user::equals);
   }
 
   private boolean isDeleted(ResourceID cluster, String name) {
     return users.isOpen()
-        && users
-            .resources()
+        && cachedUsers()
             .noneMatch(user ->
                 EnsembleLookup.format(ResourceID.fromResource(user)).equals(name)
                     && (user.getSpec() == null
@@ -154,8 +152,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
   }
 
   private void requeueResourcesOf(ResourceID cluster) {
-    users
-        .resources()
+    cachedUsers()
         .filter(user -> user.getSpec() != null)
         .filter(user -> EnsembleLookup.refersTo(cluster, user, user.getSpec().clusterRef()))
         .map(ResourceID::fromResource)

@@ -1,5 +1,7 @@
 package dev.quorate.application;
 
+import static dev.quorate.runtime.resource.ResourceRequeueDelays.requeueAfter;
+
 import dev.quorate.api.BindingStatus;
 import dev.quorate.api.Condition;
 import dev.quorate.api.UserType;
@@ -20,7 +22,6 @@ import dev.quorate.runtime.resource.SpecTypeErrors;
 import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.runtime.resource.StatusReporter;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -28,7 +29,6 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -98,16 +98,13 @@ record UserReconciler(
           requeueAfter(ResourceRequeueDelays.STEADY_STATE);
       case EnsembleLookup.Result.NotReady _ when shouldKeepStatus(user) ->
           requeueAfter(ResourceRequeueDelays.WHILE_WAITING);
-      case EnsembleLookup.Result.Paused(ConditionValue blocker) ->
-          reportUnavailable(user, blocker, context);
+
       case EnsembleLookup.Result.NotReady(ConditionValue blocker) -> {
         cached.ifPresent(unformed -> secrets.registerEarly(user, unformed));
         yield reportUnavailable(user, blocker, context);
       }
-      case EnsembleLookup.Result.Denied(ConditionValue blocker) ->
-          reportUnavailable(user, blocker, context);
-      case EnsembleLookup.Result.NotFound(ConditionValue blocker) ->
-          reportUnavailable(user, blocker, context);
+      case EnsembleLookup.Result.Unavailable cause ->
+          reportUnavailable(user, cause.condition(), context);
       case EnsembleLookup.Result.OtherInstallation _ ->
           requeueAfter(ResourceRequeueDelays.STEADY_STATE);
     };
@@ -120,10 +117,6 @@ record UserReconciler(
             ? "the revocation is waiting, and the credentials may still work: "
             : "";
     return report(user, Optional.empty(), blocker.withMessage(prefix + blocker.message()), context);
-  }
-
-  private static UpdateControl<ZookeeperUser> requeueAfter(Duration delay) {
-    return UpdateControl.<ZookeeperUser>noUpdate().rescheduleAfter(delay);
   }
 
   private static List<Condition> conditionsOf(ZookeeperUser user) {
@@ -171,9 +164,7 @@ record UserReconciler(
     return switch (secrets.provide(user, ensemble)) {
       case UserSecretWriter.Result.Rejected(ConditionValue blocker) ->
           report(user, Optional.empty(), blocker, context);
-      case UserSecretWriter.Result.Deferred(
-              UserIdentity userIdentity,
-              Optional<ConditionValue> blocker) -> {
+      case UserSecretWriter.Result.Deferred(var userIdentity, var blocker) -> {
         recordIdentity(user, Optional.of(userIdentity));
         blocker.ifPresent(condition ->
             updateStatus(user, Optional.empty(), Optional.empty(), condition, context));
@@ -294,20 +285,19 @@ record UserReconciler(
       ConditionValue condition,
       Context<ZookeeperUser> context) {
     var previous = conditionsOf(user);
-    var conditions =
-        new StatusConditions(previous, user.getMetadata().getGeneration(), clock.instant());
+    long generation = user.getMetadata().getGeneration();
+    var builder = new StatusConditions(previous, generation, clock.instant());
+    var ready = builder.toCondition(StatusConditions.READY, condition);
+    var conditions = Stream.concat(Stream.of(ready), builder.stalled(condition).stream()).toList();
     var secret = identity.map(_ -> OwnedObjectMetadata.name(user));
     Function<String, ZookeeperUserStatus> statusWith =
         expiry ->
             new ZookeeperUserStatus(
-                user.getMetadata().getGeneration(),
+                generation,
                 identity.map(UserIdentity::toDisplayString).orElse(null),
                 secret.orElse(null),
                 secret.map(BindingStatus::new).orElse(null),
-                Stream.concat(
-                        Stream.of(conditions.toCondition(StatusConditions.READY, condition)),
-                        conditions.stalled(condition).stream())
-                    .toList(),
+                conditions,
                 expiry);
     StatusReporter.writeWithNewField(
         "notAfter",
@@ -322,11 +312,6 @@ record UserReconciler(
   @Override
   public List<EventSource<?, ZookeeperUser>> prepareEventSources(
       EventSourceContext<ZookeeperUser> context) {
-    return List.of(
-        new InformerEventSource<>(
-            InformerEventSourceConfiguration.from(Secret.class, ZookeeperUser.class)
-                .withLabelSelector(Labels.USER)
-                .build(),
-            context));
+    return List.of(OwnedObjectMetadata.eventSource(Secret.class, Labels.USER, context));
   }
 }

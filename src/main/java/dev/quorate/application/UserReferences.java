@@ -5,7 +5,6 @@ import dev.quorate.api.ZookeeperZnode;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -38,11 +37,9 @@ final class UserReferences {
 
   static List<ZnodeAccessSpec> access(ZookeeperZnode znode) {
     var spec = znode.getSpec();
-    return spec == null || spec.access() == null
-        ? List.of()
-        : spec.access().stream()
-            .filter(Objects::nonNull)
-            .filter(access -> access.user() != null)
-            .toList();
+    if (spec == null || spec.access() == null) {
+      return List.of();
+    }
+    return spec.access().stream().filter(entry -> entry != null && entry.user() != null).toList();
   }
 }

@@ -117,9 +117,7 @@ final class UserSecretWriter {
 
   Result provide(ZookeeperUser user, CachedEnsemble ensemble) {
     var existing = read(client, user);
-    if (existing
-        .filter(secret -> !OwnedObjectMetadata.belongsTo(secret, user, Labels.USER))
-        .isPresent()) {
+    if (existing.isPresent() && !OwnedObjectMetadata.belongsTo(existing.get(), user, Labels.USER)) {
       return new Result.Rejected(
           ConditionValue.ofFalse(
               Reason.NAME_CONFLICT,
@@ -154,13 +152,10 @@ final class UserSecretWriter {
       var uid = user.getMetadata().getUid();
       // A user can be recreated before its deletion has been recorded.
       pending.computeIfPresent(id, (_, earlier) -> earlier.uid().equals(uid) ? earlier : null);
+      var published = existing.map(PublishedSecret::of).orElse(PublishedSecret.ABSENT);
       var sasl =
           user.getSpec().type() == UserType.SASL
-              ? Optional.of(
-                  saslLogins.provide(
-                      user,
-                      ensemble,
-                      existing.map(PublishedSecret::of).orElse(PublishedSecret.ABSENT)))
+              ? Optional.of(saslLogins.provide(user, ensemble, published))
               : Optional.<SaslCredentials>empty();
       var issued = issue(user, existing, ensemble, sasl, claimed);
       var credentials = sasl.map(issued::withProgressOf).orElse(issued);
@@ -340,13 +335,11 @@ final class UserSecretWriter {
       ClaimedCredentials claimed)
       throws GeneralSecurityException {
     var id = ResourceID.fromResource(user);
+    var type = user.getSpec().type();
     var earlier =
-        Optional.ofNullable(pending.get(id))
+        Optional.ofNullable(sasl.isEmpty() ? pending.get(id) : null)
             .map(PendingCredentials::credentials)
-            .filter(l ->
-                sasl.isEmpty()
-                    && UserIdentity.typeOf(l.userIdentity().currentLogin())
-                        == user.getSpec().type());
+            .filter(issued -> UserIdentity.typeOf(issued.userIdentity().currentLogin()) == type);
     var source =
         secret.isPresent()
             ? claimed
@@ -358,16 +351,11 @@ final class UserSecretWriter {
                     : annotationsOfLostSecret(user, claimed),
                 claimed.revocations());
     var current = source.accepted(saslLogins.loginsOf(user, ensemble), clock.instant());
+    var rotationId = OwnedObjectMetadata.annotation(user, Labels.ROTATE_AT);
+    var request =
+        new CredentialIssuer.Request(type, rotationId, () -> readCaMaterial(ensemble), sasl);
     return new CredentialIssuer(claimed.name(), passwordGenerator)
-        .issue(
-            new CredentialIssuer.Request(
-                user.getSpec().type(),
-                OwnedObjectMetadata.annotation(user, Labels.ROTATE_AT),
-                () -> readCaMaterial(ensemble),
-                sasl),
-            current,
-            index.aclsOf(user),
-            clock.instant());
+        .issue(request, current, index.aclsOf(user), clock.instant());
   }
 
   /**
@@ -380,11 +368,9 @@ final class UserSecretWriter {
     if (claimed.revocations().mayOmit(claimed.name())) {
       annotations.putAll(LoginHistory.annotationsAfterRevocation(LoginHistory.newSubjectSuffix()));
     }
-    if (!CredentialRevoker.request(user).isEmpty()) {
-      return annotations;
-    }
+
     var login = user.getStatus() == null ? null : user.getStatus().identity();
-    if (login == null) {
+    if (login == null || !CredentialRevoker.request(user).isEmpty()) {
       return annotations;
     }
     if (UserIdentity.typeOf(login) == UserType.PASSWORD) {
@@ -441,14 +427,10 @@ final class UserSecretWriter {
                 : "the Secret uses one of this user's paths as chroot; use the ConfigMaps of the"
                     + " ZookeeperZnodes for the other paths: "
                     + String.join(", ", otherPaths);
-    return ConditionValue.ofTrue(
-        Reason.USER_READY,
-        credentials
-            .previousValidUntil()
-            .map(end ->
-                "%s; the previous credentials stay valid until %s"
-                    .formatted(text, end.truncatedTo(ChronoUnit.SECONDS)))
-            .orElse(text));
+    var validUntil =
+        credentials.previousValidUntil().map(end -> end.truncatedTo(ChronoUnit.SECONDS));
+    var note = validUntil.map(end -> "; the previous credentials stay valid until " + end);
+    return ConditionValue.ofTrue(Reason.USER_READY, text + note.orElse(""));
   }
 
   private void write(
@@ -457,19 +439,16 @@ final class UserSecretWriter {
       SortedMap<String, String> data,
       SortedMap<String, String> annotations) {
     var metadata = OwnedObjectMetadata.metadata(user, Labels.USER, annotations);
-    boolean isUpToDate =
-        existing
-            .filter(secret -> data.equals(secret.getData()))
-            .filter(
-                secret -> OwnedObjectMetadata.hasDesiredMetadata(metadata, secret.getMetadata()))
-            .isPresent();
-    if (!isUpToDate) {
-      existing.ifPresent(
-          secret -> OwnedObjectMetadata.removeStaleOwner(secret, user, new ObjectWriter(client)));
-      var secret =
-          new SecretBuilder().withMetadata(metadata).withType("Opaque").withData(data).build();
-      new ObjectWriter(client).apply(secret);
+    var writer = new ObjectWriter(client);
+    if (existing.isPresent()) {
+      if (data.equals(existing.get().getData())
+          && OwnedObjectMetadata.hasDesiredMetadata(metadata, existing.get().getMetadata())) {
+        return;
+      }
+      OwnedObjectMetadata.removeStaleOwner(existing.get(), user, writer);
     }
+    writer.apply(
+        new SecretBuilder().withMetadata(metadata).withType("Opaque").withData(data).build());
   }
 
   private Map<String, String> data(String namespace, String name) {

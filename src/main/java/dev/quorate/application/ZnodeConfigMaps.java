@@ -14,8 +14,6 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -36,34 +34,33 @@ record ZnodeConfigMaps(KubernetesClient client) {
   /**
    * The ConfigMap as it was read from the API server.
    *
+   * @param configMap null if it does not exist
    * @param isUnmanaged whether a ConfigMap of this name exists but does not belong to the resource
    */
-  record CurrentConfigMap(Optional<ConfigMap> configMap, boolean isUnmanaged) {
+  record CurrentConfigMap(ConfigMap configMap, boolean isUnmanaged) {
     boolean isForPath(String path) {
-      return !isUnmanaged
-          && configMap
-              .map(ConfigMap::getData)
-              .map(data -> path.equals(data.get(ConnectionDetails.CHROOT)))
-              .orElse(false);
+      var data = configMap == null || isUnmanaged ? null : configMap.getData();
+      return data != null && path.equals(data.get(ConnectionDetails.CHROOT));
     }
 
     SavedSubtreeState savedState() {
-      return configMap
-          .filter(_ -> !isUnmanaged)
-          .map(o ->
-              new SavedSubtreeState(
-                  new SubtreeOwnership(
-                      OwnedObjectMetadata.annotation(o, OWNER_ANNOTATION),
-                      SubtreeOwnership.parseExpiries(
-                          OwnedObjectMetadata.annotation(o, FORMER_OWNERS_ANNOTATION))),
-                  parseNames(o, GRANTED_ANNOTATION),
-                  parseNames(o, FORMER_USERS_ANNOTATION),
-                  RootZnodeOrigin.parse(OwnedObjectMetadata.annotation(o, TOP_NODE_ANNOTATION))))
-          .orElse(SavedSubtreeState.NONE);
+      if (configMap == null || isUnmanaged) {
+        return SavedSubtreeState.NONE;
+      }
+      var previousOwners = SubtreeOwnership.parseExpiries(annotation(FORMER_OWNERS_ANNOTATION));
+      return new SavedSubtreeState(
+          new SubtreeOwnership(annotation(OWNER_ANNOTATION), previousOwners),
+          parseNames(annotation(GRANTED_ANNOTATION)),
+          parseNames(annotation(FORMER_USERS_ANNOTATION)),
+          RootZnodeOrigin.parse(annotation(TOP_NODE_ANNOTATION)));
     }
 
-    private static SortedSet<String> parseNames(ConfigMap configMap, String annotation) {
-      return Arrays.stream(OwnedObjectMetadata.annotation(configMap, annotation).split(",", -1))
+    private String annotation(String key) {
+      return OwnedObjectMetadata.annotation(configMap, key);
+    }
+
+    private static SortedSet<String> parseNames(String text) {
+      return Arrays.stream(text.split(",", -1))
           .filter(name -> !name.isEmpty())
           .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -78,16 +75,11 @@ record ZnodeConfigMaps(KubernetesClient client) {
   }
 
   CurrentConfigMap read(ZookeeperZnode znode) {
-    var configMap =
-        Optional.ofNullable(
-            client
-                .configMaps()
-                .inNamespace(znode.getMetadata().getNamespace())
-                .withName(OwnedObjectMetadata.name(znode))
-                .get());
-    return new CurrentConfigMap(
-        configMap,
-        configMap.filter(o -> !OwnedObjectMetadata.belongsTo(o, znode, Labels.ZNODE)).isPresent());
+    var configMaps = client.configMaps().inNamespace(znode.getMetadata().getNamespace());
+    var configMap = configMaps.withName(OwnedObjectMetadata.name(znode)).get();
+    boolean isUnmanaged =
+        configMap != null && !OwnedObjectMetadata.belongsTo(configMap, znode, Labels.ZNODE);
+    return new CurrentConfigMap(configMap, isUnmanaged);
   }
 
   void write(
@@ -96,34 +88,27 @@ record ZnodeConfigMaps(KubernetesClient client) {
       SavedSubtreeState savedState,
       CachedEnsemble ensemble,
       CurrentConfigMap current) {
-    var annotations =
-        new TreeMap<>(
-            Map.of(
-                GRANTED_ANNOTATION,
-                String.join(",", savedState.granted()),
-                OWNER_ANNOTATION,
-                savedState.ownership().owner(),
-                FORMER_OWNERS_ANNOTATION,
-                SubtreeOwnership.formatExpiries(savedState.ownership().previousOwners()),
-                TOP_NODE_ANNOTATION,
-                savedState.rootOrigin().map(RootZnodeOrigin::text).orElse("")));
+    var previousOwners = savedState.ownership().previousOwners();
+    var annotations = new TreeMap<String, String>();
+    annotations.put(GRANTED_ANNOTATION, String.join(",", savedState.granted()));
+    annotations.put(OWNER_ANNOTATION, savedState.ownership().owner());
+    annotations.put(FORMER_OWNERS_ANNOTATION, SubtreeOwnership.formatExpiries(previousOwners));
+    annotations.put(
+        TOP_NODE_ANNOTATION, savedState.rootOrigin().map(RootZnodeOrigin::text).orElse(""));
     if (!savedState.formerUsers().isEmpty()) {
       annotations.put(FORMER_USERS_ANNOTATION, String.join(",", savedState.formerUsers()));
     }
     var metadata = OwnedObjectMetadata.metadata(znode, Labels.ZNODE, annotations);
     var data = ConnectionDetails.entries(ensemble.ensemble(), ensemble.topology(), path);
-    boolean isUpToDate =
-        current
-            .configMap()
-            .filter(o -> data.equals(o.getData()))
-            .filter(o -> OwnedObjectMetadata.hasDesiredMetadata(metadata, o.getMetadata()))
-            .isPresent();
-    if (!isUpToDate) {
-      current
-          .configMap()
-          .ifPresent(o -> OwnedObjectMetadata.removeStaleOwner(o, znode, new ObjectWriter(client)));
-      new ObjectWriter(client)
-          .apply(new ConfigMapBuilder().withMetadata(metadata).withData(data).build());
+    var writer = new ObjectWriter(client);
+    var existing = current.configMap();
+    if (existing != null) {
+      if (data.equals(existing.getData())
+          && OwnedObjectMetadata.hasDesiredMetadata(metadata, existing.getMetadata())) {
+        return;
+      }
+      OwnedObjectMetadata.removeStaleOwner(existing, znode, writer);
     }
+    writer.apply(new ConfigMapBuilder().withMetadata(metadata).withData(data).build());
   }
 }

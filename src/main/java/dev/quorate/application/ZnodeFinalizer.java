@@ -94,8 +94,7 @@ record ZnodeFinalizer(Function<CachedEnsemble, TreeSession> sessionFactory, User
               cleanUp(znode, ensemble, context.getClient());
           case EnsembleLookup.Result.NotFound _, EnsembleLookup.Result.Denied _ ->
               Optional.<String>empty();
-          case EnsembleLookup.Result.Paused(ConditionValue cause) -> Optional.of(cause.message());
-          case EnsembleLookup.Result.NotReady(ConditionValue cause) -> Optional.of(cause.message());
+          case EnsembleLookup.Result.Unavailable cause -> Optional.of(cause.condition().message());
           case EnsembleLookup.Result.OtherInstallation _ ->
               Optional.of("a different operator installation manages the ensemble");
         };

@@ -77,26 +77,24 @@ final class ZnodePath {
    */
   static Optional<ConditionValue> validate(ZookeeperZnode znode, String clusterNamespace) {
     var path = of(znode);
+    var root = namespaceRoot(znode.getMetadata().getNamespace());
     var syntaxError =
         path.startsWith("/")
             ? ZnodeBrowser.findPathError(path)
             : Optional.of("it must start with /");
     if (syntaxError.isPresent() || path.equals("/")) {
+      var problem = syntaxError.orElse("the root znode is not allowed");
       return Optional.of(
           ConditionValue.invalidSpec(
               "spec.path: \"%s\" is not a valid znode path (%s); use a path such as %s/%s"
-                  .formatted(
-                      path,
-                      syntaxError.orElse("the root znode is not allowed"),
-                      namespaceRoot(znode.getMetadata().getNamespace()),
-                      znode.getMetadata().getName())));
+                  .formatted(path, problem, root, znode.getMetadata().getName())));
     }
-    if (path.equals(RESERVED_PATH) || isBelow(path, RESERVED_PATH)) {
+    if (isWithin(path, RESERVED_PATH)) {
       return Optional.of(
           ConditionValue.invalidSpec(
               "spec.path: %s is reserved by ZooKeeper; choose a different path".formatted(path)));
     }
-    var root = namespaceRoot(znode.getMetadata().getNamespace());
+
     return isAllowed(znode, clusterNamespace)
         ? Optional.empty()
         : Optional.of(

@@ -1,5 +1,7 @@
 package dev.quorate.application;
 
+import static dev.quorate.runtime.resource.ResourceRequeueDelays.requeueAfter;
+
 import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.api.ZookeeperZnodeStatus;
@@ -15,15 +17,12 @@ import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.runtime.resource.StatusReporter;
 import dev.quorate.zookeeper.RequestFailedException;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -64,14 +63,12 @@ record ZnodeReconciler(
       case EnsembleLookup.Result.NotReady(ConditionValue condition)
           when !ensembles.isCached(znode, znode.getSpec().clusterRef()) ->
           keepStatusIfCurrent(znode, condition, context);
-      case EnsembleLookup.Result.NotReady(ConditionValue condition) ->
-          reject(znode, condition, context);
+
       case EnsembleLookup.Result.Denied(ConditionValue condition) -> {
         synchronizer.recordAccessDenied(znode);
         yield reject(znode, condition, context);
       }
-      case EnsembleLookup.Result.NotFound(ConditionValue condition) ->
-          reject(znode, condition, context);
+      case EnsembleLookup.Result.Unavailable cause -> reject(znode, cause.condition(), context);
       case EnsembleLookup.Result.OtherInstallation _ ->
           requeueAfter(ResourceRequeueDelays.STEADY_STATE);
     };
@@ -120,14 +117,10 @@ record ZnodeReconciler(
       if (e.isRejected()) {
         return reject(znode, ConditionValue.invalidSpec("spec.path: " + e.getMessage()), context);
       }
+      var message = "a request to the ensemble failed: " + e.getMessage();
       return wasReady(znode)
           ? requeueAfter(ResourceRequeueDelays.WHILE_WAITING)
-          : reject(
-              znode,
-              ConditionValue.ofFalse(
-                  Reason.WAITING_FOR_CLUSTER,
-                  "a request to the ensemble failed: " + e.getMessage()),
-              context);
+          : reject(znode, ConditionValue.ofFalse(Reason.WAITING_FOR_CLUSTER, message), context);
     }
   }
 
@@ -147,10 +140,6 @@ record ZnodeReconciler(
 
   private static List<Condition> conditionsOf(ZookeeperZnode znode) {
     return znode.getStatus() == null ? null : znode.getStatus().conditions();
-  }
-
-  private static UpdateControl<ZookeeperZnode> requeueAfter(Duration delay) {
-    return UpdateControl.<ZookeeperZnode>noUpdate().rescheduleAfter(delay);
   }
 
   /** Reports that the resource is not ready. A path that was provisioned stays provisioned. */
@@ -210,11 +199,6 @@ record ZnodeReconciler(
   @Override
   public List<EventSource<?, ZookeeperZnode>> prepareEventSources(
       EventSourceContext<ZookeeperZnode> context) {
-    return List.of(
-        new InformerEventSource<>(
-            InformerEventSourceConfiguration.from(ConfigMap.class, ZookeeperZnode.class)
-                .withLabelSelector(Labels.ZNODE)
-                .build(),
-            context));
+    return List.of(OwnedObjectMetadata.eventSource(ConfigMap.class, Labels.ZNODE, context));
   }
 }

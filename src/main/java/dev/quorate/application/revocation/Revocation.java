@@ -53,12 +53,8 @@ public record Revocation(
 
   /** Returns the entry for a further revocation. */
   public Revocation next(String suffix, Instant time, String annotation) {
-    return new Revocation(
-        suffix,
-        Math.max(revokedAt + 1, time.toEpochMilli()),
-        fingerprint(annotation),
-        logins,
-        principals);
+    long nextTime = Math.max(revokedAt + 1, time.toEpochMilli());
+    return new Revocation(suffix, nextTime, fingerprint(annotation), logins, principals);
   }
 
   /** Adds logins in the form {@code scheme:id}. A SASL login stands for a Kerberos principal. */

@@ -86,14 +86,11 @@ public record RevocationStore(KubernetesClient client, Ensemble ensemble) {
     }
     var copy = new Revocations(ensemble.names().namespace(), texts);
     var merged = update(current -> current.merge(copy));
-    stored
-        .merge(copy)
-        .texts()
-        .forEach((name, text) -> {
-          if (!text.equals(stored.texts().get(name))) {
-            onRepaired.accept(name);
-          }
-        });
+    for (var entry : stored.merge(copy).texts().entrySet()) {
+      if (!entry.getValue().equals(stored.texts().get(entry.getKey()))) {
+        onRepaired.accept(entry.getKey());
+      }
+    }
     znodes.write(
         COPY,
         merged.texts().entrySet().stream()

@@ -115,18 +115,16 @@ record LoginUpdate(
   }
 
   private Optional<SaslLogin> findOwnEntry(Map<String, SaslLogin> logins) throws RejectedException {
-    var entry = Optional.ofNullable(logins.get(spec.aclName()));
-    var foreign = entry.filter(login -> !login.owner().equals(ownerOf(user)));
-    if (foreign
-        .filter(login -> isTenant() || login.lifecycle().state() != State.RETIRED)
-        .isPresent()) {
+    var entry = logins.get(spec.aclName());
+    boolean isForeign = entry != null && !entry.owner().equals(ownerOf(user));
+    if (isForeign && (isTenant() || entry.lifecycle().state() != State.RETIRED)) {
       throw new RejectedException(
           ConditionValue.ofFalse(
               Reason.NAME_CONFLICT,
               "spec.login: ZookeeperUser %s already has the identity sasl:%s; use a different login, or share that user"
-                  .formatted(foreign.get().owner(), spec.aclName())));
+                  .formatted(entry.owner(), spec.aclName())));
     }
-    return entry.filter(_ -> foreign.isEmpty());
+    return isForeign ? Optional.empty() : Optional.ofNullable(entry);
   }
 
   /** A revoked principal stays revoked if its entry was lost, for example with the ensemble. */
@@ -184,11 +182,9 @@ record LoginUpdate(
   private String choosePassword(SaslLogin old, Supplier<String> passwordGenerator)
       throws RejectedException {
     if (provided.isPresent()) {
+      var secret = user.getSpec().passwordSecretName().strip();
       return checked(
-          provided.get(),
-          old,
-          "spec.passwordSecretName: the password in Secret "
-              + user.getSpec().passwordSecretName().strip());
+          provided.get(), old, "spec.passwordSecretName: the password in Secret " + secret);
     }
     var edited =
         publishedPassword()

@@ -192,9 +192,8 @@ public record SaslLogins(
     return candidate -> {
       if (logins.get() == null) {
         logins.set(
-            SaslUsersSecret.find(client, ensemble).stream()
-                .flatMap(secret -> secret.logins().values().stream())
-                .filter(login -> login.isValid() && login.owner().equals(LoginUpdate.ownerOf(user)))
+            entriesOf(user, ensemble)
+                .filter(SaslLogin::isValid)
                 .map(login -> UserIdentity.saslLogin(login.name()))
                 .toList());
       }
@@ -202,15 +201,21 @@ public record SaslLogins(
     };
   }
 
+  private Stream<SaslLogin> entriesOf(ZookeeperUser user, CachedEnsemble ensemble) {
+    return SaslUsersSecret.find(client, ensemble).stream()
+        .flatMap(secret -> secret.logins().values().stream())
+        .filter(ownedBy(user));
+  }
+
+  private static Predicate<SaslLogin> ownedBy(ZookeeperUser user) {
+    return login -> login.owner().equals(LoginUpdate.ownerOf(user));
+  }
+
   /** Ends all logins of the user, once for each value of its annotation {@code revoke-at}. */
   public void revoke(ZookeeperUser user, CachedEnsemble ensemble) {
     var id = LoginUpdate.requestId(user, Labels.REVOKE_AT);
-    change(
-        ensemble,
-        login ->
-            login.owner().equals(LoginUpdate.ownerOf(user))
-                && !login.lifecycle().revocationId().equals(id),
-        login -> login.revoke(id));
+    Predicate<SaslLogin> isDue = login -> !login.lifecycle().revocationId().equals(id);
+    change(ensemble, ownedBy(user).and(isDue), login -> login.revoke(id));
   }
 
   /**
@@ -222,9 +227,7 @@ public record SaslLogins(
       ZookeeperUser user, CachedEnsemble ensemble, boolean isRequested) {
     var id = LoginUpdate.requestId(user, Labels.REVOKE_AT);
     boolean isKerberos = ensemble.ensemble().auth().kerberos().isPresent();
-    return SaslUsersSecret.find(client, ensemble).stream()
-        .flatMap(secret -> secret.logins().values().stream())
-        .filter(login -> login.owner().equals(LoginUpdate.ownerOf(user)))
+    return entriesOf(user, ensemble)
         .map(login ->
             isRequested && !login.lifecycle().revocationId().equals(id) ? login.revoke(id) : login)
         .flatMap(login ->
@@ -242,10 +245,7 @@ public record SaslLogins(
             revocations.isRevoked(UserIdentity.saslLogin(login.name()))
                 || Stream.concat(login.password().stream(), login.previous().keySet().stream())
                     .anyMatch(password -> revocations.isPasswordRevoked(login.name(), password));
-    change(
-        ensemble,
-        login -> login.owner().equals(LoginUpdate.ownerOf(user)) && isRevoked.test(login),
-        login -> login.withState(State.REVOKED));
+    change(ensemble, ownedBy(user).and(isRevoked), login -> login.withState(State.REVOKED));
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.quorate.application.tree;
 import dev.quorate.zookeeper.AclEntry;
 import dev.quorate.zookeeper.Permission;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -97,13 +98,14 @@ public record AclPolicy(
     // An entry in spec.access takes effect immediately, also for a previous owner.
     var expired = new TreeSet<>(subtreeOwnership.expiredOwners(now));
     expired.removeAll(access.keySet());
+    var unexpired = subtreeOwnership.unexpiredPreviousOwners(now);
     var stillRevoked = new TreeSet<>(revoked);
-    stillRevoked.removeAll(subtreeOwnership.unexpiredPreviousOwners(now));
+    stillRevoked.removeAll(unexpired);
     return new AclPolicy(
         subtreeOwnership.owner(),
         access,
         stillRevoked,
-        subtreeOwnership.unexpiredPreviousOwners(now),
+        unexpired,
         expired,
         protectsAll,
         otherUsers);
@@ -158,14 +160,11 @@ public record AclPolicy(
 
   /** Computes the ACL of the subtree's root znode from its current ACL. */
   List<AclEntry> aclForRoot(List<AclEntry> current, UserIdentities userIdentities) {
-    boolean dropsUnmanagedEntries =
-        expiredOwners.contains(SubtreeOwnership.OTHERS) && hasKnownOwner(userIdentities);
-    return computeAcl(
-        dropsUnmanagedEntries
-            ? current.stream().filter(entry -> isManagedEntry(entry, userIdentities)).toList()
-            : current,
-        userIdentities,
-        true);
+    var retained = new ArrayList<>(current);
+    if (expiredOwners.contains(SubtreeOwnership.OTHERS) && hasKnownOwner(userIdentities)) {
+      retained.removeIf(entry -> !isManagedEntry(entry, userIdentities));
+    }
+    return computeAcl(retained, userIdentities, true);
   }
 
   /** Computes the ACL of a znode below the root from its current ACL. */

@@ -59,15 +59,9 @@ public record DesiredSubtree(
   }
 
   DesiredSubtree withOwnership(SubtreeOwnership newOwnership, Instant now) {
+    var newPolicy = aclPolicy.withOwnership(newOwnership, now);
     return new DesiredSubtree(
-        path,
-        newOwnership,
-        aclPolicy.withOwnership(newOwnership, now),
-        quota,
-        adopt,
-        isCrossNamespace,
-        neighbors,
-        history);
+        path, newOwnership, newPolicy, quota, adopt, isCrossNamespace, neighbors, history);
   }
 
   /** Returns whether the owner, or a login of a user with permissions here, is being replaced. */

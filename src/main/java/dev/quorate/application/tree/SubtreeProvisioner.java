@@ -96,18 +96,15 @@ public record SubtreeProvisioner(
                     "kubectl zk shell %s -n %s --superuser setAcl / world:anyone:cr",
                     names.cluster(), names.namespace())
             : "remove its permissions Delete and Admin there, or use a path with a different parent";
+    var client =
+        isOpen
+            ? "any client"
+            : UngrantedEntries.describe(others.getFirst(), tree.aclPolicy(), userIdentities);
     return Optional.of(
         ConditionValue.ofFalse(
             isOpen ? Reason.OPEN_NODES : Reason.UNGRANTED_ACCESS,
             "the ACL of %s lets %s delete and replace %s whenever it has no children; %s"
-                .formatted(
-                    parent,
-                    isOpen
-                        ? "any client"
-                        : UngrantedEntries.describe(
-                            others.getFirst(), tree.aclPolicy(), userIdentities),
-                    tree.path(),
-                    remedy)));
+                .formatted(parent, client, tree.path(), remedy)));
   }
 
   /** Creates the top znode for the paths of a tenant, unless it exists. */
@@ -224,9 +221,7 @@ public record SubtreeProvisioner(
    * identity that its parent lacks.
    */
   private void createAncestors(DesiredSubtree tree) throws RequestFailedException {
-    var acl =
-        AclPolicy.aclForAncestor(
-            List.of(), tree.ownership().owner(), READ_AND_CREATE, isDeletedUser, userIdentities);
+    var acl = aclForManagedAncestor(List.of(), tree.ownership().owner());
     for (var path : tree.ancestors()) {
       session.create(
           path, acl.isEmpty() ? List.of(AclEntry.forAnyone(READ)) : acl, MANAGED_ANCESTOR_MARKER);
@@ -266,28 +261,23 @@ public record SubtreeProvisioner(
         continue;
       }
       if (isManagedAncestor(session, path)) {
-        updateAcl(
-            path,
-            current ->
-                AclPolicy.aclForAncestor(
-                    current, owner, READ_AND_CREATE, isDeletedUser, userIdentities));
+        updateAcl(path, current -> aclForManagedAncestor(current, owner));
       } else if (path.equals(tree.ancestors().getLast())) {
-        updateAcl(
-            path,
-            current ->
-                AclPolicy.aclForAncestor(
-                    current,
-                    owner,
-                    everybodyMayCreate(current) ? Set.of() : CREATE,
-                    _ -> false,
-                    userIdentities));
+        updateAcl(path, current -> aclForUnmanagedParent(current, owner));
       }
     }
   }
 
-  private static boolean everybodyMayCreate(List<AclEntry> current) {
-    return current.stream()
-        .anyMatch(e -> e.isForAnyone() && e.permissions().contains(Permission.CREATE));
+  private List<AclEntry> aclForManagedAncestor(List<AclEntry> current, String owner) {
+    return AclPolicy.aclForAncestor(current, owner, READ_AND_CREATE, isDeletedUser, userIdentities);
+  }
+
+  private List<AclEntry> aclForUnmanagedParent(List<AclEntry> current, String owner) {
+    boolean everybodyMayCreate =
+        current.stream()
+            .anyMatch(e -> e.isForAnyone() && e.permissions().contains(Permission.CREATE));
+    return AclPolicy.aclForAncestor(
+        current, owner, everybodyMayCreate ? Set.of() : CREATE, _ -> false, userIdentities);
   }
 
   private boolean updateAcl(String path, UnaryOperator<List<AclEntry>> update)

@@ -25,12 +25,15 @@ final class BackupConditions {
         .flatMap(status -> Conditions.find(status.conditions(), StatusConditions.READY));
   }
 
+  /** Returns a blocker that ends when the state of the ensemble changes. */
+  static Optional<ConditionValue> waitFor(String message) {
+    return Optional.of(ConditionValue.ofFalse(Reason.WAITING_FOR_CLUSTER, message));
+  }
+
   /** A failed backup is stalled, because it is not retried. */
   static List<Condition> ofBackup(StatusConditions conditions, ConditionValue ready) {
-    return of(
-        conditions,
-        ready,
-        ready.reason() == Reason.BACKUP_FAILED || ready.reason().needsManualAction());
+    boolean hasFailed = ready.reason() == Reason.BACKUP_FAILED;
+    return of(conditions, ready, hasFailed || ready.reason().needsManualAction());
   }
 
   static List<Condition> ofSchedule(StatusConditions conditions, ConditionValue ready) {

@@ -1,5 +1,6 @@
 package dev.quorate.backup.controller;
 
+import dev.quorate.api.ClusterReferenceSpec;
 import dev.quorate.api.KeepSpec;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
@@ -20,6 +21,7 @@ import dev.quorate.runtime.resource.ControllerGroup;
 import dev.quorate.runtime.resource.StatusReporter;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.InstantSource;
 import java.util.List;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -70,7 +73,14 @@ public final class BackupControllers implements AutoCloseable {
       Function<Pod, List<String>> logReader,
       BackupMeters meters,
       Consumer<Notification> eventSink,
-      InstantSource clock) {}
+      InstantSource clock) {
+
+    private <S> StatusReporter statusReporter(
+        Supplier<Stream<? extends CustomResource<S, ?>>> resources,
+        Function<S, ClusterReferenceSpec> clusterRef) {
+      return StatusReporter.of(loopContext.client(), clock, eventSink, resources, clusterRef);
+    }
+  }
 
   public BackupControllers(Dependencies dependencies, EnsembleCache ensembles) {
     this.loops = new ControllerGroup(dependencies.loopContext());
@@ -90,13 +100,8 @@ public final class BackupControllers implements AutoCloseable {
                 source,
                 pods,
                 dependencies.logReader(),
-                new BackupResourcePruner(writer, () -> backups().resources()),
-                StatusReporter.of(
-                    client,
-                    clock,
-                    dependencies.eventSink(),
-                    () -> backups().resources(),
-                    ZookeeperBackupSpec::clusterRef),
+                new BackupResourcePruner(writer, this::cachedBackups),
+                dependencies.statusReporter(this::cachedBackups, ZookeeperBackupSpec::clusterRef),
                 clock),
             (_, _) -> {});
     schedules =
@@ -106,14 +111,10 @@ public final class BackupControllers implements AutoCloseable {
                 new LogArchivePods(writer, dependencies.image(), source),
                 uploads,
                 dependencies.logReader(),
-                () -> backups().resources(),
+                this::cachedBackups,
                 dependencies.meters(),
-                StatusReporter.of(
-                    client,
-                    clock,
-                    dependencies.eventSink(),
-                    () -> schedules().resources(),
-                    ZookeeperBackupScheduleSpec::clusterRef),
+                dependencies.statusReporter(
+                    this::cachedSchedules, ZookeeperBackupScheduleSpec::clusterRef),
                 clock),
             dependencies.meters()::remove);
     restoreLoop = new ControllerGroup(dependencies.loopContext());
@@ -122,14 +123,11 @@ public final class BackupControllers implements AutoCloseable {
             ZookeeperRestore.class,
             new RestoreReconciler(
                 source.ensembles(),
+                pods,
                 new RestoreCheckScheduler(pods, dependencies.assignsUids(), dependencies.meters()),
-                () -> backups().resources(),
-                StatusReporter.of(
-                    client,
-                    clock,
-                    dependencies.eventSink(),
-                    () -> restores().resources(),
-                    ZookeeperRestoreSpec::clusterRef),
+                new RestoreRuns(writer),
+                this::cachedBackups,
+                dependencies.statusReporter(this::cachedRestores, ZookeeperRestoreSpec::clusterRef),
                 clock),
             dependencies.meters()::removeCheck);
   }
@@ -137,25 +135,26 @@ public final class BackupControllers implements AutoCloseable {
   /**
    * Defers access to the field, which is not yet assigned while the controllers are being created.
    */
-  private ControlLoop<ZookeeperBackup> backups() {
-    return backups;
+  private Stream<ZookeeperBackup> cachedBackups() {
+    return backups.resources();
   }
 
-  private ControlLoop<ZookeeperBackupSchedule> schedules() {
-    return schedules;
+  private Stream<ZookeeperBackupSchedule> cachedSchedules() {
+    return schedules.resources();
   }
 
-  private ControlLoop<ZookeeperRestore> restores() {
-    return restores;
+  private Stream<ZookeeperRestore> cachedRestores() {
+    return restores.resources();
   }
 
   private Optional<BackupTask.RetentionLimits> findRetention(ZookeeperBackup backup) {
-    return BackupPodLauncher.scheduleOf(backup)
-        .flatMap(id ->
-            schedules
-                .resources()
-                .filter(schedule -> ResourceID.fromResource(schedule).equals(id))
-                .findFirst())
+    var id = BackupPodLauncher.scheduleOf(backup);
+    if (id.isEmpty()) {
+      return Optional.empty();
+    }
+    return cachedSchedules()
+        .filter(schedule -> ResourceID.fromResource(schedule).equals(id.get()))
+        .findFirst()
         .map(schedule -> {
           var keep =
               Optional.ofNullable(schedule.getSpec().keep()).orElse(new KeepSpec(null, null));
@@ -170,16 +169,14 @@ public final class BackupControllers implements AutoCloseable {
    * pods must follow every change of the ensemble.
    */
   private void requeueResourcesOf(ResourceID cluster) {
-    backups
-        .resources()
+    cachedBackups()
         .filter(backup -> !BackupPhase.of(backup).isFinished())
         .filter(backup -> backup.getSpec() != null)
         .filter(backup -> EnsembleLookup.refersTo(cluster, backup, backup.getSpec().clusterRef()))
         .map(ResourceID::fromResource)
         .forEach(backups::requestReconcile);
     boolean mayWaitForLog = uploads.hasRecentTarget(cluster, clock.instant());
-    schedules
-        .resources()
+    cachedSchedules()
         .filter(schedule -> schedule.getSpec() != null)
         .filter(schedule ->
             mayWaitForLog

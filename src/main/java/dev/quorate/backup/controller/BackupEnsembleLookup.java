@@ -6,7 +6,6 @@ import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.lookup.EnsembleLookup.Result;
 import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.model.ConditionValue;
-import dev.quorate.model.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 
@@ -51,10 +50,8 @@ record BackupEnsembleLookup(EnsembleLookup ensembles) {
   /** Returns why no pod may copy the leader's data now (invariant I16). */
   Optional<ConditionValue> findDataBlocker(HasMetadata resource, ClusterReferenceSpec reference) {
     return dataVerdict(resource, reference).distrustsLeader()
-        ? Optional.of(
-            ConditionValue.ofFalse(
-                Reason.WAITING_FOR_CLUSTER,
-                "the leader's data differs from that of other members, so no copy is taken; check the status of the ZookeeperCluster"))
+        ? BackupConditions.waitFor(
+            "the leader's data differs from that of other members, so no copy is taken; check the status of the ZookeeperCluster")
         : Optional.empty();
   }
 }

@@ -66,7 +66,7 @@ record BackupPodLauncher(
   static Optional<ConditionValue> findRetryBlocker(OwnedPods pods) {
     var evicted =
         pods.all().stream()
-            .filter(pod -> BackupPodResults.wasInterrupted(pod) && !OwnedPods.isTerminating(pod))
+            .filter(pod -> BackupPodResults.wasInterrupted(pod) && !pod.isMarkedForDeletion())
             .toList();
     if (evicted.size() >= MAX_EVICTIONS) {
       var last = evicted.getLast().getStatus();
@@ -134,13 +134,8 @@ record BackupPodLauncher(
             retention.apply(backup),
             pods.now());
     var name = pods.nextFreeName(backup.getMetadata().getName() + NAME_SUFFIX);
-    var pod =
-        BackupPod.of(
-            metadata(backup, name, resourceNames.cluster()),
-            ensemble,
-            cached.topology(),
-            parameters,
-            image.get());
+    var metadata = metadata(backup, name, resourceNames.cluster());
+    var pod = BackupPod.of(metadata, ensemble, cached.topology(), parameters, image.get());
     return launch(withStorageRequest(pod, cached.dataSize(), pods), pods.now())
         .orElse(ConditionValue.ofFalse(Reason.BACKUP_RUNNING, "created pod " + name));
   }
@@ -208,7 +203,7 @@ record BackupPodLauncher(
   /** Describes what the pod is doing or waiting for. */
   String describeProgress(Pod pod, Instant now) {
     var name = OwnedPods.name(pod);
-    if (OwnedPods.isTerminating(pod)) {
+    if (pod.isMarkedForDeletion()) {
       return "pod %s is being deleted; the operator will retry with a new pod".formatted(name);
     }
     return JobPodStatus.waitingReason(pod)
@@ -226,15 +221,16 @@ record BackupPodLauncher(
    * another node.
    */
   private Optional<String> findRecentWarning(Pod pod, Instant now) {
-    return OwnedPods.creationTime(pod).plus(NORMAL_STARTUP_TIME).isAfter(now)
-        ? Optional.empty()
-        : WarningEventReader.newestWarning(
-                writer.client(),
-                pod.getMetadata().getNamespace(),
-                pod.getMetadata().getUid(),
-                _ -> true)
-            .ifKnown()
-            .flatMap(warning -> warning)
-            .map(warning -> warning.reason() + ", " + warning.message());
+    if (OwnedPods.creationTime(pod).plus(NORMAL_STARTUP_TIME).isAfter(now)) {
+      return Optional.empty();
+    }
+    return WarningEventReader.newestWarning(
+            writer.client(),
+            pod.getMetadata().getNamespace(),
+            pod.getMetadata().getUid(),
+            _ -> true)
+        .ifKnown()
+        .flatMap(warning -> warning)
+        .map(warning -> warning.reason() + ", " + warning.message());
   }
 }

@@ -40,7 +40,7 @@ final class BackupPodResults {
   static boolean wasInterrupted(Pod pod) {
     return JobPodStatus.termination(pod).isPresent()
         && reportedResult(pod).isEmpty()
-        && (OwnedPods.isTerminating(pod)
+        && (pod.isMarkedForDeletion()
             || OwnedPods.hasCondition(pod, "DisruptionTarget", "True")
             || wasRejectedByKubelet(pod));
   }

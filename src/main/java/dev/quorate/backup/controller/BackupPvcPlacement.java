@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Places pods that share a backup PVC on the same node. A volume without the ReadWriteMany access
@@ -38,7 +37,7 @@ record BackupPvcPlacement(KubernetesClient client) {
     var pvcUsers = new OwnedPods(listPodsUsing(pod, pvc.get()), now);
     boolean isNodeLost =
         pvcUsers.all().stream()
-            .anyMatch(user -> OwnedPods.isTerminating(user) || pvcUsers.isOnUnreachableNode(user));
+            .anyMatch(user -> user.isMarkedForDeletion() || pvcUsers.isOnUnreachableNode(user));
     var member =
         pvcUsers.all().stream()
             .filter(user -> !hasLabel(user, Labels.BACKUP_PVC) && hasLabel(user, Labels.POD_NAME))
@@ -77,11 +76,9 @@ record BackupPvcPlacement(KubernetesClient client) {
   }
 
   private static List<String> accessModes(PersistentVolumeClaim pvc) {
-    return Stream.ofNullable(pvc.getStatus())
-        .map(status -> status.getAccessModes())
-        .filter(modes -> !modes.isEmpty())
-        .findFirst()
-        .orElseGet(() -> pvc.getSpec().getAccessModes());
+    var status = pvc.getStatus();
+    boolean isBound = status != null && !status.getAccessModes().isEmpty();
+    return isBound ? status.getAccessModes() : pvc.getSpec().getAccessModes();
   }
 
   private List<Pod> listPodsUsing(Pod pod, String pvc) {

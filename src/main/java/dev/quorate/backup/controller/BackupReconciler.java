@@ -1,5 +1,7 @@
 package dev.quorate.backup.controller;
 
+import static dev.quorate.runtime.resource.ResourceRequeueDelays.requeueAfter;
+
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupStatus;
 import dev.quorate.backup.job.BackupResult;
@@ -54,7 +56,7 @@ record BackupReconciler(
     var state = BackupPhase.of(backup);
     if (state.isFinished()) {
       if (state == BackupPhase.COMPLETED) {
-        ownedPods.all().stream().filter(pod -> !OwnedPods.isTerminating(pod)).forEach(pods::delete);
+        ownedPods.all().stream().filter(pod -> !pod.isMarkedForDeletion()).forEach(pods::delete);
       } else {
         // Keep the pod of a failed backup for its logs. The status is rewritten because earlier
         // releases did not mark the failure as final.
@@ -84,15 +86,22 @@ record BackupReconciler(
   private void stopPodsIfDataDiffers(ZookeeperBackup backup, OwnedPods ownedPods) {
     var verdict = ensembles.dataVerdict(backup, backup.getSpec().clusterRef());
     ownedPods.unfinished().stream()
-        .filter(pod -> !OwnedPods.isTerminating(pod))
+        .filter(pod -> !pod.isMarkedForDeletion())
         .filter(pod ->
             verdict.distrustsLeader()
                 || (verdict == Verdict.MEMBER_DIVERGED && BackupPodLauncher.appliesRetention(pod)))
         .forEach(pods::delete);
   }
 
-  private ConditionValue createPod(
+  private ConditionValue createPodUnlessBlocked(
       ZookeeperBackup backup, CachedEnsemble ensemble, OwnedPods ownedPods) {
+    var blocker =
+        findStartBlocker(backup, ensemble)
+            .or(() -> BackupPodLauncher.findRetryBlocker(ownedPods))
+            .or(() -> ensembles.findDataBlocker(backup, backup.getSpec().clusterRef()));
+    if (blocker.isPresent()) {
+      return blocker.get();
+    }
     boolean isConsistent =
         ensembles.dataVerdict(backup, backup.getSpec().clusterRef()) == Verdict.CONSISTENT;
     return (isConsistent ? pods : pods.withoutRetention()).create(backup, ensemble, ownedPods);
@@ -108,7 +117,7 @@ record BackupReconciler(
 
   private String describeProgress(Pod pod) {
     List<String> log =
-        JobPodStatus.isRunning(pod) && !OwnedPods.isTerminating(pod)
+        JobPodStatus.isRunning(pod) && !pod.isMarkedForDeletion()
             ? logReader.apply(pod)
             : List.of();
     return log.reversed().stream()
@@ -134,24 +143,10 @@ record BackupReconciler(
       ZookeeperBackup backup, OwnedPods ownedPods, Context<ZookeeperBackup> context) {
     return switch (ensembles.find(backup, backup.getSpec().clusterRef())) {
       case EnsembleLookup.Result.Found(CachedEnsemble ensemble) ->
-          report(
-              backup,
-              findStartBlocker(backup, ensemble)
-                  .or(() -> BackupPodLauncher.findRetryBlocker(ownedPods))
-                  .or(() -> ensembles.findDataBlocker(backup, backup.getSpec().clusterRef()))
-                  .orElseGet(() -> createPod(backup, ensemble, ownedPods)),
-              context);
-      case EnsembleLookup.Result.Paused(ConditionValue condition) ->
-          report(backup, condition, context);
-      case EnsembleLookup.Result.NotReady(ConditionValue condition) ->
-          report(backup, condition, context);
-      case EnsembleLookup.Result.Denied(ConditionValue condition) ->
-          report(backup, condition, context);
-      case EnsembleLookup.Result.NotFound(ConditionValue condition) ->
-          report(backup, condition, context);
+          report(backup, createPodUnlessBlocked(backup, ensemble, ownedPods), context);
+      case EnsembleLookup.Result.Unavailable cause -> report(backup, cause.condition(), context);
       case EnsembleLookup.Result.OtherInstallation _ ->
-          UpdateControl.<ZookeeperBackup>noUpdate()
-              .rescheduleAfter(ResourceRequeueDelays.STEADY_STATE);
+          requeueAfter(ResourceRequeueDelays.STEADY_STATE);
     };
   }
 
@@ -161,29 +156,22 @@ record BackupReconciler(
    */
   private Optional<ConditionValue> findStartBlocker(ZookeeperBackup backup, CachedEnsemble cached) {
     if (cached.syncedMembers().isEmpty()) {
-      return Optional.of(
-          ConditionValue.ofFalse(
-              Reason.WAITING_FOR_CLUSTER,
-              "the backup starts when the ensemble has a leader and a quorum"));
+      return BackupConditions.waitFor(
+          "the backup starts when the ensemble has a leader and a quorum");
     }
     var deadline = OwnedPods.creationTime(backup).plus(MAX_WAIT_FOR_VOTERS);
     return cached.areAllVotersSynced() || clock.instant().isAfter(deadline)
         ? Optional.empty()
-        : Optional.of(
-            ConditionValue.ofFalse(
-                Reason.WAITING_FOR_CLUSTER,
-                ("waiting until all voters are synced, because a backup adds load to the leader; the"
-                        + " backup starts at %s at the latest")
-                    .formatted(deadline)));
+        : BackupConditions.waitFor(
+            ("waiting until all voters are synced, because a backup adds load to the leader; the"
+                    + " backup starts at %s at the latest")
+                .formatted(deadline));
   }
 
   private UpdateControl<ZookeeperBackup> report(
       ZookeeperBackup backup, ConditionValue condition, Context<ZookeeperBackup> context) {
-    return report(
-        backup,
-        new ZookeeperBackupStatus(null, null, null, null, null, null, null),
-        condition,
-        context);
+    var noDetails = new ZookeeperBackupStatus(null, null, null, null, null, null, null);
+    return report(backup, noDetails, condition, context);
   }
 
   /**
@@ -210,13 +198,12 @@ record BackupReconciler(
             BackupConditions.ofBackup(conditions, condition));
     statusReporter.updateStatus(backup, new ZookeeperBackup(), status, context);
     statusReporter.publishEventIfChanged(backup, previous, condition);
-    return UpdateControl.<ZookeeperBackup>noUpdate()
-        .rescheduleAfter(ResourceRequeueDelays.forCondition(condition));
+    return requeueAfter(ResourceRequeueDelays.forCondition(condition));
   }
 
   @Override
   public List<EventSource<?, ZookeeperBackup>> prepareEventSources(
       EventSourceContext<ZookeeperBackup> context) {
-    return List.of(OwnedPods.eventSource(ZookeeperBackup.class, context));
+    return List.of(OwnedPods.eventSource(context));
   }
 }

@@ -1,5 +1,7 @@
 package dev.quorate.backup.controller;
 
+import static dev.quorate.runtime.resource.ResourceRequeueDelays.requeueAfter;
+
 import dev.quorate.api.TimeRangeStatus;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
@@ -84,8 +86,7 @@ record BackupScheduleReconciler(
       meters.remove(schedule.getMetadata().getNamespace(), schedule.getMetadata().getName());
       var suspended = ConditionValue.ofTrue(Reason.BACKUPS_SUSPENDED, suspension.get());
       report(schedule, new ScheduleHealth(state, Optional.empty()), suspended, context);
-      return UpdateControl.<ZookeeperBackupSchedule>noUpdate()
-          .rescheduleAfter(ResourceRequeueDelays.STEADY_STATE);
+      return requeueAfter(ResourceRequeueDelays.STEADY_STATE);
     }
     var health = new ScheduleHealth(state, findArchiveStatus(schedule, ownedPods, archiveBlocker));
     recordMetrics(schedule, state.lastSuccessTime(), state.isOverdue(now), health.archiveStatus());
@@ -100,10 +101,8 @@ record BackupScheduleReconciler(
     boolean isWaiting =
         isRestoreWaiting
             || blocker.isPresent()
-            || ownedPods.active().stream().anyMatch(OwnedPods::isTerminating);
-    return UpdateControl.<ZookeeperBackupSchedule>noUpdate()
-        .rescheduleAfter(
-            isWaiting ? ResourceRequeueDelays.WHILE_WAITING : health.requeueDelay(now));
+            || ownedPods.active().stream().anyMatch(Pod::isMarkedForDeletion);
+    return requeueAfter(isWaiting ? ResourceRequeueDelays.WHILE_WAITING : health.requeueDelay(now));
   }
 
   /**
@@ -132,15 +131,11 @@ record BackupScheduleReconciler(
     if (logArchivePods.findSuspensionReason(schedule).isPresent()) {
       meters.remove(schedule.getMetadata().getNamespace(), schedule.getMetadata().getName());
     } else {
-      recordMetrics(
-          schedule,
-          ScheduledBackups.lastSuccessTime(schedule, backupsOf(schedule)),
-          true,
-          archiveStatus);
+      var lastSuccess = ScheduledBackups.lastSuccessTime(schedule, backupsOf(schedule));
+      recordMetrics(schedule, lastSuccess, true, archiveStatus);
     }
     report(schedule, new ScheduleHealth(null, archiveStatus), cause, context);
-    return UpdateControl.<ZookeeperBackupSchedule>noUpdate()
-        .rescheduleAfter(ResourceRequeueDelays.STEADY_STATE);
+    return requeueAfter(ResourceRequeueDelays.STEADY_STATE);
   }
 
   private Optional<LogArchiveStatus> findArchiveStatus(
@@ -212,11 +207,9 @@ record BackupScheduleReconciler(
   }
 
   private boolean isDenied(ZookeeperBackup backup) {
-    return backup.getSpec() != null
-        && logArchivePods
-            .ensembles()
-            .findAccessDenial(backup, backup.getSpec().clusterRef())
-            .isPresent();
+    var spec = backup.getSpec();
+    return spec != null
+        && logArchivePods.ensembles().findAccessDenial(backup, spec.clusterRef()).isPresent();
   }
 
   /**
@@ -333,6 +326,6 @@ record BackupScheduleReconciler(
   @Override
   public List<EventSource<?, ZookeeperBackupSchedule>> prepareEventSources(
       EventSourceContext<ZookeeperBackupSchedule> context) {
-    return List.of(OwnedPods.eventSource(ZookeeperBackupSchedule.class, context));
+    return List.of(OwnedPods.eventSource(context));
   }
 }

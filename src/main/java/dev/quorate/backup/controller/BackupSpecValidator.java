@@ -7,7 +7,6 @@ import dev.quorate.model.ConditionValue;
 import dev.quorate.runtime.resource.SpecTypeErrors;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Validates what ZookeeperBackup and ZookeeperBackupSchedule specs have in common: the types of
@@ -22,17 +21,15 @@ final class BackupSpecValidator {
    * @param typeErrors the values that have the wrong type; null if there are none
    */
   static Optional<ConditionValue> validate(List<String> typeErrors, BackupStorageSpec storage) {
-    return SpecTypeErrors.toCondition(typeErrors)
-        .or(() -> {
-          var report = new ValidationReport();
-          BackupStorageRules.check("spec.storage", storage, report);
-          return report.hasViolations()
-              ? Optional.of(
-                  ConditionValue.invalidSpec(
-                      report.violations().stream()
-                          .map(violation -> violation.message())
-                          .collect(Collectors.joining("; "))))
-              : Optional.empty();
-        });
+    return SpecTypeErrors.toCondition(typeErrors).or(() -> validateStorage(storage));
+  }
+
+  private static Optional<ConditionValue> validateStorage(BackupStorageSpec storage) {
+    var report = new ValidationReport();
+    BackupStorageRules.check("spec.storage", storage, report);
+    var messages = report.violations().stream().map(violation -> violation.message()).toList();
+    return report.hasViolations()
+        ? Optional.of(ConditionValue.invalidSpec(String.join("; ", messages)))
+        : Optional.empty();
   }
 }

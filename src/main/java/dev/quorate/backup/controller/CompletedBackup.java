@@ -53,10 +53,8 @@ record CompletedBackup(BackupResult result, Instant takenAt, String node) {
         result.found()
             ? "found in the backup storage, taken at " + takenAt
             : "%d znodes, verified by reading the backup back".formatted(backupManifest.nodes()));
-    if (Duration.between(takenAt, Instant.parse(backupManifest.taken()))
-            .abs()
-            .compareTo(REPORTED_CLOCK_SKEW)
-        > 0) {
+    var skew = Duration.between(takenAt, Instant.parse(backupManifest.taken())).abs();
+    if (skew.compareTo(REPORTED_CLOCK_SKEW) > 0) {
       parts.add(
           "the clock of node %s is wrong: it reported %s".formatted(node, backupManifest.taken()));
     }

@@ -151,7 +151,7 @@ record LogArchivePods(
     var retained =
         pods.stream()
             .filter(pod ->
-                !OwnedPods.isTerminating(pod)
+                !pod.isMarkedForDeletion()
                     && !OwnedPods.hasTerminated(pod)
                     && !ownedPods.isOnUnreachableNode(pod))
             .filter(pod -> matchesDesired(pod, desired))
@@ -162,7 +162,7 @@ record LogArchivePods(
   }
 
   private static boolean isArchiving(Pod pod) {
-    return !OwnedPods.isTerminating(pod) && LogArchiveStatus.isReady(pod);
+    return !pod.isMarkedForDeletion() && LogArchiveStatus.isReady(pod);
   }
 
   /**
@@ -184,7 +184,7 @@ record LogArchivePods(
   }
 
   private void delete(Stream<Pod> pods) {
-    pods.filter(pod -> !OwnedPods.isTerminating(pod)).forEach(writer::delete);
+    pods.filter(pod -> !pod.isMarkedForDeletion()).forEach(writer::delete);
   }
 
   /**

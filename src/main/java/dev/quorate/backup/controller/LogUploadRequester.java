@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Asks the log archive pods of a schedule to upload at once, while the target time of a
@@ -64,13 +65,10 @@ record LogUploadRequester(EnsembleCache ensembles, Consumer<CachedEnsemble> send
   }
 
   private Optional<RestoreSource> findRecentRestore(ResourceID cluster, Instant now) {
+    Predicate<Instant> isRecent = time -> Duration.between(time, now).abs().compareTo(RECENT) < 0;
     return ensembles
         .find(cluster)
         .flatMap(cached -> cached.ensemble().requests().restore())
-        .filter(restore ->
-            restore
-                .until()
-                .filter(until -> Duration.between(until, now).abs().compareTo(RECENT) < 0)
-                .isPresent());
+        .filter(restore -> restore.until().filter(isRecent).isPresent());
   }
 }

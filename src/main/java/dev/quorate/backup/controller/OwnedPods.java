@@ -3,13 +3,12 @@ package dev.quorate.backup.controller;
 import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ShellLine;
+import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
-import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -42,15 +41,10 @@ record OwnedPods(List<Pod> all, Instant now) {
   static OwnedPods of(HasMetadata owner, Collection<Pod> pods, Instant now) {
     return new OwnedPods(
         pods.stream()
-            .filter(pod -> isOwnedBy(pod, owner))
+            .filter(pod -> pod.hasOwnerReferenceFor(owner))
             .sorted(Comparator.comparing(OwnedPods::creationTime).thenComparing(OwnedPods::name))
             .toList(),
         now);
-  }
-
-  private static boolean isOwnedBy(Pod pod, HasMetadata owner) {
-    return pod.getMetadata().getOwnerReferences().stream()
-        .anyMatch(reference -> reference.getUid().equals(owner.getMetadata().getUid()));
   }
 
   static String name(HasMetadata object) {
@@ -68,10 +62,6 @@ record OwnedPods(List<Pod> all, Instant now) {
 
   static Instant creationTime(HasMetadata object) {
     return Instant.parse(object.getMetadata().getCreationTimestamp());
-  }
-
-  static boolean isTerminating(Pod pod) {
-    return pod.getMetadata().getDeletionTimestamp() != null;
   }
 
   static Optional<PodCondition> findCondition(Pod pod, String type) {
@@ -96,7 +86,7 @@ record OwnedPods(List<Pod> all, Instant now) {
   }
 
   private boolean isAbandoned(Pod pod) {
-    return isTerminating(pod)
+    return pod.isMarkedForDeletion()
         && Instant.parse(pod.getMetadata().getDeletionTimestamp())
             .plus(TERMINATION_TIMEOUT)
             .isBefore(now);
@@ -107,7 +97,7 @@ record OwnedPods(List<Pod> all, Instant now) {
    * Ready to False and leaves ContainersReady unchanged.
    */
   boolean isOnUnreachableNode(Pod pod) {
-    return !isTerminating(pod)
+    return !pod.isMarkedForDeletion()
         && hasCondition(pod, "ContainersReady", "True")
         && findCondition(pod, "Ready")
             .filter(ready -> "False".equals(ready.getStatus()))
@@ -129,14 +119,9 @@ record OwnedPods(List<Pod> all, Instant now) {
         .orElseThrow();
   }
 
-  /** Returns an informer that reconciles a resource of the type when one of its pods changes. */
-  static <P extends HasMetadata> EventSource<Pod, P> eventSource(
-      Class<P> type, EventSourceContext<P> context) {
-    return new InformerEventSource<>(
-        InformerEventSourceConfiguration.from(Pod.class, type)
-            .withLabelSelector(Labels.BACKUP_OF)
-            .build(),
-        context);
+  /** Returns an informer that reconciles a resource when one of its pods changes. */
+  static <P extends HasMetadata> EventSource<Pod, P> eventSource(EventSourceContext<P> context) {
+    return OwnedObjectMetadata.eventSource(Pod.class, Labels.BACKUP_OF, context);
   }
 
   /** Returns whether the pod is in the Failed or Succeeded phase. */

@@ -56,7 +56,7 @@ record RestoreCheckScheduler(
     int interval = Objects.requireNonNullElse(check.intervalMinutes(), DEFAULT_INTERVAL_MINUTES);
     int maxAge =
         Objects.requireNonNullElse(check.maxAgeMinutes(), 2 * interval + AGE_TOLERANCE_MINUTES);
-    var present = owned.all().stream().filter(pod -> !OwnedPods.isTerminating(pod)).toList();
+    var present = owned.all().stream().filter(pod -> !pod.isMarkedForDeletion()).toList();
     var finished =
         present.stream().filter(pod -> JobPodStatus.termination(pod).isPresent()).toList();
     var result = finished.reversed().stream().findFirst().map(RestoreCheckScheduler::readResult);

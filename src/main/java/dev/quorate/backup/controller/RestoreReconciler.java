@@ -1,5 +1,7 @@
 package dev.quorate.backup.controller;
 
+import static dev.quorate.runtime.resource.ResourceRequeueDelays.requeueAfter;
+
 import dev.quorate.api.Condition;
 import dev.quorate.api.RestoreMode;
 import dev.quorate.api.ZookeeperBackup;
@@ -48,53 +50,34 @@ import java.util.stream.Stream;
  * restore that writes znodes runs at most once, and expires if it cannot start (invariant I14).
  */
 @ControllerConfiguration(name = "zookeeperrestore", fieldManager = Labels.MANAGER)
-final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
+record RestoreReconciler(
+    EnsembleLookup ensembles,
+    BackupPodLauncher pods,
+    RestoreCheckScheduler check,
+    RestoreRuns runs,
+    Supplier<Stream<ZookeeperBackup>> backups,
+    StatusReporter statusReporter,
+    InstantSource clock)
+    implements Reconciler<ZookeeperRestore> {
   private static final int MAX_PODS = 5;
   private static final int UID_SUFFIX_LENGTH = 8;
   private static final Duration ACTIVITY_RECORD_INTERVAL = Duration.ofMinutes(5);
 
-  private final EnsembleLookup ensembles;
-  private final BackupPodLauncher pods;
-  private final RestoreCheckScheduler check;
-  private final RestoreRuns runs;
-  private final Supplier<Stream<ZookeeperBackup>> backups;
-  private final StatusReporter statusReporter;
-  private final InstantSource clock;
-
-  RestoreReconciler(
-      EnsembleLookup ensembles,
-      RestoreCheckScheduler check,
-      Supplier<Stream<ZookeeperBackup>> backups,
-      StatusReporter statusReporter,
-      InstantSource clock) {
-    this.ensembles = ensembles;
-    this.pods = check.pods();
-    this.check = check;
-    this.runs = new RestoreRuns(pods.writer());
-    this.backups = backups;
-    this.statusReporter = statusReporter;
-    this.clock = clock;
-  }
-
   @Override
   public UpdateControl<ZookeeperRestore> reconcile(
       ZookeeperRestore restore, Context<ZookeeperRestore> context) {
-    if (restore.isMarkedForDeletion() || restore.getSpec() == null) {
+    var spec = restore.getSpec();
+    if (restore.isMarkedForDeletion() || spec == null) {
       return UpdateControl.noUpdate();
     }
     var owned = OwnedPods.of(restore, context.getSecondaryResources(Pod.class), clock.instant());
-    if (restore.getSpec().mode() == RestoreMode.CHECK) {
-      var state =
-          check.reconcile(
-              restore,
-              owned,
-              BackupSpecValidator.validate(
-                  restore.getSpec().unreadable(), restore.getSpec().storage()));
+    if (spec.mode() == RestoreMode.CHECK) {
+      var violation = BackupSpecValidator.validate(spec.unreadable(), spec.storage());
+      var state = check.reconcile(restore, owned, violation);
       report(restore, state.condition(), Optional.empty(), state.dataTime(), context);
-      return UpdateControl.<ZookeeperRestore>noUpdate()
-          .rescheduleAfter(ResourceRequeueDelays.WHILE_WAITING);
+      return requeueAfter(ResourceRequeueDelays.WHILE_WAITING);
     }
-    boolean writes = SubtreeRestoreRules.writesZnodes(restore.getSpec());
+    boolean writes = SubtreeRestoreRules.writesZnodes(spec);
     var reported = findReportedOutcome(restore);
     if (reported.isPresent()) {
       owned.all().stream().filter(JobPodStatus::isRunningAfterJobExit).forEach(pods::terminate);
@@ -104,12 +87,11 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
       }
       return UpdateControl.noUpdate();
     }
-    if (!(ensembles.find(restore, restore.getSpec().clusterRef())
+    if (!(ensembles.find(restore, spec.clusterRef())
         instanceof EnsembleLookup.Result.OtherInstallation)) {
       advance(restore, writes ? recordRun(restore, owned) : Run.of(restore), owned, context);
     }
-    return UpdateControl.<ZookeeperRestore>noUpdate()
-        .rescheduleAfter(ResourceRequeueDelays.WHILE_WAITING);
+    return requeueAfter(ResourceRequeueDelays.WHILE_WAITING);
   }
 
   /** Records a new restore before it gets a pod, and from time to time that its pod is running. */
@@ -269,20 +251,15 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
       case EnsembleLookup.Result.Found(CachedEnsemble cached) ->
           findBlocker(restore, cached)
               .or(() -> Optional.of(createPod(restore, run, cached, owned)));
-      case EnsembleLookup.Result.Paused(ConditionValue condition) -> Optional.of(condition);
-      case EnsembleLookup.Result.NotReady(ConditionValue condition) -> Optional.of(condition);
-      case EnsembleLookup.Result.Denied(ConditionValue condition) -> Optional.of(condition);
-      case EnsembleLookup.Result.NotFound(ConditionValue condition) -> Optional.of(condition);
+      case EnsembleLookup.Result.Unavailable cause -> Optional.of(cause.condition());
       case EnsembleLookup.Result.OtherInstallation _ -> Optional.empty();
     };
   }
 
   private Optional<ConditionValue> findBlocker(ZookeeperRestore restore, CachedEnsemble cached) {
     if (cached.syncedMembers().isEmpty() || cached.topology().data().restoring()) {
-      return Optional.of(
-          ConditionValue.ofFalse(
-              Reason.WAITING_FOR_CLUSTER,
-              "the restore starts when the ensemble has a quorum and no restore of all its data is running"));
+      return BackupConditions.waitFor(
+          "the restore starts when the ensemble has a quorum and no restore of all its data is running");
     }
     return BackupPodLauncher.findImageBlocker(pods.image())
         .or(() -> backupName(restore).flatMap(name -> awaitBackup(restore, name)));
@@ -304,19 +281,15 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
 
   /** The backup has no owner, because it must outlive the ZookeeperRestore. */
   private Optional<ConditionValue> awaitBackup(ZookeeperRestore restore, String name) {
-    var id = new ResourceID(name, restore.getMetadata().getNamespace());
+    var spec = restore.getSpec();
+    var namespace = restore.getMetadata().getNamespace();
+    var id = new ResourceID(name, namespace);
     var existing =
         backups.get().filter(backup -> ResourceID.fromResource(backup).equals(id)).findFirst();
     if (existing.isEmpty()) {
       var backup = new ZookeeperBackup();
-      backup.setMetadata(
-          new ObjectMetaBuilder()
-              .withNamespace(restore.getMetadata().getNamespace())
-              .withName(name)
-              .build());
-      backup.setSpec(
-          new ZookeeperBackupSpec(
-              restore.getSpec().clusterRef(), restore.getSpec().storage(), null));
+      backup.setMetadata(new ObjectMetaBuilder().withNamespace(namespace).withName(name).build());
+      backup.setSpec(new ZookeeperBackupSpec(spec.clusterRef(), spec.storage(), null));
       pods.writer().createIfAbsent(backup);
     }
     return switch (existing.map(BackupPhase::of).orElse(BackupPhase.UNFINISHED)) {
@@ -329,9 +302,7 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
           Optional.of(
               failed(
                   "no znode was changed, because the backup of the current data failed; for the cause, run "
-                      + ShellLine.format(
-                          "kubectl describe zkbackup %s -n %s",
-                          name, restore.getMetadata().getNamespace())));
+                      + ShellLine.format("kubectl describe zkbackup %s -n %s", name, namespace)));
     };
   }
 
@@ -400,6 +371,6 @@ final class RestoreReconciler implements Reconciler<ZookeeperRestore> {
   @Override
   public List<EventSource<?, ZookeeperRestore>> prepareEventSources(
       EventSourceContext<ZookeeperRestore> context) {
-    return List.of(OwnedPods.eventSource(ZookeeperRestore.class, context));
+    return List.of(OwnedPods.eventSource(context));
   }
 }

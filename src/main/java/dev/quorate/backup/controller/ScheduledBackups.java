@@ -30,9 +30,9 @@ record ScheduledBackups(
   /** Requires a schedule with a valid cron expression. */
   static ScheduledBackups of(ZookeeperBackupSchedule schedule, List<ZookeeperBackup> backups) {
     return new ScheduledBackups(
-        schedule.getMetadata().getName(),
+        OwnedPods.name(schedule),
         CronSpecParser.parse(schedule.getSpec()),
-        Instant.parse(schedule.getMetadata().getCreationTimestamp()),
+        OwnedPods.creationTime(schedule),
         backups);
   }
 
@@ -110,29 +110,24 @@ record ScheduledBackups(
 
   /** Returns the name of the backup to create; empty if none should be created yet. */
   Optional<String> nextBackupName(Instant now) {
-    boolean mustWait =
-        latestAttempt()
-            .filter(latest -> BackupPhase.of(latest) != BackupPhase.COMPLETED)
-            .filter(latest ->
-                !BackupPhase.of(latest).isFinished()
-                    || OwnedPods.creationTime(latest).plus(RETRY_DELAY).isAfter(now))
-            .isPresent();
-    if (mustWait || !isDue(now)) {
+    boolean awaitsRetry = hasLatestFailed() && lastAttemptTime().plus(RETRY_DELAY).isAfter(now);
+    if (isLatest(BackupPhase.UNFINISHED) || awaitsRetry || !isDue(now)) {
       return Optional.empty();
     }
-    return cron.lastExecution(now)
-        .filter(time ->
-            latestAttempt()
-                .filter(latest -> !OwnedPods.creationTime(latest).isBefore(time))
-                .isEmpty())
-        .or(() -> Optional.of(now))
-        .map(time -> name + "-" + NAME_TIME_FORMAT.format(time));
+    var time = cron.lastExecution(now).filter(lastAttemptTime()::isBefore).orElse(now);
+    return Optional.of(name + "-" + NAME_TIME_FORMAT.format(time));
+  }
+
+  private Instant lastAttemptTime() {
+    return latestAttempt().map(OwnedPods::creationTime).orElse(Instant.MIN);
+  }
+
+  private boolean isLatest(BackupPhase phase) {
+    return latestAttempt().filter(latest -> BackupPhase.of(latest) == phase).isPresent();
   }
 
   boolean hasLatestFailed() {
-    return latestAttempt()
-        .filter(latest -> BackupPhase.of(latest) == BackupPhase.FAILED)
-        .isPresent();
+    return isLatest(BackupPhase.FAILED);
   }
 
   /** Returns why the latest attempt has not succeeded so far. */
@@ -145,7 +140,6 @@ record ScheduledBackups(
 
   /** Returns whether a backup is running or due. */
   boolean isBusy(Instant now) {
-    return isDue(now)
-        || latestAttempt().filter(latest -> !BackupPhase.of(latest).isFinished()).isPresent();
+    return isDue(now) || isLatest(BackupPhase.UNFINISHED);
   }
 }

@@ -29,26 +29,31 @@ public record EnsembleLookup(
     /** The ensemble has formed and can be used. */
     record Found(CachedEnsemble ensemble) implements Result {}
 
+    /** The ensemble cannot be used, and the condition says why. */
+    sealed interface Unavailable extends Result {
+      ConditionValue condition();
+    }
+
     /**
      * The ensemble is paused or stopped. The operator must not change its data, and existing access
      * stays valid.
      */
-    record Paused(ConditionValue condition) implements Result {}
+    record Paused(ConditionValue condition) implements Unavailable {}
 
     /**
      * The ensemble cannot be used yet: it has not formed, has not been reconciled, or the reference
      * is incomplete.
      */
-    record NotReady(ConditionValue condition) implements Result {}
+    record NotReady(ConditionValue condition) implements Unavailable {}
 
     /**
      * The namespace of the resource has no access to the ensemble. The condition reveals nothing
      * about the ensemble.
      */
-    record Denied(ConditionValue condition) implements Result {}
+    record Denied(ConditionValue condition) implements Unavailable {}
 
     /** The ZookeeperCluster does not exist. */
-    record NotFound(ConditionValue condition) implements Result {}
+    record NotFound(ConditionValue condition) implements Unavailable {}
 
     /**
      * Another installation of the operator manages the ensemble, including its users and znodes.

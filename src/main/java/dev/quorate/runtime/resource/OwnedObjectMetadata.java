@@ -6,6 +6,10 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -112,6 +116,13 @@ public final class OwnedObjectMetadata {
     return desired.entrySet().stream()
         .allMatch(entry ->
             actual != null && Objects.equals(actual.get(entry.getKey()), entry.getValue()));
+  }
+
+  /** Returns an informer that reconciles the owner when an object with the label changes. */
+  public static <R extends HasMetadata, P extends HasMetadata> EventSource<R, P> eventSource(
+      Class<R> type, String label, EventSourceContext<P> context) {
+    var objects = InformerEventSourceConfiguration.from(type, context.getPrimaryResourceClass());
+    return new InformerEventSource<>(objects.withLabelSelector(label).build(), context);
   }
 
   public static String annotation(HasMetadata object, String key) {

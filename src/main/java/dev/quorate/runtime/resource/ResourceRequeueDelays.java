@@ -2,6 +2,8 @@ package dev.quorate.runtime.resource;
 
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Durations;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -21,6 +23,10 @@ public final class ResourceRequeueDelays {
   public static final Duration SOON = Duration.ofSeconds(1);
 
   private ResourceRequeueDelays() {}
+
+  public static <P extends HasMetadata> UpdateControl<P> requeueAfter(Duration delay) {
+    return UpdateControl.<P>noUpdate().rescheduleAfter(delay);
+  }
 
   /**
    * Returns the delay until the given time, limited to between {@link #SOON} and {@link
