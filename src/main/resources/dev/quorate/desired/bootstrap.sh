@@ -133,6 +133,7 @@ begin_history() {
   fi
   write_durably "$data/version-2/acceptedEpoch" <<<"$epoch"
   write_durably "$data/version-2/currentEpoch" <<<"$epoch"
+  write_durably "$data/version-2/recoveryEpoch" <<<"$epoch" # the member extension closes all sessions in this epoch
   grep "^server\.$id=" "$membership" | write_durably "$conf/zoo.cfg.dynamic.$(printf '%x' $((epoch << 32)))"
   write_history
   say "server.$id starts as the only member after a recovery or restore; the other members will copy its data"

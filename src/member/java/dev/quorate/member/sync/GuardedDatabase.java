@@ -34,6 +34,13 @@ final class GuardedDatabase extends ZKDatabase {
     this.withholdsSnapshots = withholdsSnapshots;
   }
 
+  @Override
+  public long loadDataBase() throws IOException {
+    long loaded = super.loadDataBase();
+    RecoveredSessions.closeIfRequested(this, snapLog.getSnapDir().toPath());
+    return Math.max(loaded, getDataTreeLastProcessedZxid());
+  }
+
   /** ZooKeeper calls this to send a snapshot. The learner keeps its files, and tries again. */
   @Override
   public void serializeSnapshot(OutputArchive learner) throws IOException, InterruptedException {

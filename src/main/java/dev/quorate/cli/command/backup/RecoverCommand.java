@@ -318,7 +318,9 @@ public final class RecoverCommand implements Callable<Integer> {
                 .formatted(chosen.pod()),
             "  - Writes that only the lost members had are lost. You"
                 + " cannot find out whether such writes exist.",
-            "  - Stop the applications first. A client can keep its session, and not notice that its lock was lost."));
+            facts.hasEphemeralStorage()
+                ? "  - All client sessions are closed, unless an earlier Quorate release created the pod. In that case, stop the applications first."
+                : "  - All client sessions are closed, so clients lose their locks."));
     if (survey.size() > 1 && !survey.unknown().isEmpty()) {
       lines.add(
           "  - The members that show \"unknown\" may have newer data, which would be lost too.");

@@ -47,6 +47,7 @@ public record MemberScripts(
           "dev/quorate/member/sync/GuardedMain",
           "dev/quorate/member/sync/GuardedMain$Peer",
           "dev/quorate/member/sync/LogUntilGap",
+          "dev/quorate/member/sync/RecoveredSessions",
           "org/apache/zookeeper/server/QuorateCnxnFactory");
 
   /** Loads the scripts from the operator's jar. This is the only I/O in this package. */
