@@ -102,7 +102,7 @@ use_set_aside_database() {
   if [[ $(first_line "$folder/used-by") != "$(desired_history)" ]]; then
     if [[ $1 == */* || -z $log_folder ]] || ! has_snapshot "$folder"; then
       refuse "$NOBODY_TO_JOIN" "the recovery names $folder, which has no snapshot or no transaction log folder. Nothing was changed." \
-        "$(recovery_advice)"
+        "To salvage a snapshot, see docs/how-to/disaster-recovery.md. $(recovery_advice)"
     fi
     write_durably "$folder/used-by" <<<"$(desired_history)"
   fi

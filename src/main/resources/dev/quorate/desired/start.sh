@@ -227,6 +227,7 @@ find_volume_problem() {
     wiped=yes
   elif is_of_another_history; then
     volume_problem="the volume's data is from before a restore or recovery of the ensemble"
+    has_database || volume_problem="the volume has no database"
   elif [[ -z $list ]]; then
     volume_problem="the volume has no complete dynamic configuration"
   elif ! names_me "$list"; then
@@ -325,10 +326,18 @@ bootstrap() {
   say "initial configuration: servers $(servers_of "$list"); an empty database is allowed for this start only"
 }
 
+refuse_without_other_voter() {
+  if has_snapshot "$data" && ! has_database; then
+    refuse "$NOBODY_TO_JOIN" "the transaction logs are lost: $log has none, and there is no other voter to copy the data from." \
+      "Nothing was changed. A recovery cannot use this member. Restore its log volume or a backup, recover from a different" \
+      "member, or salvage a snapshot; see docs/how-to/disaster-recovery.md."
+  fi
+  refuse "$NOBODY_TO_JOIN" "$volume_problem, $bootstrap_blocker, and there is no other voter to copy the data from." \
+    "Nothing was changed. $(recovery_advice) If none has, restore the volume of server.$id or a backup."
+}
+
 join() {
-  grep -v "^server\.$id=" "$membership" | grep -q ':participant;' ||
-    refuse "$NOBODY_TO_JOIN" "$volume_problem, $bootstrap_blocker, and there is no other voter to copy the data from." \
-      "Nothing was changed. $(recovery_advice) If none has, restore the volume of server.$id or a backup."
+  grep -v "^server\.$id=" "$membership" | grep -q ':participant;' || refuse_without_other_voter
   confirm_empty_if_asked
   report_wipe_once
   wait_until_replacement_serves

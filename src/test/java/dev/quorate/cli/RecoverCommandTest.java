@@ -131,4 +131,16 @@ class RecoverCommandTest {
     assertThat(cli.run("recover", name, "--from", name + "-0").out())
         .contains("from the data of %s-0".formatted(name));
   }
+
+  @Test
+  void memberWithoutItsLogVolumeIsNotChosen() {
+    createEnsemble("no-log", 1, 0, "the transaction logs are lost");
+
+    var result = cli.run("recover", "no-log", "--yes");
+
+    assertThat(result.exitCode()).isEqualTo(ExitCode.ERROR);
+    assertThat(result.out()).contains("salvage");
+    assertThat(cli.run("recover", "no-log", "--from", "no-log-0").exitCode())
+        .isEqualTo(ExitCode.ERROR);
+  }
 }

@@ -231,4 +231,20 @@ class RecoveryScriptTest extends MemberScriptTestBase {
     member.startAndAwaitExit();
     assertThat(old).doesNotExist();
   }
+
+  @Test
+  void survivorWithoutItsLogVolumeNamesTheCauseAndKeepsItsSnapshots() throws Exception {
+    member.withLogVolume();
+    MemberVolume.ofMember(member, "100000000", serverLines);
+    member.wipe(member.dataLogDir());
+    recoverFrom(member, "first");
+
+    var process = member.startAndAwaitExit();
+
+    assertThat(process.awaitExitCode()).isEqualTo(NOBODY_TO_JOIN);
+    assertThat(process.output())
+        .contains("the transaction logs are lost")
+        .doesNotContain("from before", "run kubectl zk recover.");
+    assertThat(member.dataDir().resolve(SNAPSHOT)).exists();
+  }
 }

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -63,7 +64,8 @@ final class VolumeSurvey {
     var names = new ResourceNames(facts.namespace(), facts.name(), "");
     facts.requirePods().stream()
         .filter(pod -> RecoveryRules.parseVoter(pod.name(), names).isPresent())
-        .forEach(pod -> survey.inspect(apiConnection, pod));
+        .forEach(
+            pod -> survey.inspect(apiConnection, pod, database -> read(apiConnection, database)));
     // An earlier recovery from the wrong member has removed the other pods, but not their volumes.
     if (!survey.isEmpty() && !facts.hasEphemeralStorage()) {
       int voters = Objects.requireNonNullElse(facts.resource().getSpec().replicas(), 3);
@@ -81,14 +83,25 @@ final class VolumeSurvey {
     var names = new ResourceNames(facts.namespace(), facts.name(), "");
     facts.requirePods().stream()
         .filter(pod -> RecoveryRules.parseVoter(pod.name(), names).isEmpty())
-        .forEach(pod -> survey.inspect(apiConnection, pod));
+        .forEach(pod ->
+            survey.inspect(apiConnection, pod, _ -> Finding.unknown("it was not downloaded")));
     return survey.where(Finding::mayBeUsable);
   }
 
-  private void inspect(ApiConnection apiConnection, PodSummary pod) {
+  private void inspect(
+      ApiConnection apiConnection, PodSummary pod, Function<MemberDatabase, Finding> reader) {
     var current = MemberDatabase.current(pod.name());
     if (pod.exit().filter(DataLossCheck::confirmsEmptyVolumes).isPresent()) {
       findings.put(current, Finding.none("its volume is empty"));
+      return;
+    }
+    if (pod.exit()
+        .filter(exit -> exit.message().contains("the transaction logs are lost"))
+        .isPresent()) {
+      findings.put(
+          current,
+          Finding.none(
+              "it has only snapshots; to salvage one, see docs/how-to/disaster-recovery.md"));
       return;
     }
     if (!pod.isRunning()) {
@@ -100,7 +113,7 @@ final class VolumeSurvey {
     try {
       findings.put(current, Finding.none("no snapshot found in the data directory"));
       for (var database : MemberDatabase.list(apiConnection, pod.name())) {
-        findings.put(database, read(apiConnection, database));
+        findings.put(database, reader.apply(database));
       }
     } catch (CommandException e) {
       findings.put(current, Finding.unknown(e.getMessage()));
