@@ -8,6 +8,7 @@ import dev.quorate.backup.TxnLogFiles;
 import dev.quorate.backup.storage.BackupRepository;
 import dev.quorate.backup.storage.DirectoryStorage;
 import dev.quorate.backup.storage.TransactionLogArchive;
+import dev.quorate.model.RestoreSource;
 import dev.quorate.model.job.RestoreParameters;
 import dev.quorate.model.job.StorageLocation;
 import dev.quorate.testing.RequiresPosix;
@@ -226,5 +227,18 @@ class RestoreJobTest {
 
     assertThat(member.volume().resolve("conf/restored")).exists();
     assertThat(member.listSetAside()).isEmpty();
+  }
+
+  /** After a failback, the path also has the backups of the site's previous ensemble. */
+  @Test
+  void secondFailoverRestoresTheNewestDataOfTheNamedEnsemble() throws IOException {
+    server.backUp(backupRepository, "nightly", "earlier/zk", NIGHT);
+    server.startEpoch(2);
+    backUpAndArchive("nightly", 1, "/after-failback");
+
+    assertThatIOException()
+        .isThrownBy(() -> read(null, RestoreSource.LATEST))
+        .withMessageContainingAll("several ensembles", "nightly.earlier", "nightly.team");
+    assertThat(read("nightly.team", RestoreSource.LATEST)).contains("after-failback");
   }
 }
