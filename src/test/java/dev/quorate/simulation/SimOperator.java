@@ -336,7 +336,12 @@ final class SimOperator {
             plan.requeueDelay(),
             plan.rejectionPolicy());
     return new CachedPlan(
-        seen, probed, silent, changed, state.quorum(), requests.afterPlanning(plan, state));
+        seen,
+        probed,
+        silent,
+        changed,
+        state.quorum(),
+        requests.afterPlanning(plan, state, ensemble.voters() > 1));
   }
 
   private static Request annotation(NewHistoryRequest request, Instant now) {

@@ -17,13 +17,15 @@ import java.util.Optional;
  * @param dataComparison the results of comparing the members' data
  * @param firstReady when each member was first ready at its current IP address
  * @param podRejection why the API server would not admit the pod that the next step asks for
+ * @param isRecovering whether a requested restore or recovery still waits for its other members
  */
 public record RecentObservations(
     Map<String, Long> fillingPvcs,
     Optional<Instant> lastElection,
     DataComparisonResult dataComparison,
     Map<MemberId, Instant> firstReady,
-    Optional<Blocker> podRejection) {
+    Optional<Blocker> podRejection,
+    boolean isRecovering) {
   public static final RecentObservations NONE = new RecentObservations(Map.of(), Optional.empty());
 
   /** Creates observations that concern no single member. */
@@ -37,12 +39,22 @@ public record RecentObservations(
       Optional<Instant> lastElection,
       DataComparisonResult dataComparison,
       Map<MemberId, Instant> firstReady) {
-    this(fillingPvcs, lastElection, dataComparison, firstReady, Optional.empty());
+    this(fillingPvcs, lastElection, dataComparison, firstReady, Optional.empty(), false);
   }
 
   /** Returns a copy that holds back a {@link PodReplacement}. */
   public RecentObservations withPodRejection(Blocker rejection) {
     return new RecentObservations(
-        fillingPvcs, lastElection, dataComparison, firstReady, Optional.of(rejection));
+        fillingPvcs,
+        lastElection,
+        dataComparison,
+        firstReady,
+        Optional.of(rejection),
+        isRecovering);
+  }
+
+  public RecentObservations withRecovering(boolean recovering) {
+    return new RecentObservations(
+        fillingPvcs, lastElection, dataComparison, firstReady, podRejection, recovering);
   }
 }

@@ -151,7 +151,9 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
 
     // 2. Validate the spec. For a rejected spec, the upkeep replaces the next two steps.
     var resource = requests.effectiveResource();
-    var recent = recentObservations(cluster, previousStatus, diagnosis, observation.state());
+    var recent =
+        recentObservations(cluster, previousStatus, diagnosis, observation.state())
+            .withRecovering(requests.isRecovering());
     var upkeep =
         new UpkeepStep(
             components, validationStep, resource, resourceNames, observation, recent, context);

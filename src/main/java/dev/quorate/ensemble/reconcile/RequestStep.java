@@ -197,7 +197,8 @@ final class RequestStep {
    */
   Optional<Blocker> recordPlan(Plan plan) {
     stage = plan.stage().reason();
-    trySave(history.afterPlanning(plan, state));
+    boolean wantsSeveralVoters = !Integer.valueOf(1).equals(store.cluster().getSpec().replicas());
+    trySave(history.afterPlanning(plan, state, wantsSeveralVoters));
     return failure
         .filter(_ -> current().anyMatch(r -> !needsNoAction(r) || r.state() == State.INHERITED))
         .map(cause ->
@@ -205,6 +206,11 @@ final class RequestStep {
                 Reason.API_REFUSED,
                 "the operator changes nothing while it cannot record the request in ConfigMap %s: %s"
                     .formatted(store.names().requestsConfigMap(), cause)));
+  }
+
+  /** Whether a restore or recovery serves, and its other members have yet to return. */
+  boolean isRecovering() {
+    return history.requests().stream().anyMatch(request -> request.state() == State.SERVING);
   }
 
   void recordRejectedSpec() {

@@ -157,9 +157,11 @@ public record RequestHistory(String clusterUid, List<Request> requests) {
   }
 
   /** Stops or restarts the time limits, depending on what the plan waits for. */
-  public RequestHistory afterPlanning(Plan plan, ObservedState state) {
+  public RequestHistory afterPlanning(Plan plan, ObservedState state, boolean wantsSeveralVoters) {
     boolean areMembersJoining =
-        plan.stage().reason() == Reason.ADDING_MEMBER || !state.isFullyHealthy();
+        plan.stage().reason() == Reason.ADDING_MEMBER
+            || !state.isFullyHealthy()
+            || (wantsSeveralVoters && state.quorum().synced().size() == 1);
     return map(request -> {
       if (request.state().isPending()) {
         return request.withState(

@@ -3,12 +3,17 @@ package dev.quorate.ensemble.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.RecentObservations;
+import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.QuorumConfig;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.RestoreTrials;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -120,5 +125,52 @@ class RecoveryTest {
         .asString()
         .startsWith("1 pods for");
     assertThat(steps.lastTopology().data().restoring()).isTrue();
+  }
+
+  private static ObservedStates restoredAlone() {
+    var states = ObservedStates.healthy(1);
+    var servers = states.build().quorum().config().ifKnown().orElseThrow().servers();
+    return states
+        .committed(new QuorumConfig(ObservedStates.EPOCH << 32, servers))
+        .membership(
+            Probed.known(
+                Optional.of(
+                    new RecordedMembership(servers, true, Optional.of("restore nightly"), false))));
+  }
+
+  @Test
+  void scaleUpAfterAFinishedRestoreNeedsApproval() {
+    assertThat(
+            steps.nextSteps(
+                Ensembles.of(3).ephemeral().requireApproval().build(),
+                restoredAlone().pvcTemplates()))
+        .singleElement()
+        .asString()
+        .startsWith("wait for WaitingForApproval");
+  }
+
+  @Test
+  void onlyVoterIsNotDrainedWhileTheSpecAsksForMore() {
+    steps.plan(Ensembles.of(3).requireApproval().build(), ObservedStates.healthy(1));
+    assertThat(steps.lastTopology().maxUnavailable()).isZero();
+
+    steps.plan(Ensembles.of(1).build(), ObservedStates.healthy(1));
+    assertThat(steps.lastTopology().maxUnavailable()).isOne();
+  }
+
+  @Test
+  void operatorCanStillRestartTheOnlyVoterBeforeAScaleUp() {
+    assertThat(steps.nextStepsWithActualRevisions(NO_REQUEST, ObservedStates.healthy(1)))
+        .containsExactly("evict zk-0");
+    assertThat(steps.lastTopology().maxUnavailable()).isOne();
+  }
+
+  @Test
+  void runningRestoreAddsTheSecondVoterWithoutApproval() {
+    var ensemble = Ensembles.of(3).requireApproval().build();
+    var state = restoredAlone().revision(PlannerFixture.revisions(ensemble).voters()).build();
+
+    assertThat(steps.nextSteps(ensemble, state, RecentObservations.NONE.withRecovering(true)))
+        .containsExactly("make 2 pods");
   }
 }

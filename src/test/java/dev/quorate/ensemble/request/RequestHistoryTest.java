@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RequestHistoryTest {
   private RequestHistory history = new RequestHistory("uid", List.of());
   private String uid = "uid";
+  private boolean wantsSeveralVoters;
   private Duration elapsed = Duration.ZERO;
 
   private static Request request(Kind kind) {
@@ -43,7 +44,7 @@ class RequestHistoryTest {
         history
             .forResource(uid, state)
             .update(List.of(annotated), state)
-            .afterPlanning(Plans.of(stage), state);
+            .afterPlanning(Plans.of(stage), state, wantsSeveralVoters);
     history = TaskJson.read(TaskJson.write(updated), RequestHistory.class);
   }
 
@@ -157,5 +158,18 @@ class RequestHistoryTest {
 
     assertThat(history.requests()).hasSize(100).startsWith(recovery);
     assertThat(history.requests().getLast().value()).isEqualTo("nightly 149");
+  }
+
+  @Test
+  void restoreEndsWithOneVoterOnlyIfTheSpecAsksForOne() {
+    var request = request(Kind.RESTORE);
+    var alone = withHistory(ObservedStates.healthy(1), "restore nightly");
+    wantsSeveralVoters = true;
+    reconcile(alone, Reason.WAITING_FOR_TURN, request);
+    assertThat(stateOf(request)).isEqualTo(State.SERVING);
+
+    wantsSeveralVoters = false;
+    reconcile(alone, Reason.WAITING_FOR_TURN, request);
+    assertThat(stateOf(request)).isEqualTo(State.FINISHED);
   }
 }

@@ -158,17 +158,10 @@ public final class RecoveryRule implements PlanningRule {
 
   /** Whether the action brings back a voter to the only one that a recovery or restore has left. */
   public static boolean addsSecondVoter(PlanInput input, Action action) {
-    if (!(action instanceof Action.AddPod added) || added.member().role() != Role.VOTER) {
-      return false;
-    }
-    var config = input.committedConfig();
-    // The version of a history's first configuration has an epoch, but no transaction counter.
-    boolean isFirstOfNewHistory =
-        input.state().history().isPresent() && (int) config.version() == 0;
-    boolean mayHaveBeenVoter =
-        input.ensemble().hasEphemeralStorage()
-            || input.state().member(added.member()).pvc().isPresent();
-    return isFirstOfNewHistory && config.voters().size() == 1 && mayHaveBeenVoter;
+    return input.recent().isRecovering()
+        && action instanceof Action.AddPod added
+        && added.member().role() == Role.VOTER
+        && input.committedConfig().voters().size() == 1;
   }
 
   private static RuleResult refuseInRunningPods(

@@ -13,7 +13,9 @@ import java.util.Optional;
  * Decides whether the PDB should temporarily block evictions by others, such as node drains.
  * Kubernetes allows the next eviction as soon as the previous pod is ready, and the next pod may be
  * the new leader. The PDB therefore blocks evictions from the time when a voter restarts until
- * clients have recovered. Every pause ends automatically, and there is none without clients.
+ * clients have recovered. Such a pause ends automatically, and there is none without clients.
+ *
+ * <p>The PDB also protects the only voter for as long as the spec asks for more.
  */
 public final class EvictionPause {
   /**
@@ -35,9 +37,15 @@ public final class EvictionPause {
       PlanInput input, RuleResult result, RecentObservations recentObservations) {
     if (input.topology().maxUnavailable() == 0
         || !input.quorum().isAvailable()
-        || input.committedConfig().voters().size() == 1
-        || ClientReconnectCheck.countSessions(input).orElse(0) == 0
-        || isOperatorRestarting(input, result)) {
+        || evictsMember(result)) {
+      return Optional.empty();
+    }
+    if (input.committedConfig().voters().size() == 1) {
+      return input.ensemble().voters() > 1
+          ? Optional.of("the PDB blocks evictions until more voters have joined")
+          : Optional.empty();
+    }
+    if (ClientReconnectCheck.countSessions(input).orElse(0) == 0 || waitsToRestart(input, result)) {
       return Optional.empty();
     }
     return checkVoterRestarting(input)
@@ -47,14 +55,18 @@ public final class EvictionPause {
         .map(until -> "the PDB blocks evictions " + until);
   }
 
-  private static boolean isOperatorRestarting(PlanInput input, RuleResult result) {
+  private static boolean waitsToRestart(PlanInput input, RuleResult result) {
+    return result instanceof RuleResult.Wait
+        && input.state().members().values().stream()
+            .anyMatch(member -> MemberAvailability.restartReason(input, member).isPresent());
+  }
+
+  private static boolean evictsMember(RuleResult result) {
     return switch (result) {
       case RuleResult.Act act -> act.action() instanceof Action.EvictPod;
       case RuleResult.Disrupt disruption -> disruption.action() instanceof Action.EvictPod;
-      case RuleResult.Wait _ ->
-          input.state().members().values().stream()
-              .anyMatch(member -> MemberAvailability.restartReason(input, member).isPresent());
-      case RuleResult.NotApplicable _, RuleResult.Report _, RuleResult.Held _ -> false;
+      case RuleResult.Wait _, RuleResult.NotApplicable _, RuleResult.Report _, RuleResult.Held _ ->
+          false;
     };
   }
 
