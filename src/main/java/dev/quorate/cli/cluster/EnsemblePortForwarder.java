@@ -1,42 +1,48 @@
 package dev.quorate.cli.cluster;
 
 import dev.quorate.model.HostName;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
  * A loopback port that forwards to an ensemble. Each new connection goes to a member that is ready
- * at that time, so a client that reconnects can reach a different member.
+ * at that time and responds, so a client that reconnects can reach a different member.
  */
-public final class EnsemblePortForwarder implements AutoCloseable {
-  private static final int BUFFER_SIZE = 8192;
+public final class EnsemblePortForwarder extends LoopbackServer {
+  /**
+   * A frozen member accepts connections, and its pod stays ready for a while. So each member gets a
+   * third of this time for its first response.
+   */
+  private static final Duration RESPONSE_BUDGET = Duration.ofSeconds(10);
 
   private final CommandContext context;
   private final ApiConnection apiConnection;
   private final String cluster;
-  private final int port;
-  private final ServerSocket server;
+  private final int memberPort;
+  private final Set<String> silentPods = ConcurrentHashMap.newKeySet();
   private final AtomicReference<String> failure = new AtomicReference<>();
   private volatile Consumer<String> failureListener = _ -> {};
 
   private EnsemblePortForwarder(
-      CommandContext context,
-      ApiConnection apiConnection,
-      String cluster,
-      int port,
-      ServerSocket server) {
+      CommandContext context, ApiConnection apiConnection, String cluster, int port, int localPort)
+      throws IOException {
+    super(localPort);
     this.context = context;
     this.apiConnection = apiConnection;
     this.cluster = cluster;
-    this.port = port;
-    this.server = server;
+    this.memberPort = port;
   }
 
   /**
@@ -52,9 +58,9 @@ public final class EnsemblePortForwarder implements AutoCloseable {
       int port,
       int localPort) {
     try {
-      var server = new ServerSocket(localPort, 0, InetAddress.getLoopbackAddress());
+
       var ensemblePortForwarder =
-          new EnsemblePortForwarder(context, apiConnection, cluster, port, server);
+          new EnsemblePortForwarder(context, apiConnection, cluster, port, localPort);
       Thread.startVirtualThread(ensemblePortForwarder::accept);
       return ensemblePortForwarder;
     } catch (IOException e) {
@@ -66,7 +72,7 @@ public final class EnsemblePortForwarder implements AutoCloseable {
 
   /** Returns the local address that clients connect to. */
   public String address() {
-    return HostName.withPort(server.getInetAddress().getHostAddress(), server.getLocalPort());
+    return HostName.withPort(host(), port());
   }
 
   /** Returns why the last connection failed; empty if it did not. */
@@ -79,60 +85,68 @@ public final class EnsemblePortForwarder implements AutoCloseable {
     failureListener = listener;
   }
 
-  private void accept() {
-    while (!server.isClosed()) {
-      try {
-        var client = server.accept();
-        Thread.startVirtualThread(() -> serve(client));
-      } catch (IOException _) {
-        // The server socket was closed, which ends the loop.
+  @Override
+  void serve(Socket client) {
+    try (client) {
+      var connection = new ReplayableConnection(client);
+      for (var pods = readyPods().iterator(); pods.hasNext() && !connection.hasResponse(); ) {
+        var pod = pods.next();
+        // The last member has no time limit, because the tunnel itself may be slow.
+        var timeout =
+            pods.hasNext() ? apiConnection.timeout(RESPONSE_BUDGET).dividedBy(3) : Duration.ZERO;
+        failure.set(connection.replayTo((from, to) -> carry(pod, timeout, from, to)).orElse(null));
       }
-    }
-  }
-
-  private void serve(Socket client) {
-    try (client;
-        var route = openRoute();
-        var member = new Socket(route.host(), route.port())) {
-      Thread.startVirtualThread(() -> copy(client, member));
-      copy(member, client);
-      failure.set(route.failure().orElse(null));
     } catch (IOException | RuntimeException e) {
       failure.set(e.getMessage());
     }
     failure().ifPresent(failureListener);
   }
 
-  private MemberRoutes.Route openRoute() {
-    var pods = new ClusterReader(apiConnection, context).readWithoutMembers(cluster).requirePods();
-    return pods.stream()
-        .filter(PodSummary::ready)
-        .findAny()
-        .map(pod ->
-            context.routes().open(apiConnection.client(), apiConnection.namespace(), pod, port))
-        .orElseThrow(() -> new CommandException("No member of %s is ready.".formatted(cluster)));
+  private List<PodSummary> readyPods() {
+    var silent = Set.copyOf(silentPods);
+    var pods =
+        new ClusterReader(apiConnection, context)
+            .readWithoutMembers(cluster).requirePods().stream()
+                .filter(PodSummary::ready)
+                .sorted(Comparator.comparing(pod -> silent.contains(pod.name())))
+                .toList();
+    if (pods.isEmpty()) {
+      throw new CommandException("No member of %s is ready.".formatted(cluster));
+    }
+    return pods;
   }
 
-  /** Flushes after every read, and closes the other side at the end of the stream. */
-  private static void copy(Socket from, Socket to) {
-    byte[] buffer = new byte[BUFFER_SIZE];
-    try (InputStream in = from.getInputStream();
-        OutputStream out = to.getOutputStream()) {
-      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-        out.write(buffer, 0, read);
-        out.flush();
+  private Optional<String> carry(
+      PodSummary pod, Duration timeout, InputStream fromClient, OutputStream toClient) {
+    try (var route =
+        context.routes().open(apiConnection.client(), apiConnection.namespace(), pod, memberPort)) {
+      try (var member = new Socket(route.host(), route.port())) {
+        member.setTcpNoDelay(true);
+        member.setSoTimeout((int) timeout.toMillis());
+        Thread.startVirtualThread(() -> send(fromClient, member));
+        var response = new BufferedInputStream(member.getInputStream());
+        response.mark(1);
+        if (response.read() >= 0) {
+          silentPods.remove(pod.name());
+          member.setSoTimeout(0);
+          response.reset();
+          response.transferTo(toClient);
+        }
+      } catch (SocketTimeoutException _) {
+        silentPods.add(pod.name());
+        return Optional.of(pod.name() + " does not respond");
+      } catch (IOException _) {
+        // One side has closed the connection.
       }
-    } catch (IOException _) {
-      // One side has closed the connection.
+      return route.failure();
     }
   }
 
-  @Override
-  public void close() {
-    try {
-      server.close();
+  private static void send(InputStream fromClient, Socket member) {
+    try (member) {
+      fromClient.transferTo(member.getOutputStream());
     } catch (IOException _) {
-      // The port accepts no more connections, which is all that matters here.
+      // One side has closed the connection.
     }
   }
 }

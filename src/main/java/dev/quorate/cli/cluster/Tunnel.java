@@ -4,8 +4,6 @@ import dev.quorate.cli.text.CommandHints;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,14 +17,14 @@ import java.util.stream.Stream;
  * A loopback port that tunnels to a member. If a transport fails before the member has responded,
  * the next transport gets the same connection from its first byte.
  */
-public final class Tunnel implements MemberRoutes.Route {
+public final class Tunnel extends LoopbackServer implements MemberRoutes.Route {
   private static final Pattern FORBIDDEN =
       Pattern.compile("status code 403|403 Forbidden|is forbidden");
   private static final String PERMISSION_DENIED =
       "permission denied (403); you need get and create on pods/exec or pods/portforward";
 
   private final List<Transport> transports;
-  private final ServerSocket server;
+
   private final AtomicReference<Transport> lastWorking;
   private final AtomicReference<String> failure = new AtomicReference<>();
 
@@ -48,20 +46,11 @@ public final class Tunnel implements MemberRoutes.Route {
 
   /** Opens the port. The transports are listed in the order of preference. */
   public Tunnel(List<Transport> transports) throws IOException {
+    super(0);
     this.transports = List.copyOf(transports);
     this.lastWorking = new AtomicReference<>(transports.getFirst());
-    this.server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+
     Thread.startVirtualThread(this::accept);
-  }
-
-  @Override
-  public String host() {
-    return server.getInetAddress().getHostAddress();
-  }
-
-  @Override
-  public int port() {
-    return server.getLocalPort();
   }
 
   @Override
@@ -77,18 +66,8 @@ public final class Tunnel implements MemberRoutes.Route {
             : message + " To find the cause, run: " + hints.doctor());
   }
 
-  private void accept() {
-    while (!server.isClosed()) {
-      try {
-        var connection = server.accept();
-        Thread.startVirtualThread(() -> serve(connection));
-      } catch (IOException _) {
-        // The server socket was closed, which ends the loop.
-      }
-    }
-  }
-
-  private void serve(Socket socket) {
+  @Override
+  void serve(Socket socket) {
     try (socket) {
       var connection = new ReplayableConnection(socket);
       var errors = new ArrayList<String>();
@@ -109,15 +88,6 @@ public final class Tunnel implements MemberRoutes.Route {
               : String.join("; ", errors));
     } catch (IOException _) {
       // The local client has disconnected, and gets its own error.
-    }
-  }
-
-  @Override
-  public void close() {
-    try {
-      server.close();
-    } catch (IOException _) {
-      // The port accepts no more connections, which is all that matters here.
     }
   }
 }
