@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.zookeeper.AsyncCallback.Children2Callback;
@@ -65,7 +64,7 @@ public final class ZnodeBrowser implements AutoCloseable {
     });
   }
 
-  private static Future<Response> send(ZooKeeper client, Query query) {
+  static CompletableFuture<Response> send(ZooKeeper client, Query query) {
     var response = new CompletableFuture<Response>();
     Children2Callback listed =
         (code, path, _, names, stat) -> response.complete(new Response(code, path, stat, names));
@@ -79,7 +78,7 @@ public final class ZnodeBrowser implements AutoCloseable {
     return response;
   }
 
-  private record Response(int code, String path, Stat stat, List<String> children) {
+  record Response(int code, String path, Stat stat, List<String> children) {
     ZnodeLookup toLookup() throws KeeperException {
       return switch (KeeperException.Code.get(code)) {
         case OK ->

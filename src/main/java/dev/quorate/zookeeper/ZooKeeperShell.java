@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.ZooKeeperMain;
@@ -43,6 +44,11 @@ public final class ZooKeeperShell implements AutoCloseable {
 
     boolean hasSucceeded() {
       return exitCode == 0;
+    }
+
+    /** Records a line for the commands {@code history} and {@code redo}. */
+    void remember(String line) {
+      addToHistory(commandCount++, line);
     }
 
     ZooKeeper session() {
@@ -94,12 +100,23 @@ public final class ZooKeeperShell implements AutoCloseable {
     return commands;
   }
 
-  /** Runs one command, with its arguments unchanged. */
+  private static String quote(String argument) {
+    var quote = argument.contains("'") ? "\"" : "'";
+    return argument.matches("[^\"'\\s]\\S*") ? argument : quote + argument + quote;
+  }
+
+  /** Runs one command, with its arguments unchanged. {@code quit} exits this process. */
   public CommandResult run(List<String> arguments) throws IOException, InterruptedException {
-    var command = commands().get(arguments.getFirst());
+    var line = arguments.stream().map(ZooKeeperShell::quote).collect(Collectors.joining(" "));
+    var command =
+        arguments.size() == 2 && line.matches("deleteall /.+")
+            ? new PipelinedDeleteAll(arguments.getLast())
+            : commands().get(arguments.getFirst());
     if (command == null) {
-      return new CommandResult(execute(String.join(" ", arguments)), "");
+      executor.executeLine(line);
+      return new CommandResult(executor.hasSucceeded(), "");
     }
+    executor.remember(line);
     var errorStream = new ByteArrayOutputStream();
     command.setErr(new PrintStream(errorStream, true, StandardCharsets.UTF_8));
     command.setZk(executor.session());
@@ -110,20 +127,8 @@ public final class ZooKeeperShell implements AutoCloseable {
       error = e.getMessage() + System.lineSeparator();
     }
     var stderr = errorStream.toString(StandardCharsets.UTF_8);
-    boolean hasSucceeded =
-        error.isEmpty() && stderr.lines().allMatch(line -> NOTICE.matcher(line).matches());
+    boolean hasSucceeded = error.isEmpty() && stderr.lines().allMatch(NOTICE.asMatchPredicate());
     return new CommandResult(hasSucceeded, stderr + error);
-  }
-
-  /**
-   * Executes a line and prints the result, as {@code zkCli.sh} does. {@code quit} exits this
-   * process.
-   *
-   * @return whether the command succeeded
-   */
-  public boolean execute(String line) throws IOException, InterruptedException {
-    executor.executeLine(line);
-    return executor.hasSucceeded();
   }
 
   /** Returns the completions of a word: znode paths if it contains a slash, otherwise commands. */

@@ -158,15 +158,6 @@ public final class ShellCommand implements Callable<Integer> {
     return result.hasSucceeded();
   }
 
-  private boolean execute(ZooKeeperShell shell, String line)
-      throws IOException, InterruptedException {
-    boolean hasSucceeded = shell.execute(line);
-    if (!hasSucceeded) {
-      explainSize(line);
-    }
-    return hasSucceeded;
-  }
-
   /** A member closes the connection when a request is too large, and gives the client no reason. */
   private void explainSize(String failedCommand) {
     int bytes = failedCommand.getBytes(StandardCharsets.UTF_8).length;
@@ -222,7 +213,10 @@ public final class ShellCommand implements Callable<Integer> {
         terminal.writer().println("ACLs may hide znodes. To bypass them, start with --superuser.");
       }
       while (true) {
-        execute(shell, reader.readLine(name + "> ").strip());
+        var words = ZooKeeperShell.splitArguments(reader.readLine(name + "> "));
+        if (!words.isEmpty()) {
+          run(shell, words);
+        }
       }
     } catch (EndOfFileException | UserInterruptException _) {
       // The user pressed Ctrl-D or Ctrl-C.
