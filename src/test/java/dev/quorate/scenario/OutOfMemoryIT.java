@@ -61,7 +61,7 @@ class OutOfMemoryIT extends EnsembleTestBase {
     assertThat(liveMembers.restarts()).isZero();
 
     var sizing = CliRunner.using(cluster.local().kubeconfig()).run("sizing", ZK, "-n", "default");
-    assertThat(sizing.out()).as(sizing.err()).containsPattern("spec.jvm.heap +96Mi +2\\d\\dMi");
+    assertThat(sizing.out()).as(sizing.err()).containsPattern("spec.jvm.heap +96Mi +614Mi");
   }
 
   @Test

@@ -8,14 +8,17 @@ import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.LiveMember;
 import dev.quorate.cli.cluster.VolumeSizes;
 import dev.quorate.cli.text.CommandHints;
+import dev.quorate.ensemble.diagnosis.rule.HeapForecast;
 import dev.quorate.ensemble.diagnosis.sample.CommitLog;
 import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.state.DataTimes;
+import dev.quorate.ensemble.validation.context.QuantityParser;
 import dev.quorate.model.DataSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -41,6 +44,7 @@ public record SizingReport(
     long commitLogHeapBytes,
     long largestCommitLogHeapBytes,
     List<Recommendation> recommendations) {
+  private static final String MEMORY_LIMIT = "spec.pod.resources.limits.memory";
   private static final long GIBIBYTE = 1 << 30;
 
   /** Three snapshots are retained, and more are written until the next hourly purge. */
@@ -88,8 +92,9 @@ public record SizingReport(
                 (double) largestWrite)
             .retained(1, capacity);
     List<Recommendation> recommendations = new ArrayList<>();
-    recommendations.add(
-        memory(facts, data.recommendedHeapBytes() + log.recommendedHeapBytes(), heapMebibytes));
+    long neededHeap =
+        Math.max(data.recommendedHeapBytes() + log.recommendedHeapBytes(), forecastHeap(facts));
+    recommendations.addAll(memory(facts, neededHeap, heapMebibytes));
     recommendations.addAll(volumes(facts, data));
     recommendations.add(initLimit(members));
     return new SizingReport(
@@ -113,19 +118,43 @@ public record SizingReport(
     return members.stream().mapToLong(value).max().orElseThrow();
   }
 
-  /** Names the field from which the heap size comes. */
-  private static Recommendation memory(ClusterFacts facts, long needed, long heapMebibytes) {
+  /** Only the operator knows how fast the data grows. */
+  private static long forecastHeap(ClusterFacts facts) {
+    return MEBIBYTE
+        * facts.problems().stream()
+            .filter(problem -> "HeapFilling".equals(problem.rule()))
+            .mapToLong(problem -> HeapForecast.recommendedHeapMebibytes(problem.message()))
+            .max()
+            .orElse(0);
+  }
+
+  /** Names the field from which the heap size comes, and a limit that must grow with it. */
+  private static List<Recommendation> memory(ClusterFacts facts, long needed, long heapMebibytes) {
     boolean isEnough = heapMebibytes * MEBIBYTE >= needed;
-    long memory = DataSize.memoryGibibytesForHeap((double) needed);
-    var jvm = facts.resource().getSpec().jvm();
-    if (jvm != null && jvm.heap() != null) {
-      var heap = Math.ceilDiv(needed, MEBIBYTE) + "Mi";
-      return new Recommendation("spec.jvm.heap", heapMebibytes + "Mi", isEnough ? null : heap);
+    var memory = isEnough ? null : DataSize.memoryGibibytesForHeap((double) needed) + "Gi";
+    var spec = facts.resource().getSpec();
+    if (spec.jvm() == null || spec.jvm().heap() == null) {
+      return List.of(
+          new Recommendation(MEMORY_LIMIT, "heap of %dMi".formatted(heapMebibytes), memory));
     }
-    return new Recommendation(
-        "spec.pod.resources.limits.memory",
-        "heap of %dMi".formatted(heapMebibytes),
-        isEnough ? null : memory + "Gi");
+    var heap =
+        new Recommendation(
+            "spec.jvm.heap",
+            heapMebibytes + "Mi",
+            isEnough ? null : Math.ceilDiv(needed, MEBIBYTE) + "Mi");
+    var limit =
+        Optional.ofNullable(spec.pod())
+            .map(pod -> pod.resources())
+            .map(resources -> resources.getLimits())
+            .map(limits -> limits.get("memory"));
+    boolean isLimitTooLow =
+        limit
+            .flatMap(QuantityParser::parse)
+            .filter(bytes -> bytes.doubleValue() * DataSize.DEFAULT_HEAP_SHARE < needed)
+            .isPresent();
+    return isLimitTooLow && !isEnough
+        ? List.of(heap, new Recommendation(MEMORY_LIMIT, limit.get().toString(), memory))
+        : List.of(heap);
   }
 
   private static List<Recommendation> volumes(ClusterFacts facts, DataSize data) {

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -17,7 +18,8 @@ import java.util.stream.Stream;
  * minutes. Unlike the JVM's own heap usage, the result does not include garbage, so it can warn
  * much earlier.
  */
-final class HeapForecast {
+public final class HeapForecast {
+  private static final Pattern RECOMMENDATION = Pattern.compile("recommended memory: (\\d{1,6})Gi");
   private static final Duration GROWTH_WINDOW = Duration.ofMinutes(10);
 
   /**
@@ -86,6 +88,14 @@ final class HeapForecast {
             2 * member.metric(DiagnosticMetric.OLD_HEAP_LARGEST).orElse(0));
     return Optional.of(
         "%srecommended memory: %dGi".formatted(cause, DataSize.memoryGibibytesForHeap(heap)));
+  }
+
+  /** Returns the default heap of the memory that a problem's message recommends, or 0. */
+  public static long recommendedHeapMebibytes(String message) {
+    var memory = RECOMMENDATION.matcher(message);
+    return memory.find()
+        ? (long) (Long.parseLong(memory.group(1)) * 1024 * DataSize.DEFAULT_HEAP_SHARE)
+        : 0;
   }
 
   private static DataSize dataSize(ToDoubleFunction<DiagnosticMetric> value) {
