@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -18,35 +19,32 @@ import java.util.regex.Pattern;
  * listed without their values, which may be passwords.
  */
 public final class ConfigCarryOver {
-  /** The values that members have unless {@code spec.config} sets the key. */
-  private static final Map<String, String> MEMBER_DEFAULTS =
-      Map.ofEntries(
-          Map.entry("tickTime", "2000"),
-          Map.entry("initLimit", "10"),
-          Map.entry("syncLimit", "5"),
-          Map.entry("maxClientCnxns", "0"),
-          Map.entry("maxCnxns", "0"),
-          // "kubectl zk adopt prepare" sets this value on the source. Members choose between it and
-          // 100, depending on their CPU limit.
-          Map.entry("leaderConnectDelayDuringRetryMs", "200"),
-          Map.entry("leader.maxTimeToWaitForEpoch", "2000"),
-          Map.entry("clientPortListenBacklog", "-1"),
-          Map.entry("autopurge.purgeInterval", "1"),
-          Map.entry("autopurge.snapRetainCount", "3"),
-          Map.entry("snapCount", "100000"),
-          Map.entry("commitLogCount", "500"),
-          Map.entry("globalOutstandingLimit", "1000"),
-          Map.entry("jute.maxbuffer", "1048575"),
-          Map.entry("extendedTypesEnabled", "false"),
-          Map.entry("quorumListenOnAllIPs", "false"),
-          Map.entry("readonlymode.enabled", "false"),
-          Map.entry("forceSync", "yes"),
-          Map.entry("leaderServes", "yes"),
-          Map.entry("serverCnxnFactory", "org.apache.zookeeper.server.NIOServerCnxnFactory"));
-
-  /** ZooKeeper's defaults, which charts repeat. Members use smaller values on small volumes. */
-  private static final Map<String, String> DISK_DEFAULTS =
-      Map.of("preAllocSize", "65536", "snapSizeLimitInKb", "4194304");
+  /**
+   * Charts repeat the usual defaults of these keys. Members may use smaller files on small volumes.
+   */
+  private static final Set<String> REPEATED_DEFAULTS =
+      Set.of(
+          "tickTime",
+          "initLimit",
+          "syncLimit",
+          "maxClientCnxns",
+          "maxCnxns",
+          "leader.maxTimeToWaitForEpoch",
+          "clientPortListenBacklog",
+          "autopurge.purgeInterval",
+          "autopurge.snapRetainCount",
+          "snapCount",
+          "commitLogCount",
+          "globalOutstandingLimit",
+          "jute.maxbuffer",
+          "extendedTypesEnabled",
+          "quorumListenOnAllIPs",
+          "readonlymode.enabled",
+          "forceSync",
+          "leaderServes",
+          "serverCnxnFactory",
+          "preAllocSize",
+          "snapSizeLimitInKb");
 
   /** These are carried over by other fields of the manifest. */
   private static final Predicate<String> LAYOUT =
@@ -101,7 +99,10 @@ public final class ConfigCarryOver {
       case "minSessionTimeout" -> value.equals("-1") || value.equals(Long.toString(2 * tickTime));
       case "maxSessionTimeout" -> value.equals("-1") || value.equals(Long.toString(20 * tickTime));
       case "secureClientPort" -> !settings.isEnabled(key);
-      default -> value.equals(MEMBER_DEFAULTS.getOrDefault(key, DISK_DEFAULTS.get(key)));
+      // "kubectl zk adopt prepare" sets this value on the source. Members choose between it and
+      // 100, depending on their CPU limit.
+      case "leaderConnectDelayDuringRetryMs" -> value.equals("200");
+      default -> REPEATED_DEFAULTS.contains(key) && keys.defaultsOf(key).indexOf(value) == 0;
     };
   }
 
@@ -109,7 +110,7 @@ public final class ConfigCarryOver {
     return switch (key) {
       case "initLimit", "syncLimit" ->
           ConfReport.number(settings.config(), key).orElse(0)
-              < Integer.parseInt(MEMBER_DEFAULTS.get(key));
+              < Integer.parseInt(keys.defaultsOf(key).getFirst());
       case "autopurge.purgeInterval" -> value.equals("0");
       case "maxClientCnxns" -> value.equals("60");
       default -> false;

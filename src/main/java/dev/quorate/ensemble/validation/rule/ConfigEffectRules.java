@@ -7,6 +7,7 @@ import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.model.RecordLimit;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -14,14 +15,6 @@ import java.util.Map;
  */
 public final class ConfigEffectRules {
   private static final String FACTORY = "serverCnxnFactory";
-
-  /**
-   * The defaults of settings that other keys depend on. Settings that are off by default are
-   * omitted.
-   */
-  private static final Map<String, String> DEFAULTS =
-      Map.of(
-          "jvm.pause.monitor", "true", FACTORY, "org.apache.zookeeper.server.NIOServerCnxnFactory");
 
   private ConfigEffectRules() {}
 
@@ -103,7 +96,11 @@ public final class ConfigEffectRules {
 
   private static Map<String, String> effectiveSettings(ValidationInput input) {
     var spec = input.spec();
-    var settings = new HashMap<>(DEFAULTS);
+    var settings = new HashMap<String, String>();
+    // The other settings that keys depend on are off by default.
+    for (var key : List.of("jvm.pause.monitor", FACTORY)) {
+      settings.put(key, input.validationTables().configKeys().defaultsOf(key).getFirst());
+    }
     input
         .spec()
         .config()
