@@ -7,7 +7,6 @@ import dev.quorate.cli.bench.LatencyRecorder;
 import dev.quorate.cli.bench.LoadWorker;
 import dev.quorate.cli.bench.RequestSchedule;
 import dev.quorate.cli.bench.Workload;
-import dev.quorate.cli.cluster.PacingClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,22 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests one benchmark client with a fake clock that advances only during waits and requests. */
-class LoadWorkerTest implements PacingClock {
+class LoadWorkerTest {
   private static final long NANOS_PER_MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
-  private long now;
-  private long stopAt = Long.MAX_VALUE;
-
-  @Override
-  public long nanos() {
-    return now;
-  }
-
-  @Override
-  public boolean waitUntil(long nanos) {
-    now = Math.max(now, nanos);
-    return now < stopAt;
-  }
+  private final FakePacingClock clock = new FakePacingClock();
 
   /** A fake member with a fixed latency, which records the requests that it receives. */
   private final class FakeMember implements LoadWorker.Requests {
@@ -61,7 +48,7 @@ class LoadWorkerTest implements PacingClock {
     }
 
     private Optional<String> respond() {
-      now += millis * NANOS_PER_MILLI;
+      clock.nanos += millis * NANOS_PER_MILLI;
       return reads.size() + writes.size() > failsAfter
           ? Optional.of("connection lost")
           : Optional.empty();
@@ -72,10 +59,11 @@ class LoadWorkerTest implements PacingClock {
   private Optional<String> failure = Optional.empty();
 
   private void runWorker(FakeMember fakeMember, int seconds, int rate, int reads) throws Exception {
-    var requestSchedule = new RequestSchedule(new Workload(seconds, 1, rate, reads, 0, 2), now);
+    var requestSchedule =
+        new RequestSchedule(new Workload(seconds, 1, rate, reads, 0, 2), clock.nanos);
     recorder = new LatencyRecorder(requestSchedule.measurementStart(), seconds);
     failure =
-        new LoadWorker(requestSchedule, this, fakeMember, recorder)
+        new LoadWorker(requestSchedule, clock, fakeMember, recorder)
             .run(List.of("/0", "/1"), new SplittableRandom(1));
   }
 
@@ -121,13 +109,13 @@ class LoadWorkerTest implements PacingClock {
   @Test
   void noRequestIsSentAfterTheEnd() throws Exception {
     runWorker(new FakeMember(900), 2, 10, 100);
-    assertThat(now).isLessThan(TimeUnit.SECONDS.toNanos(4));
+    assertThat(clock.nanos).isLessThan(TimeUnit.SECONDS.toNanos(4));
     assertThat(failure).isEmpty();
   }
 
   @Test
   void stoppedWorkerSendsNoMoreRequests() throws Exception {
-    stopAt = 1_500 * NANOS_PER_MILLI;
+    clock.stopAt = 1_500 * NANOS_PER_MILLI;
     var fakeMember = new FakeMember(1);
     runWorker(fakeMember, 10, 10, 100);
     assertThat(fakeMember.reads).hasSize(15);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.cluster.ObservedLease;
 import dev.quorate.cli.cluster.OperatorLeaseWatch;
-import dev.quorate.cli.cluster.PacingClock;
 import dev.quorate.ensemble.state.Probed;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -19,27 +18,11 @@ class OperatorLeaseWatchTest {
       ZonedDateTime.parse("2001-01-01T00:00:00Z");
   private static final Duration RENEW_INTERVAL = Duration.ofSeconds(2);
 
-  private final FakeClock clock = new FakeClock();
+  private final FakePacingClock clock = new FakePacingClock();
   private Duration holderLifetime = Duration.ofDays(1);
   private String holder = "quorate-0";
   private final OperatorLeaseWatch watch =
       new OperatorLeaseWatch(() -> Probed.known(Optional.of(lease())), clock);
-
-  /** A clock that advances only while the caller waits. */
-  private static final class FakeClock implements PacingClock {
-    private long nanos;
-
-    @Override
-    public long nanos() {
-      return nanos;
-    }
-
-    @Override
-    public boolean waitUntil(long target) {
-      nanos = Math.max(nanos, target);
-      return true;
-    }
-  }
 
   /** Returns a Lease that is renewed every two seconds until the holder stops. */
   private Lease lease() {

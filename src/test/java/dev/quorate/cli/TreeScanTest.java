@@ -3,7 +3,6 @@ package dev.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.cluster.CommandException;
-import dev.quorate.cli.cluster.PacingClock;
 import dev.quorate.cli.tree.PacedScan;
 import dev.quorate.cli.tree.ScannedZnode;
 import dev.quorate.cli.tree.ScannedZnode.Size;
@@ -23,28 +22,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Scans generated trees below {@code /t}, in which each znode has one byte, in simulated time. */
-class TreeScanTest implements PacingClock {
+class TreeScanTest {
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
   private final ZnodeSelection largest =
       new ZnodeSelection(_ -> true, z -> -z.subtree().znodes(), 50);
   private final List<String> progress = new ArrayList<>();
-  private long now;
-
-  @Override
-  public long nanos() {
-    return now;
-  }
-
-  @Override
-  public boolean waitUntil(long nanos) {
-    now = Math.max(now, nanos);
-    return true;
-  }
+  private final FakePacingClock clock = new FakePacingClock();
 
   private PacedScan scanOf(Function<Query, ZnodeLookup> server) {
     return new PacedScan(
-        queries -> queries.stream().map(server).toList(), 1000, this, progress::add);
+        queries -> queries.stream().map(server).toList(), 1000, clock, progress::add);
   }
 
   private List<String> scan(Function<Query, ZnodeLookup> server) throws InterruptedException {
@@ -149,10 +137,10 @@ class TreeScanTest implements PacingClock {
   @Test
   void rateHoldsAfterAStallAndProgressIsReported() throws InterruptedException {
     scan(query -> {
-      now += query.listsChildren() ? 60 * SECOND : 0;
+      clock.nanos += query.listsChildren() ? 60 * SECOND : 0;
       return flat(query, 12_000);
     });
-    assertThat(now).isBetween(72 * SECOND, 73 * SECOND);
+    assertThat(clock.nanos).isBetween(72 * SECOND, 73 * SECOND);
     assertThat(progress).hasSize(3).endsWith("Scanned 10000 znodes so far.");
   }
 
