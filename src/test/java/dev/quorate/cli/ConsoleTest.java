@@ -73,7 +73,9 @@ class ConsoleTest {
         new ConsolePages(
             context,
             apiConnection,
-            facts -> ClusterCheckup.of(facts, new OperatorHealth(List.of(), List.of())));
+            facts ->
+                ClusterCheckup.of(
+                    facts, new OperatorHealth(List.of(), List.of("Cannot check the operator"))));
     server = ConsoleServer.start(0, pages);
   }
 
@@ -139,6 +141,7 @@ class ConsoleTest {
             "MemberMissing",
             "<code>kubectl get events",
             "2/3, may lose 0",
+            "Cannot check the operator",
             "<th scope=\"row\">zk-1</th>");
   }
 

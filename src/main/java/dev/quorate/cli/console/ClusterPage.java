@@ -136,6 +136,7 @@ record ClusterPage(
         each(
             operatorProblems,
             operatorProblem -> p(Html.withTone(Tone.BAD, options.addToCommands(operatorProblem)))),
+        each(examination.operator().notes(), note -> p(Html.withTone(Tone.WARNING, note))),
         each(examination.outageCauses(), this::problem),
         iff(
             examination.outage().isPresent() && !examination.otherCauses().isEmpty(),
