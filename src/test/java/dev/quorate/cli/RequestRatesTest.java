@@ -35,7 +35,8 @@ class RequestRatesTest {
                 none,
                 none,
                 clients,
-                new RequestCount(150.0 * seconds, 0, Duration.ofSeconds(seconds).toNanos()),
+                Probed.known(
+                    new RequestCount(150.0 * seconds, 0, Duration.ofSeconds(seconds).toNanos())),
                 Duration.ofSeconds(seconds).toNanos())));
   }
 

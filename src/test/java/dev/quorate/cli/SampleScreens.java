@@ -341,12 +341,13 @@ final class SampleScreens {
             OptionalLong.of(10_412),
             OptionalLong.of(0),
             clients,
-            new RequestCount(
-                clients.ifKnown().orElse(List.of()).stream()
-                    .mapToLong(ClientConnection::received)
-                    .sum(),
-                0,
-                Duration.ofSeconds(seconds).toNanos()),
+            Probed.known(
+                new RequestCount(
+                    clients.ifKnown().orElse(List.of()).stream()
+                        .mapToLong(ClientConnection::received)
+                        .sum(),
+                    0,
+                    Duration.ofSeconds(seconds).toNanos())),
             Duration.ofSeconds(seconds).toNanos()));
   }
 }

@@ -76,26 +76,12 @@ public final class LiveMemberReader {
 
   /** Reads how many requests each member has answered since it started. */
   public Map<String, Probed<RequestCount>> readRequestCounts(Collection<PodSummary> pods) {
-    return ParallelMemberQuery.run(
-        pods,
-        pod -> {
-          try (var route = routes.open(client, namespace, pod, pod.port())) {
-            return toProbed(
-                MntrReport.read(send(pod, route, FourLetterCommand.MNTR)),
-                RequestCount::of,
-                FourLetterCommand.MNTR,
-                route);
-          }
-        });
+    return ParallelMemberQuery.run(pods, pod -> readMntr(pod).map(RequestCount::of));
   }
 
   /** Reads a member's server state and the members that are synced with it. */
   public Probed<MemberSyncState> readSyncState(PodSummary pod, MemberRoutes.Route route) {
-    return toProbed(
-        MntrReport.read(send(pod, route, FourLetterCommand.MNTR)),
-        MemberSyncState::of,
-        FourLetterCommand.MNTR,
-        route);
+    return readMntr(pod, route).map(MemberSyncState::of);
   }
 
   private Probed<LiveMember> read(PodSummary pod) {
@@ -103,35 +89,46 @@ public final class LiveMemberReader {
       // The commands are sent one after the other, so that the connection count includes no second
       // connection from the CLI.
       return toProbed(
-          SrvrReport.read(send(pod, route, FourLetterCommand.SRVR)),
-          srvr -> toLiveMember(srvr, ConfReport.read(send(pod, route, FourLetterCommand.CONF))),
-          FourLetterCommand.SRVR,
-          route);
+              SrvrReport.read(send(pod, route, FourLetterCommand.SRVR)),
+              FourLetterCommand.SRVR,
+              route)
+          .map(srvr ->
+              toLiveMember(srvr, ConfReport.read(send(pod, route, FourLetterCommand.CONF))));
     }
   }
 
+  /** The AdminServer lists the clients even if the client port has no free connection. */
   private Probed<MemberLoad> readLoad(PodSummary pod) {
+    var mntr = readMntr(pod);
+    var requests = mntr.map(RequestCount::of);
+    var clients = readClientsOf(pod);
+    if (mntr instanceof Probed.Unknown<?>(String reason) && clients.ifKnown().isEmpty()) {
+      return Probed.unknown(reason);
+    }
+    Function<MntrGauge, OptionalLong> count =
+        gauge -> mntr.ifKnown().map(report -> report.count(gauge)).orElse(OptionalLong.empty());
+    return Probed.known(
+        new MemberLoad(
+            excludeOwnConnection(count.apply(MntrGauge.NUM_ALIVE_CONNECTIONS)),
+            count.apply(MntrGauge.GLOBAL_SESSIONS),
+            count.apply(MntrGauge.WATCH_COUNT),
+            count.apply(MntrGauge.EPHEMERALS_COUNT),
+            count.apply(MntrGauge.ZNODE_COUNT),
+            count.apply(MntrGauge.OUTSTANDING_REQUESTS),
+            clients,
+            requests,
+            System.nanoTime()));
+  }
+
+  private Probed<MntrReport> readMntr(PodSummary pod) {
     try (var route = routes.open(client, namespace, pod, pod.port())) {
-      return toProbed(
-          MntrReport.read(send(pod, route, FourLetterCommand.MNTR)),
-          mntr -> readLoad(mntr, pod),
-          FourLetterCommand.MNTR,
-          route);
+      return readMntr(pod, route);
     }
   }
 
-  private MemberLoad readLoad(MntrReport mntr, PodSummary pod) {
-    var requests = RequestCount.of(mntr);
-    return new MemberLoad(
-        excludeOwnConnection(mntr.count(MntrGauge.NUM_ALIVE_CONNECTIONS)),
-        mntr.count(MntrGauge.GLOBAL_SESSIONS),
-        mntr.count(MntrGauge.WATCH_COUNT),
-        mntr.count(MntrGauge.EPHEMERALS_COUNT),
-        mntr.count(MntrGauge.ZNODE_COUNT),
-        mntr.count(MntrGauge.OUTSTANDING_REQUESTS),
-        readClientsOf(pod),
-        requests,
-        System.nanoTime());
+  private Probed<MntrReport> readMntr(PodSummary pod, MemberRoutes.Route route) {
+    return toProbed(
+        MntrReport.read(send(pod, route, FourLetterCommand.MNTR)), FourLetterCommand.MNTR, route);
   }
 
   private static OptionalLong excludeOwnConnection(OptionalLong connections) {
@@ -141,14 +138,13 @@ public final class LiveMemberReader {
   }
 
   /** Converts a reading to its content, or to the reason why there is none. */
-  private static <R, T> Probed<T> toProbed(
+  private static <R> Probed<R> toProbed(
       ParsedResponse<R> parsedResponse,
-      Function<R, T> mapper,
       FourLetterCommand fourLetterCommand,
       MemberRoutes.Route route) {
     return parsedResponse instanceof ParsedResponse.Unanswered<R>(var failed)
         ? Probed.unknown(describeFailure(route, fourLetterCommand, failed))
-        : ServerFactsReader.toProbed(parsedResponse).map(mapper);
+        : ServerFactsReader.toProbed(parsedResponse);
   }
 
   /** A failure of the route explains more than the missing response. */

@@ -22,5 +22,5 @@ public record MemberLoad(
     OptionalLong znodes,
     OptionalLong outstanding,
     Probed<List<ClientConnection>> clients,
-    RequestCount requests,
+    Probed<RequestCount> requests,
     long nanos) {}

@@ -23,8 +23,11 @@ public record RequestRates(
   /** Returns the requests per second to a member; empty if one of its samples is missing. */
   public OptionalDouble memberRate(String pod) {
     return loadOf(before, pod)
+        .flatMap(load -> load.requests().ifKnown())
         .flatMap(earlier ->
-            loadOf(after, pod).map(load -> load.requests().perSecond(earlier.requests())))
+            loadOf(after, pod)
+                .flatMap(load -> load.requests().ifKnown())
+                .map(count -> count.perSecond(earlier)))
         .orElse(OptionalDouble.empty());
   }
 

@@ -49,6 +49,7 @@ public record TopReport(
 
   public static TopReport of(Collection<PodSummary> pods, RequestRates rates, int limit) {
     var members = new ArrayList<Member>();
+    var unknown = new ArrayList<String>();
     Map<String, Probed<List<ClientConnection>>> answers = new HashMap<>();
     rates
         .after()
@@ -57,6 +58,9 @@ public record TopReport(
             case Probed.Known<MemberLoad>(var load) -> {
               members.add(member(pod, rates.memberRate(pod), load));
               answers.put(pod, load.clients());
+              if (load.requests() instanceof Probed.Unknown<?>(String reason)) {
+                unknown.add("The load of %s is unknown: %s.".formatted(pod, reason));
+              }
             }
             case Probed.Unknown<MemberLoad>(String reason) -> {
               members.add(new Member(pod, null, null, null, null, null, null, null));
@@ -70,7 +74,7 @@ public record TopReport(
             .ifKnown()
             .orElse(List.of())
             .forEach(c -> clients.add(new Client(pod, orNull(rates.clientRate(pod, c)), c))));
-    var unknown = new ArrayList<>(ClientSurvey.of(pods, answers).unknown());
+    unknown.addAll(ClientSurvey.of(pods, answers).unknown());
     if (clients.stream().anyMatch(client -> client.requestsPerSecond() == null)) {
       unknown.add("Some rates are unknown, because a member answered only one of two queries.");
     }

@@ -70,6 +70,10 @@ record RootCauseAnalysis(List<FiringRule> firings, EnsembleSample now) {
 
   /** A problem of one follower does not explain a problem of another member. */
   private boolean canAffect(FiringRule cause, FiringRule other) {
+    if (cause.rule().name().equals("ConnectionLimit")
+        && other.rule().name().equals("MemberMissing")) {
+      return now.members().get(other.member().orElseThrow()).isOutOfConnections();
+    }
     return cause.member().isEmpty()
         || other.member().isEmpty()
         || cause.member().equals(other.member())

@@ -4,6 +4,7 @@ import static dev.quorate.ensemble.diagnosis.rule.DiagnosticRule.rule;
 
 import dev.quorate.ensemble.diagnosis.client.MissingClient;
 import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
+import dev.quorate.ensemble.diagnosis.sample.LogSignature;
 import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
 import java.time.Duration;
@@ -24,6 +25,7 @@ public final class SessionRules {
   private static final double MIN_WATCH_RATE = 100;
   private static final double MIN_CONNECTIONS = 100;
   private static final double MIN_EPHEMERAL_CHANGE = 50;
+  private static final double LOG_TAIL_MINUTES = 5;
   private static final int MAX_LISTED_CLIENTS = 5;
 
   public static final List<DiagnosticRule> ALL =
@@ -102,7 +104,7 @@ public final class SessionRules {
                   ThresholdMeasure.perMember(
                           "rejected connections per minute", "", SessionRules::rejectedConnections)
                       .above(0))
-              .causing("ProbeFails"),
+              .causing("MemberMissing", "ProbeFails"),
           rule("D31", "ConnectionImbalance", ProblemArea.CLIENTS, Severity.WARNING)
               .withAdvice(
                   "has most client connections on one member",
@@ -235,6 +237,11 @@ public final class SessionRules {
    * limit.
    */
   private static OptionalDouble rejectedConnections(RecentSamples samples, MemberSample member) {
+    if (member.isOutOfConnections()) {
+      return OptionalDouble.of(
+          member.log().matchesOf(LogSignature.TOO_MANY_CONNECTIONS).orElseThrow().lineCount()
+              / LOG_TAIL_MINUTES);
+    }
     return samples.increase(member, DiagnosticMetric.CONNECTIONS_REJECTED, MINUTE);
   }
 

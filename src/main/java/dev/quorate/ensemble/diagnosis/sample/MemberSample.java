@@ -4,6 +4,7 @@ import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.PodFacts.Exit;
+import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.ensemble.state.health.MemberHealth;
 import dev.quorate.model.MemberId;
@@ -129,5 +130,16 @@ public record MemberSample(
   /** Returns the last exit of the process, unless the member has served again since then. */
   public Optional<Exit> crash() {
     return observed.pod().filter(_ -> !health.isSynced()).flatMap(PodFacts::unrecoveredExit);
+  }
+
+  /**
+   * Whether a connection limit also locks out the operator. The server then closes connections
+   * immediately, unlike a frozen one, and only its log shows why.
+   */
+  public boolean isOutOfConnections() {
+    return mayBeRunning()
+        && log.matchesOf(LogSignature.TOO_MANY_CONNECTIONS).isPresent()
+        && observed.server() instanceof Probed.Unknown<?>(String reason)
+        && !reason.contains("timed out");
   }
 }
