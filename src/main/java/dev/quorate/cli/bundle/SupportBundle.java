@@ -166,9 +166,7 @@ public final class SupportBundle {
     if (!pod.isRunning()) {
       return;
     }
-    var texts =
-        new LiveMemberReader(context.routes(), apiConnection, apiConnection.namespace())
-            .readRawOutputs(pod);
+    var texts = new LiveMemberReader(context.routes(), apiConnection).readRawOutputs(pod);
     for (var word : texts.entrySet()) {
       add("words/%s/%s.txt".formatted(pod.name(), word.getKey().text()), word::getValue);
     }

@@ -39,17 +39,15 @@ public final class ClusterChangeWatch implements AutoCloseable {
    */
   private void openWatches() {
     try {
-      var resources = apiConnection.client().resources(ZookeeperCluster.class);
+
       watches.add(
-          resources
-              .inNamespace(apiConnection.namespace())
+          apiConnection
+              .resources(ZookeeperCluster.class)
               .withName(cluster)
               .watch(new SignalingWatcher<ZookeeperCluster>()));
       watches.add(
           apiConnection
-              .client()
               .pods()
-              .inNamespace(apiConnection.namespace())
               .withLabels(Labels.clusterSelector(cluster))
               .watch(new SignalingWatcher<Pod>()));
     } catch (KubernetesClientException _) {

@@ -12,7 +12,6 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Clock;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +42,9 @@ public final class ClusterReader {
   public ClusterFacts readWithMembers(ZookeeperCluster resource) {
     var pods = readPods(resource);
     Map<String, Probed<LiveMember>> live =
-        pods.ifKnown().map(all -> queryMembers(resource, all.values())).orElse(Map.of());
+        pods.ifKnown()
+            .map(all -> new LiveMemberReader(routes, apiConnection).read(all.values()))
+            .orElse(Map.of());
     var applications = new ApplicationReader(apiConnection);
     return new ClusterFacts(
         resource,
@@ -89,12 +90,6 @@ public final class ClusterReader {
             Stream.concat(
                 restores.stream().map(ApplicationSummary::message), reader.unread().stream()))
         .toList();
-  }
-
-  private Map<String, Probed<LiveMember>> queryMembers(
-      ZookeeperCluster resource, Collection<PodSummary> pods) {
-    return new LiveMemberReader(routes, apiConnection, resource.getMetadata().getNamespace())
-        .read(pods);
   }
 
   /** Describes a failed API request of this reader for the user. */

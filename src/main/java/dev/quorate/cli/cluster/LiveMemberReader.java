@@ -38,10 +38,10 @@ public final class LiveMemberReader {
   private final String namespace;
   private final Duration queryTimeout;
 
-  public LiveMemberReader(MemberRoutes routes, ApiConnection apiConnection, String namespace) {
+  public LiveMemberReader(MemberRoutes routes, ApiConnection apiConnection) {
     this.routes = routes;
     this.client = apiConnection.client();
-    this.namespace = namespace;
+    this.namespace = apiConnection.namespace();
     this.queryTimeout = apiConnection.timeout(QUERY_TIMEOUT);
   }
 

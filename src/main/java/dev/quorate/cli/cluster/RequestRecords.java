@@ -5,6 +5,7 @@ import dev.quorate.ensemble.request.RequestHistory;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.job.TaskJson;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.Optional;
 
 /**
@@ -43,13 +44,7 @@ public record RequestRecords(ApiConnection apiConnection, String cluster) {
   }
 
   private Optional<String> read(String configMap, String key) {
-    return Optional.ofNullable(
-            apiConnection
-                .client()
-                .configMaps()
-                .inNamespace(apiConnection.namespace())
-                .withName(configMap)
-                .get())
+    return Optional.ofNullable(apiConnection.resources(ConfigMap.class).withName(configMap).get())
         .map(found -> found.getData().get(key));
   }
 }

@@ -84,13 +84,7 @@ public record SessionAccess(int port, Login login) {
 
   private static Map<String, String> readSecretData(
       ApiConnection apiConnection, String secretName) {
-    return Optional.ofNullable(
-            apiConnection
-                .client()
-                .secrets()
-                .inNamespace(apiConnection.namespace())
-                .withName(secretName)
-                .get())
+    return Optional.ofNullable(apiConnection.resources(Secret.class).withName(secretName).get())
         .map(Secret::getData)
         .orElse(Map.of());
   }

@@ -12,6 +12,7 @@ import dev.quorate.cli.text.ProgressPrinter;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -56,8 +57,7 @@ public final class ChangeWaiter {
   /** The command withdraws a replacement that fails, and reports that itself. */
   public ChangeWaiter expectingNewPodAndVolume(String pod) {
     staysRequested = false;
-    var pvcs =
-        apiConnection.client().persistentVolumeClaims().inNamespace(apiConnection.namespace());
+    var pvcs = apiConnection.resources(PersistentVolumeClaim.class);
     return expectingNew(progress ->
         Stream.concat(
             named(pod, progress.pods()),

@@ -20,7 +20,7 @@ public record ImpactPrinter(
     var page = new TextPage(ColorMode.PLAIN).paragraph("", impact.describe(subject));
     if (impact.writePauseMillis() > HARMLESS_PAUSE_MILLIS) {
       var clients =
-          new LiveMemberReader(context.routes(), apiConnection, facts.namespace())
+          new LiveMemberReader(context.routes(), apiConnection)
               .readClients(facts.pods().ifKnown().orElse(Map.of()).values());
       impact.checkSessionTimeouts(clients).ifPresent(warning -> page.paragraph("", warning));
     }

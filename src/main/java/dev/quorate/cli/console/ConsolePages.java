@@ -124,7 +124,7 @@ public final class ConsolePages implements ConsoleServer.Pages, AutoCloseable {
 
   private RequestHistory startPolling(ZookeeperCluster resource) {
     var history = new RequestHistory();
-    var members = new LiveMemberReader(context.routes(), apiConnection, apiConnection.namespace());
+    var members = new LiveMemberReader(context.routes(), apiConnection);
     Thread.ofVirtual()
         .name("console")
         .start(() -> {

@@ -1,12 +1,10 @@
 package dev.quorate.cli.command.adopt;
 
 import dev.quorate.cli.adopt.AdoptionScreen;
-import dev.quorate.cli.cluster.ApiConnection;
-import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.KubernetesCommand;
 import dev.quorate.cli.text.Lines;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,7 +16,6 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "check",
-    mixinStandardHelpOptions = true,
     description = {
       "Check whether Quorate can take over an ensemble.",
       "Shows whether the ensemble can be adopted in place or must be migrated to"
@@ -37,36 +34,30 @@ import picocli.CommandLine.Option;
       "1:you must fix the listed problems first",
       "2:invalid usage, StatefulSet not found, permission denied, or Kubernetes API unreachable"
     })
-final class AdoptCheckCommand implements Callable<Integer> {
+final class AdoptCheckCommand extends KubernetesCommand {
   @Mixin private SourceOptions source;
 
   @Option(names = "--manifest", description = "Print only the ZookeeperCluster manifest.")
   private boolean manifest;
 
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
-
   AdoptCheckCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() {
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var check = source.check(apiConnection, context, source.image());
-      var blockers = check.blockers();
-      if (manifest) {
-        context.data().print(check.manifest().yaml());
-      } else {
-        Lines.print(context.out(), new AdoptionScreen(check, options.colorMode(context)).lines());
-      }
-      context.out().flush();
-      if (manifest && !blockers.isEmpty()) {
-        context.err().print(Lines.join(blockers));
-        context.err().flush();
-      }
-      return blockers.isEmpty() ? ExitCode.OK : ExitCode.PROBLEMS;
+  protected int run() {
+    var check = source.check(api(), context, source.image());
+    var blockers = check.blockers();
+    if (manifest) {
+      context.data().print(check.manifest().yaml());
+    } else {
+      print(new AdoptionScreen(check, colorMode()).lines());
     }
+    context.out().flush();
+    if (manifest && !blockers.isEmpty()) {
+      context.err().print(Lines.join(blockers));
+      context.err().flush();
+    }
+    return blockers.isEmpty() ? ExitCode.OK : ExitCode.PROBLEMS;
   }
 }

@@ -1,16 +1,12 @@
 package dev.quorate.cli.command.adopt;
 
 import dev.quorate.cli.adopt.SourceNameRedirector;
-import dev.quorate.cli.cluster.ApiConnection;
-import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.command.ExitCode;
-import dev.quorate.cli.text.Lines;
+import dev.quorate.cli.command.KubernetesCommand;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -21,7 +17,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "redirect",
     aliases = "names",
-    mixinStandardHelpOptions = true,
     description = {
       "Redirect the old DNS names to the new members.",
       "During a migration, routes the client Services of the source"
@@ -30,7 +25,7 @@ import picocli.CommandLine.Parameters;
     },
     footerHeading = "%nExamples:%n",
     footer = {"  kubectl zk adopt redirect old --to zk", "  kubectl zk adopt redirect old --undo"})
-final class AdoptNamesCommand implements Callable<Integer> {
+final class AdoptNamesCommand extends KubernetesCommand {
   @Parameters(paramLabel = "NAME", description = "Name of the source StatefulSet.")
   private String name;
 
@@ -45,27 +40,18 @@ final class AdoptNamesCommand implements Callable<Integer> {
       description = "Route the Services and DNS names to the source StatefulSet again.")
   private boolean back;
 
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
-
   AdoptNamesCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() {
+  protected int run() {
     if (back == (to != null)) {
       throw new CommandException("Specify exactly one of --to CLUSTER and --undo.");
     }
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var redirector =
-          new SourceNameRedirector(apiConnection.client(), apiConnection.namespace(), name);
-      var changes = back ? redirector.undoRedirect() : redirector.redirectTo(to);
-      Lines.print(
-          context.out(),
-          changes.isEmpty() ? List.of("No Service or DNS name needs to change.") : changes);
-      return ExitCode.OK;
-    }
+    var redirector = new SourceNameRedirector(api().client(), api().namespace(), name);
+    var changes = back ? redirector.undoRedirect() : redirector.redirectTo(to);
+    print(changes.isEmpty() ? List.of("No Service or DNS name needs to change.") : changes);
+    return ExitCode.OK;
   }
 }

@@ -2,26 +2,20 @@ package dev.quorate.cli.command.backup;
 
 import dev.quorate.api.ProblemStatus;
 import dev.quorate.backup.BackupFile;
-import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFacts;
-import dev.quorate.cli.cluster.ClusterOptions;
-import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.PodSummary;
+import dev.quorate.cli.command.ClusterCommand;
 import dev.quorate.cli.command.DefaultFileName;
 import dev.quorate.cli.command.ExitCode;
-import dev.quorate.cli.text.CommandHints;
 import dev.quorate.model.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /**
  * The {@code backup} command. Copies the data of one member to a local file, and verifies the file
@@ -29,7 +23,6 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "backup",
-    mixinStandardHelpOptions = true,
     description = {
       "Download a backup to a local file.",
       "Copies a consistent snapshot of all znodes from one member, and loads"
@@ -38,9 +31,7 @@ import picocli.CommandLine.Parameters;
     },
     footerHeading = "%nExample:%n",
     footer = "  kubectl zk backup zk --file zk.snapshot.gz")
-public final class BackupCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
-  private String name;
+public final class BackupCommand extends ClusterCommand {
 
   @Option(
       names = "--file",
@@ -56,21 +47,17 @@ public final class BackupCommand implements Callable<Integer> {
           "Member or set-aside data to download, as 'kubectl zk recover' lists it (default: the current data of a ready member).")
   private String from;
 
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
-
   public BackupCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() {
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
+  protected int run() {
+    try {
+      var facts = readCluster();
       var target =
           file == null
-              ? DefaultFileName.of(apiConnection.namespace(), name, ".snapshot.gz", context)
+              ? DefaultFileName.of(api().namespace(), name, ".snapshot.gz", context)
               : file;
       if (Files.exists(target)) {
         throw new CommandException(
@@ -78,8 +65,7 @@ public final class BackupCommand implements Callable<Integer> {
       }
       // The database is not kept in a variable, so that only one copy is in memory when the file is
       // read back.
-      var summary =
-          chooseDatabase(facts).download(apiConnection).writeBackup(target.toAbsolutePath());
+      var summary = chooseDatabase(facts).download(api()).writeBackup(target.toAbsolutePath());
       var warnings = BackupFile.verify(target, summary);
       context
           .out()
@@ -133,6 +119,6 @@ public final class BackupCommand implements Callable<Integer> {
         .orElseThrow(() ->
             new CommandException(
                 "Cannot back up %s because no member is ready. To find the cause: %s"
-                    .formatted(name, new CommandHints(facts.namespace(), name).doctor())));
+                    .formatted(name, hints().doctor())));
   }
 }

@@ -4,10 +4,10 @@ import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFinder;
-import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.KubernetesCommand;
 import dev.quorate.cli.command.OutputOption;
 import dev.quorate.cli.screen.BackupList;
 import dev.quorate.cli.screen.RestorableTimesList;
@@ -16,7 +16,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -27,7 +26,6 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "backups",
-    mixinStandardHelpOptions = true,
     description = {
       "List backups and backup schedules.",
       "Lists the ZookeeperBackups, newest first, and the next run of each"
@@ -36,33 +34,28 @@ import picocli.CommandLine.Parameters;
     },
     footerHeading = "%nExample:%n",
     footer = "  kubectl zk backups zk")
-public final class BackupsCommand implements Callable<Integer> {
+public final class BackupsCommand extends KubernetesCommand {
   @Parameters(arity = "0..1", paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
   private String name;
 
   @Mixin private OutputOption output;
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
 
   public BackupsCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() {
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var all =
-          new BackupList(
-              listResources(apiConnection, ZookeeperBackup.class),
-              listResources(apiConnection, ZookeeperBackupSchedule.class));
-      var list = name == null ? all : all.forCluster(name);
-      if (name != null && list.isEmpty()) {
-        new ClusterFinder(apiConnection).require(name); // Throws if no cluster has this name.
-      }
-      output.print(context, () -> lines(list, apiConnection.namespace()), list::document);
-      return ExitCode.OK;
+  protected int run() {
+    var all =
+        new BackupList(
+            listResources(api(), ZookeeperBackup.class),
+            listResources(api(), ZookeeperBackupSchedule.class));
+    var list = name == null ? all : all.forCluster(name);
+    if (name != null && list.isEmpty()) {
+      new ClusterFinder(api()).require(name); // Throws if no cluster has this name.
     }
+    output.print(context, () -> lines(list, api().namespace()), list::document);
+    return ExitCode.OK;
   }
 
   private List<String> lines(BackupList list, String namespace) {
@@ -72,19 +65,14 @@ public final class BackupsCommand implements Callable<Integer> {
               .formatted(name == null ? "any ensemble" : name, namespace),
           "Only ZookeeperBackup resources were searched, not the backup storage.");
     }
-    var lines = new ArrayList<>(list.lines(context.clock().instant(), options.colorMode(context)));
-    lines.addAll(new RestorableTimesList(list.schedules()).lines(options.colorMode(context)));
+    var lines = new ArrayList<>(list.lines(context.clock().instant(), colorMode()));
+    lines.addAll(new RestorableTimesList(list.schedules()).lines(colorMode()));
     return lines;
   }
 
   static <T extends HasMetadata> List<T> listResources(ApiConnection apiConnection, Class<T> type) {
     try {
-      return apiConnection
-          .client()
-          .resources(type)
-          .inNamespace(apiConnection.namespace())
-          .list()
-          .getItems();
+      return apiConnection.resources(type).list().getItems();
     } catch (KubernetesClientException e) {
       if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
         throw new CommandException(

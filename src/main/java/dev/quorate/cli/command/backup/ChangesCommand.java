@@ -1,10 +1,9 @@
 package dev.quorate.cli.command.backup;
 
 import dev.quorate.api.RestoreMode;
-import dev.quorate.cli.cluster.ApiConnection;
-import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.command.ClusterCommand;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.OutputOption;
 import dev.quorate.cli.command.TimeoutOption;
@@ -17,7 +16,6 @@ import dev.quorate.model.job.ChangeReport;
 import dev.quorate.model.job.TaskJson;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,16 +28,13 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "changes",
-    mixinStandardHelpOptions = true,
     description = {
       "Show what was created, changed and deleted under a path.",
       "Groups the changes by session, shows sizes but no data, and suggests a time to restore to. Requires a ZookeeperBackupSchedule with continuous: true."
     },
     footerHeading = "%nExample:%n",
     footer = "  kubectl zk changes zk /shop/orders --since 2h")
-public final class ChangesCommand implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
-  private String name;
+public final class ChangesCommand extends ClusterCommand {
 
   @Parameters(index = "1", paramLabel = "PATH", description = "Top znode of the subtree.")
   private String path;
@@ -53,38 +48,30 @@ public final class ChangesCommand implements Callable<Integer> {
 
   @Mixin private OutputOption output;
   @Mixin private TimeoutOption timeout;
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
 
   public ChangesCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() throws InterruptedException {
+  protected int run() throws InterruptedException {
     var root = SubtreeRequest.parsePath("PATH", path, false);
     var start = SubtreeRequest.parseTime("--since", since, context.clock().instant());
     var limit = timeout.parse();
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var request = new SubtreeRequest(apiConnection, context, name);
-      return request.inspect(
-          request.build(root, start, RestoreMode.REPORT, false),
-          limit,
-          status -> {
-            var report = readReport(apiConnection, status.pod());
-            output.print(
-                context.forData(), () -> lines(report, apiConnection.namespace()), () -> report);
-            return ExitCode.OK;
-          });
-    }
+    var request = new SubtreeRequest(api(), context, name);
+    return request.inspect(
+        request.build(root, start, RestoreMode.REPORT, false),
+        limit,
+        status -> {
+          var report = readReport(status.pod());
+          output.print(context.forData(), () -> lines(report, api().namespace()), () -> report);
+          return ExitCode.OK;
+        });
   }
 
-  private static ChangeReport readReport(ApiConnection apiConnection, String pod) {
-    return apiConnection
-        .client()
+  private ChangeReport readReport(String pod) {
+    return api()
         .pods()
-        .inNamespace(apiConnection.namespace())
         .withName(pod)
         .inContainer(ResourceKeys.BACKUP_CONTAINER)
         .getLog()
@@ -117,7 +104,7 @@ public final class ChangesCommand implements Callable<Integer> {
               .map(Cell::of)
               .toList());
     }
-    var lines = new ArrayList<>(table.lines(options.colorMode(context)));
+    var lines = new ArrayList<>(table.lines(colorMode()));
     if (report.omitted() > 0) {
       lines.add(
           "%d later rows are not shown. Use a later --since or a deeper path."

@@ -153,7 +153,7 @@ record FileRestore(
   }
 
   private PodResource pod() {
-    return apiConnection.client().pods().inNamespace(apiConnection.namespace()).withName(member);
+    return apiConnection.pods().withName(member);
   }
 
   /** Returns an epoch that is higher than both the backup's and the member's. */

@@ -1,18 +1,14 @@
 package dev.quorate.cli.command.backup;
 
 import dev.quorate.cli.cluster.AnnotationWriter;
-import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFacts;
-import dev.quorate.cli.cluster.ClusterOptions;
-import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;
 import dev.quorate.cli.cluster.RequestRecords;
+import dev.quorate.cli.command.ClusterCommand;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.RequestGuard;
-import dev.quorate.cli.text.CommandHints;
-import dev.quorate.cli.text.Lines;
 import dev.quorate.ensemble.request.Request;
 import dev.quorate.model.CancelCommands;
 import dev.quorate.model.Labels;
@@ -24,13 +20,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /**
  * The {@code recover} command, for an ensemble that has lost a majority of its volumes. Finds the
@@ -39,7 +32,6 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "recover",
-    mixinStandardHelpOptions = true,
     description = {
       "Recover after losing most volumes.",
       "Use this command when a majority of the volumes is permanently lost. It shows which member has"
@@ -51,7 +43,7 @@ import picocli.CommandLine.Parameters;
       "  kubectl zk recover zk                     # preview; changes nothing",
       "  kubectl zk recover zk --from zk-1 --yes"
     })
-public final class RecoverCommand implements Callable<Integer> {
+public final class RecoverCommand extends ClusterCommand {
   private static final String RESTORE_ADVICE =
       "No member has readable data. Restore a backup instead; see docs/how-to/restore.md.";
 
@@ -65,9 +57,6 @@ public final class RecoverCommand implements Callable<Integer> {
           }
           """);
 
-  @Parameters(paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
-  private String name;
-
   @Option(
       names = "--from",
       paramLabel = "POD[/DIRECTORY]",
@@ -80,12 +69,8 @@ public final class RecoverCommand implements Callable<Integer> {
       description = "Start the recovery. Without --yes, the command only shows a preview.")
   private boolean yes;
 
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
-
   public RecoverCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   /**
@@ -105,49 +90,42 @@ public final class RecoverCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws InterruptedException {
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
-      var commandHints = new CommandHints(facts.namespace(), name);
-      if (isAlreadyRunning(facts)) {
-        context
-            .out()
-            .println(
-                "The recovery is already running. If its member cannot start, name a different one with --from. To watch the progress: "
-                    + commandHints.watch());
-        return finish(apiConnection, facts, facts.annotation(Labels.RECOVER_FROM).orElseThrow());
-      }
-      if (facts.hasQuorum()) {
-        throw new CommandException(
-            "%s has a quorum, so there is nothing to recover.%s"
-                .formatted(name, describeSetAsideData(apiConnection, facts)));
-      }
-      var survey = VolumeSurvey.of(apiConnection, facts);
-      if (!survey.isEmpty()) {
-        Lines.print(context.out(), survey.toTable().lines(options.colorMode(context)));
-      }
-      var chosen =
-          from == null ? chooseNewest(apiConnection, facts, survey) : chooseRequested(survey);
-      if (chosen.isSetAside()
-          && facts.hasEphemeralStorage()
-          && survey.readable().contains(chosen)) {
-        REQUIRE_SET_ASIDE_SUPPORT.readText(MemberDatabase.target(apiConnection, chosen.pod()));
-      }
-      Lines.print(context.out(), formatPreview(facts, survey, chosen));
-      if (!yes) {
-        return ExitCode.OK;
-      }
-      var request =
-          chosen.requestPrefix() + " " + context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
-      return send(apiConnection, facts, request);
+  protected int run() throws InterruptedException {
+    var facts = readCluster();
+    if (isAlreadyRunning(facts)) {
+      context
+          .out()
+          .println(
+              "The recovery is already running. If its member cannot start, name a different one with --from. To watch the progress: "
+                  + hints().watch());
+      return finish(facts, facts.annotation(Labels.RECOVER_FROM).orElseThrow());
     }
+    if (facts.hasQuorum()) {
+      throw new CommandException(
+          "%s has a quorum, so there is nothing to recover.%s"
+              .formatted(name, describeSetAsideData(facts)));
+    }
+    var survey = VolumeSurvey.of(api(), facts);
+    if (!survey.isEmpty()) {
+      print(survey.toTable().lines(colorMode()));
+    }
+    var chosen = from == null ? chooseNewest(facts, survey) : chooseRequested(survey);
+    if (chosen.isSetAside() && facts.hasEphemeralStorage() && survey.readable().contains(chosen)) {
+      REQUIRE_SET_ASIDE_SUPPORT.readText(MemberDatabase.target(api(), chosen.pod()));
+    }
+    print(formatPreview(facts, survey, chosen));
+    if (!yes) {
+      return ExitCode.OK;
+    }
+    var request =
+        chosen.requestPrefix() + " " + context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+    return send(facts, request);
   }
 
   /** With persistent storage, the operator does the rest on its own. */
-  private int finish(ApiConnection apiConnection, ClusterFacts facts, String request)
-      throws InterruptedException {
+  private int finish(ClusterFacts facts, String request) throws InterruptedException {
     if (yes && facts.hasEphemeralStorage()) {
-      new EphemeralRecovery(apiConnection, context, name, request).finish();
+      new EphemeralRecovery(api(), context, name, request).finish();
     }
     return ExitCode.OK;
   }
@@ -162,30 +140,27 @@ public final class RecoverCommand implements Callable<Integer> {
             .isPresent();
   }
 
-  private int send(ApiConnection apiConnection, ClusterFacts facts, String request)
-      throws InterruptedException {
-    var cancel =
-        CancelCommands.removeAnnotation(apiConnection.namespace(), name, Labels.RECOVER_FROM);
-    try (var guard = new RequestGuard(context, () -> withdraw(apiConnection, request), cancel)) {
-      var writer = new AnnotationWriter(apiConnection);
+  private int send(ClusterFacts facts, String request) throws InterruptedException {
+    var cancel = CancelCommands.removeAnnotation(api().namespace(), name, Labels.RECOVER_FROM);
+    try (var guard = new RequestGuard(context, () -> withdraw(request), cancel)) {
+      var writer = new AnnotationWriter(api());
       guard.send(() -> writer.annotateCluster(name, Labels.RECOVER_FROM, request, Labels.RESTORE));
-      Lines.print(
-          context.out(), List.of(new CommandHints(facts.namespace(), name).requestedMessage()));
-      return guard.keepIfOk(finish(apiConnection, facts, request));
+      print(List.of(hints().requestedMessage()));
+      return guard.keepIfOk(finish(facts, request));
     }
   }
 
-  private String withdraw(ApiConnection apiConnection, String request) {
-    var records = new RequestRecords(apiConnection, name);
+  private String withdraw(String request) {
+    var records = new RequestRecords(api(), name);
     var started =
         "The recovery has started, and cannot be withdrawn. To continue it: "
-            + new CommandHints(apiConnection.namespace(), name).command("recover", "--yes");
+            + hints().command("recover", "--yes");
     if (records.hasBegunHistory(request)) {
       return started;
     }
-    new AnnotationWriter(apiConnection).removeFromCluster(name, Labels.RECOVER_FROM, request);
+    new AnnotationWriter(api()).removeFromCluster(name, Labels.RECOVER_FROM, request);
     return RequestGuard.awaitOutcome(
-        apiConnection,
+        api(),
         context,
         name,
         () -> {
@@ -202,12 +177,12 @@ public final class RecoverCommand implements Callable<Integer> {
   }
 
   /** Users look here for the writes that a recovery or restore has discarded. */
-  private String describeSetAsideData(ApiConnection apiConnection, ClusterFacts facts) {
+  private String describeSetAsideData(ClusterFacts facts) {
     var found = new ArrayList<MemberDatabase>();
     var unreadable = new ArrayList<String>();
     for (var pod : facts.requirePods()) {
       try {
-        MemberDatabase.list(apiConnection, pod.name()).stream()
+        MemberDatabase.list(api(), pod.name()).stream()
             .filter(MemberDatabase::isSetAside)
             .forEach(found::add);
       } catch (CommandException | KubernetesClientException _) {
@@ -218,10 +193,7 @@ public final class RecoverCommand implements Callable<Integer> {
     if (!found.isEmpty()) {
       text.append(
           " Members have set data aside: %s. To download it: %s"
-              .formatted(
-                  join(found),
-                  new CommandHints(facts.namespace(), name)
-                      .command("backup", "--from", found.getFirst())));
+              .formatted(join(found), hints().command("backup", "--from", found.getFirst())));
     }
     if (!unreadable.isEmpty()) {
       text.insert(
@@ -252,8 +224,7 @@ public final class RecoverCommand implements Callable<Integer> {
                     : "Set --from to one of these: %s.".formatted(join(usable))));
   }
 
-  private MemberDatabase chooseNewest(
-      ApiConnection apiConnection, ClusterFacts facts, VolumeSurvey survey) {
+  private MemberDatabase chooseNewest(ClusterFacts facts, VolumeSurvey survey) {
     // A recovery from the only member discards nothing, so it is safe without a look at the data.
     var unknown = survey.unknown();
     if (survey.size() == 1
@@ -263,11 +234,10 @@ public final class RecoverCommand implements Callable<Integer> {
     }
     return survey
         .findNewestCurrent()
-        .orElseThrow(() -> new CommandException(describeMissingData(apiConnection, facts, survey)));
+        .orElseThrow(() -> new CommandException(describeMissingData(facts, survey)));
   }
 
-  private String describeMissingData(
-      ApiConnection apiConnection, ClusterFacts facts, VolumeSurvey survey) {
+  private String describeMissingData(ClusterFacts facts, VolumeSurvey survey) {
     if (survey.isEmpty()) {
       return "No member has a pod, so no volume could be inspected. Run the command again when the pods exist.";
     }
@@ -275,22 +245,19 @@ public final class RecoverCommand implements Callable<Integer> {
       return "No current data could be read, but there is set-aside data: %s. To preview a recovery from it: %s"
           .formatted(
               join(survey.setAside()),
-              new CommandHints(facts.namespace(), name)
-                  .command("recover", "--from", survey.setAside().getLast()));
+              hints().command("recover", "--from", survey.setAside().getLast()));
     }
     if (!survey.unknown().isEmpty()) {
       return ("The volumes of these members could not be inspected, and may have intact data: %s. If you know"
               + " which member has the newest data, name it with --from. Restore a backup if none has usable data; see docs/how-to/disaster-recovery.md.")
           .formatted(survey.describeUnknown());
     }
-    var onObservers = VolumeSurvey.findObserverData(apiConnection, facts);
+    var onObservers = VolumeSurvey.findObserverData(api(), facts);
     if (!onObservers.isEmpty()) {
       return ("No voter has data, but an observer may have the last copy: %s. Until you have it, delete no"
               + " pod. Restore a backup only if it is newer (docs/how-to/disaster-recovery.md). To download the data: %s")
           .formatted(
-              join(onObservers),
-              new CommandHints(facts.namespace(), name)
-                  .command("backup", "--from", onObservers.getFirst()));
+              join(onObservers), hints().command("backup", "--from", onObservers.getFirst()));
     }
     return facts.hasEphemeralStorage()
         ? "No voter has data. Restore a backup (docs/how-to/restore.md), or start empty: remove"
@@ -333,8 +300,7 @@ public final class RecoverCommand implements Callable<Integer> {
           List.of(
               "",
               "Nothing was changed. To start the recovery: "
-                  + new CommandHints(facts.namespace(), name)
-                      .command("recover", "--from", chosen, "--yes")));
+                  + hints().command("recover", "--from", chosen, "--yes")));
     }
     return lines;
   }

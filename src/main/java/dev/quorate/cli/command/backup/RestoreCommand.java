@@ -4,18 +4,14 @@ import dev.quorate.api.RestoreMode;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFacts;
-import dev.quorate.cli.cluster.ClusterOptions;
-import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.SessionAccess;
 import dev.quorate.cli.command.ChangeWaiter;
+import dev.quorate.cli.command.ClusterCommand;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.TimeoutOption;
-import dev.quorate.cli.text.CommandHints;
-import dev.quorate.cli.text.Lines;
 import dev.quorate.cli.tree.MemberTreeReader;
 import dev.quorate.ensemble.validation.rule.BackupEligibility;
 import dev.quorate.model.ConditionType;
@@ -28,7 +24,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -42,7 +37,6 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "restore",
-    mixinStandardHelpOptions = true,
     description = {
       "Restore a ZookeeperBackup, a local file or one subtree.",
       "With --path, a pod restores one subtree while the ensemble keeps serving. By default, it only creates the missing znodes.",
@@ -58,9 +52,7 @@ import picocli.CommandLine.Parameters;
       "  kubectl zk restore zk --path /shop --until 2026-12-20T09:14:00Z --yes",
       "  kubectl zk restore zk zk.snapshot.gz"
     })
-public final class RestoreCommand implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
-  private String name;
+public final class RestoreCommand extends ClusterCommand {
 
   @Parameters(
       index = "1",
@@ -116,16 +108,12 @@ public final class RestoreCommand implements Callable<Integer> {
               + " or until the member needs the disk space.")
   private boolean replace;
 
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
-
   public RestoreCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() throws InterruptedException {
+  protected int run() throws InterruptedException {
     if (path != null || until != null) {
       return restoreSubtree();
     }
@@ -147,77 +135,60 @@ public final class RestoreCommand implements Callable<Integer> {
     var targetTime = SubtreeRequest.parseTime("--until", until, context.clock().instant());
     var limit = timeout.parse();
     var mode = replace ? RestoreMode.REPLACE : RestoreMode.MISSING;
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var request = new SubtreeRequest(apiConnection, context, name);
-      return yes
-          ? request.restore(root, targetTime, mode, Optional.of(limit).filter(_ -> !noWait))
-          : request.preview(root, targetTime, mode, limit);
-    }
+    var request = new SubtreeRequest(api(), context, name);
+    return yes
+        ? request.restore(root, targetTime, mode, Optional.of(limit).filter(_ -> !noWait))
+        : request.preview(root, targetTime, mode, limit);
   }
 
   private Integer restoreFromBackup() throws InterruptedException {
     var limit = timeout.parse();
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
-      facts.requirePods(); // They show whether the data fits into the members' heap.
-      var backupResource =
-          apiConnection
-              .client()
-              .resources(ZookeeperBackup.class)
-              .inNamespace(apiConnection.namespace())
-              .withName(backup)
-              .get();
-      if (facts.resource().getSpec().restoreFrom() == null) {
-        throw new CommandException(
-            ("ZookeeperCluster %s has no spec.restoreFrom.storage. Copy spec.storage from"
-                    + " the ZookeeperBackup into that field, and run the command again.")
-                .formatted(name));
-      }
-      // The operator runs the trial only to protect running members.
-      boolean hasTrial = !new RestoreTarget(apiConnection, facts.resource()).isStopped();
-      Lines.print(
-          context.out(),
-          formatConsequences(
-              describeRestorePoint(Optional.ofNullable(backupResource), facts),
-              hasTrial,
-              BackupEligibility.replaysWholeArchive(facts.resource())));
-      new ClusterReader(apiConnection, context)
-          .describeRequests(facts)
-          .forEach(other -> context.out().println("Earlier request: " + other));
-      var expectedRejections = predictRejections(apiConnection, facts, backupResource);
-      var prediction =
-          hasTrial
-              ? "The trial pod is expected to reject the restore: "
-              : "The restore is expected to fail: ";
-      expectedRejections.forEach(rejection -> context.out().println(prediction + rejection + "."));
-      var delayReason = findDelayReason(facts.resource());
-      delayReason.ifPresent(context.out()::println);
-      var commandHints = new CommandHints(facts.namespace(), name);
-      if (!yes) {
-        var override =
-            hasTrial
-                ? "To run the trial anyway, and restore if it passes"
-                : "To request the restore anyway";
-        context
-            .out()
-            .printf(
-                "Nothing was changed. %s: %s%n",
-                expectedRejections.isEmpty() ? "To start the restore" : override,
-                commandHints.command("restore", "--backup", backup, "--yes"));
-        return expectedRejections.isEmpty() ? ExitCode.OK : ExitCode.PROBLEMS;
-      }
-      var request = new RestoreRequest(apiConnection, context, facts, backup, limit);
-      return send(apiConnection, request, delayReason.isPresent(), hasTrial, limit);
+    var facts = readCluster();
+    facts.requirePods(); // They show whether the data fits into the members' heap.
+    var backupResource = api().resources(ZookeeperBackup.class).withName(backup).get();
+    if (facts.resource().getSpec().restoreFrom() == null) {
+      throw new CommandException(
+          ("ZookeeperCluster %s has no spec.restoreFrom.storage. Copy spec.storage from"
+                  + " the ZookeeperBackup into that field, and run the command again.")
+              .formatted(name));
     }
+    // The operator runs the trial only to protect running members.
+    boolean hasTrial = !new RestoreTarget(api(), facts.resource()).isStopped();
+    print(
+        formatConsequences(
+            describeRestorePoint(Optional.ofNullable(backupResource), facts),
+            hasTrial,
+            BackupEligibility.replaysWholeArchive(facts.resource())));
+    reader()
+        .describeRequests(facts)
+        .forEach(other -> context.out().println("Earlier request: " + other));
+    var expectedRejections = predictRejections(facts, backupResource);
+    var prediction =
+        hasTrial
+            ? "The trial pod is expected to reject the restore: "
+            : "The restore is expected to fail: ";
+    expectedRejections.forEach(rejection -> context.out().println(prediction + rejection + "."));
+    var delayReason = findDelayReason(facts.resource());
+    delayReason.ifPresent(context.out()::println);
+    if (!yes) {
+      var override =
+          hasTrial
+              ? "To run the trial anyway, and restore if it passes"
+              : "To request the restore anyway";
+      context
+          .out()
+          .printf(
+              "Nothing was changed. %s: %s%n",
+              expectedRejections.isEmpty() ? "To start the restore" : override,
+              hints().command("restore", "--backup", backup, "--yes"));
+      return expectedRejections.isEmpty() ? ExitCode.OK : ExitCode.PROBLEMS;
+    }
+    var request = new RestoreRequest(api(), context, facts, backup, limit);
+    return send(request, delayReason.isPresent(), hasTrial, limit);
   }
 
   /** With {@code --wait}, the timeout covers both the trial and the restore. */
-  private int send(
-      ApiConnection apiConnection,
-      RestoreRequest request,
-      boolean isDelayed,
-      boolean hasTrial,
-      Duration limit)
+  private int send(RestoreRequest request, boolean isDelayed, boolean hasTrial, Duration limit)
       throws InterruptedException {
     if (wait && isDelayed) {
       throw new CommandException(
@@ -225,7 +196,7 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     var waiter =
         wait
-            ? Optional.of(new ChangeWaiter(apiConnection, context, name).expectingNewPods())
+            ? Optional.of(new ChangeWaiter(api(), context, name).expectingNewPods())
             : Optional.<ChangeWaiter>empty();
     long start = System.nanoTime();
     boolean awaitsTrial = !noWait && !isDelayed;
@@ -245,8 +216,7 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     int exitCode = waiter.get().await(limit.minusNanos(System.nanoTime() - start));
     if (exitCode == ExitCode.OK) {
-      new ClusterReader(apiConnection, context)
-          .readWithoutMembers(name)
+      readCluster()
           .condition(ConditionType.RESTORED.text())
           .ifPresent(
               restored -> context.out().println("The operator %s.".formatted(restored.message())));
@@ -254,26 +224,17 @@ public final class RestoreCommand implements Callable<Integer> {
     return exitCode;
   }
 
-  private List<String> predictRejections(
-      ApiConnection apiConnection, ClusterFacts facts, ZookeeperBackup backupResource) {
-    var limits = new RestoreTarget(apiConnection, facts.resource()).limits();
-    return new RestorePrediction(facts, backupResource, listSchedules(apiConnection), limits)
+  private List<String> predictRejections(ClusterFacts facts, ZookeeperBackup backupResource) {
+    var limits = new RestoreTarget(api(), facts.resource()).limits();
+    return new RestorePrediction(facts, backupResource, listSchedules(), limits)
         .expectedRejections();
   }
 
-  private Optional<List<ZookeeperBackupSchedule>> listSchedules(ApiConnection apiConnection) {
+  private Optional<List<ZookeeperBackupSchedule>> listSchedules() {
     try {
-      return Optional.of(
-          apiConnection
-              .client()
-              .resources(ZookeeperBackupSchedule.class)
-              .inNamespace(apiConnection.namespace())
-              .list()
-              .getItems());
+      return Optional.of(api().resources(ZookeeperBackupSchedule.class).list().getItems());
     } catch (KubernetesClientException e) {
-      context
-          .out()
-          .println("Cannot check the transaction log archive. " + apiConnection.explain(e));
+      context.out().println("Cannot check the transaction log archive. " + api().explain(e));
       return Optional.empty();
     }
   }
@@ -327,11 +288,11 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   private Integer restoreFromFile() throws InterruptedException {
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
+    try {
+      var facts = readCluster();
       facts.requirePods(); // They show whether the data fits into the members' heap.
       var member = requireSingleMember(facts);
-      var restore = new FileRestore(apiConnection, context, facts, member);
+      var restore = new FileRestore(api(), context, facts, member);
       if (restore.isAlreadyRestored(file)) {
         context
             .out()
@@ -340,7 +301,7 @@ public final class RestoreCommand implements Callable<Integer> {
         return ExitCode.OK;
       }
       if (!replace) {
-        requireNoUserData(apiConnection, facts, member);
+        requireNoUserData(facts, member);
       }
       return restore.restore(file);
     } catch (IOException e) {
@@ -348,9 +309,8 @@ public final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  private void requireNoUserData(ApiConnection apiConnection, ClusterFacts facts, String member)
-      throws IOException {
-    if (hasUserData(apiConnection, facts, member)) {
+  private void requireNoUserData(ClusterFacts facts, String member) throws IOException {
+    if (hasUserData(facts, member)) {
       throw new CommandException(
           "%s already contains znodes. To overwrite them, add --replace.".formatted(name));
     }
@@ -360,12 +320,11 @@ public final class RestoreCommand implements Callable<Integer> {
    * Returns whether the member has user data. Queries the member if it responds; otherwise
    * downloads its files and reads them.
    */
-  private boolean hasUserData(ApiConnection apiConnection, ClusterFacts facts, String member)
-      throws IOException {
+  private boolean hasUserData(ClusterFacts facts, String member) throws IOException {
     try {
-      var access = SessionAccess.of(apiConnection, facts);
+      var access = SessionAccess.of(api(), facts);
       var root =
-          new MemberTreeReader(context, apiConnection, access, 1)
+          new MemberTreeReader(context, api(), access, 1)
               .read(name, facts.pod(member).stream().toList(), "/", 0);
       if (root.lookup() instanceof ZnodeLookup.Found(var znode, _)) {
         return znode.children() > 1; // /zookeeper always exists.
@@ -373,7 +332,7 @@ public final class RestoreCommand implements Callable<Integer> {
     } catch (CommandException | KubernetesClientException _) {
       // The member is not serving, or the user may not read the certificate that a session needs.
     }
-    return MemberDatabase.current(member).download(apiConnection).hasApplicationData();
+    return MemberDatabase.current(member).download(api()).hasApplicationData();
   }
 
   /**

@@ -101,9 +101,7 @@ public record RestoreTarget(ApiConnection apiConnection, ZookeeperCluster cluste
   private Stream<Pod> pods() {
     try {
       return apiConnection
-          .client()
           .pods()
-          .inNamespace(apiConnection.namespace())
           .withLabels(Labels.clusterSelector(cluster.getMetadata().getName()))
           .list()
           .getItems()

@@ -8,7 +8,6 @@ import dev.quorate.api.ZookeeperRestoreSpec;
 import dev.quorate.api.ZookeeperRestoreStatus;
 import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFinder;
-import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.Poller;
@@ -81,8 +80,7 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
   }
 
   ZookeeperRestore build(String path, Instant until, RestoreMode mode, boolean dryRun) {
-    new ClusterFinder(apiConnection).require(cluster);
-    var resource = new ClusterReader(apiConnection, context).readWithoutMembers(cluster).resource();
+    var resource = new ClusterFinder(apiConnection).require(cluster);
     var storage =
         BackupsCommand.listResources(apiConnection, ZookeeperBackupSchedule.class).stream()
             .filter(schedule ->
@@ -270,14 +268,7 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
   }
 
   private List<Pod> listPods(ZookeeperRestore restore) {
-    return apiConnection
-        .client()
-        .pods()
-        .inNamespace(apiConnection.namespace())
-        .withLabel(Labels.BACKUP_OF)
-        .list()
-        .getItems()
-        .stream()
+    return apiConnection.pods().withLabel(Labels.BACKUP_OF).list().getItems().stream()
         .filter(pod -> pod.hasOwnerReferenceFor(restore))
         .toList();
   }

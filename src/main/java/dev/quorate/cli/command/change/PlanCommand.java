@@ -2,28 +2,23 @@ package dev.quorate.cli.command.change;
 
 import dev.quorate.api.PlanStatus;
 import dev.quorate.cli.cluster.AnnotationWriter;
-import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFacts;
-import dev.quorate.cli.cluster.ClusterOptions;
-import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.command.ClusterCommand;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.ImpactPrinter;
 import dev.quorate.cli.command.OutputOption;
 import dev.quorate.cli.screen.ExpectedImpact;
 import dev.quorate.cli.screen.PlanScreen;
 import dev.quorate.cli.text.CommandHints;
-import dev.quorate.cli.text.Lines;
 import dev.quorate.model.Labels;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /**
  * The {@code plan} command. Shows the steps of the pending change, or approves the plan by its
@@ -31,7 +26,6 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "plan",
-    mixinStandardHelpOptions = true,
     description = {
       "Show or approve a pending change.",
       "Lists the steps that the operator plans, their effect on the quorum, and the"
@@ -41,9 +35,7 @@ import picocli.CommandLine.Parameters;
     },
     footerHeading = "%nExamples:%n",
     footer = {"  kubectl zk plan zk", "  kubectl zk plan zk --approve z56vnjkjnk"})
-public final class PlanCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
-  private String name;
+public final class PlanCommand extends ClusterCommand {
 
   @Option(
       names = "--approve",
@@ -53,39 +45,30 @@ public final class PlanCommand implements Callable<Integer> {
 
   @Mixin private OutputOption output;
 
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
-
   public PlanCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() {
+  protected int run() {
     if (hash != null && output.isMachineReadable()) {
       throw new CommandException("--approve cannot be combined with -o.");
     }
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
-      if (hash != null) {
-        approve(apiConnection, facts);
-      } else {
-        output.print(
-            context,
-            () -> PlanScreen.of(facts, options.colorMode(context)),
-            () -> toDocument(facts));
-        if (!output.isMachineReadable()) {
-          printImpact(apiConnection, facts);
-        }
+    var facts = readCluster();
+    if (hash != null) {
+      approve(facts);
+    } else {
+      output.print(context, () -> PlanScreen.of(facts, colorMode()), () -> toDocument(facts));
+      if (!output.isMachineReadable()) {
+        printImpact(facts);
       }
-      context.out().flush();
-      return PlanScreen.isUnknown(facts) ? ExitCode.PROBLEMS : ExitCode.OK;
     }
+    context.out().flush();
+    return PlanScreen.isUnknown(facts) ? ExitCode.PROBLEMS : ExitCode.OK;
   }
 
   /** Without a plan, shows the impact of the most common change. */
-  private void printImpact(ApiConnection apiConnection, ClusterFacts facts) {
+  private void printImpact(ClusterFacts facts) {
     var subject = facts.plan().isPresent() ? "This plan" : "A rolling restart";
     facts
         .plan()
@@ -93,7 +76,7 @@ public final class PlanCommand implements Callable<Integer> {
         .orElseGet(() -> ExpectedImpact.ofRollingRestart(facts))
         .ifPresent(impact -> {
           context.out().println();
-          new ImpactPrinter(context, apiConnection, facts).print(subject, impact);
+          new ImpactPrinter(context, api(), facts).print(subject, impact);
         });
   }
 
@@ -114,7 +97,7 @@ public final class PlanCommand implements Callable<Integer> {
    * Approves the plan only if the hash is current, so that an old hash cannot approve a plan that
    * the user has not read.
    */
-  private void approve(ApiConnection apiConnection, ClusterFacts facts) {
+  private void approve(ClusterFacts facts) {
     var commandHints = new CommandHints(facts.namespace(), facts.name());
     var currentHash =
         facts
@@ -129,9 +112,8 @@ public final class PlanCommand implements Callable<Integer> {
           "Nothing was approved because the current plan has a different hash, %s. Review it first: %s"
               .formatted(currentHash, commandHints.plan()));
     }
-    new AnnotationWriter(apiConnection).annotateCluster(facts.name(), Labels.APPROVE, hash);
-    Lines.print(
-        context.out(),
+    new AnnotationWriter(api()).annotateCluster(facts.name(), Labels.APPROVE, hash);
+    print(
         List.of(
             "Plan %s is approved.".formatted(hash),
             "To watch the progress: " + commandHints.watch()));

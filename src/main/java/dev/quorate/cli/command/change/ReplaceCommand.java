@@ -1,13 +1,11 @@
 package dev.quorate.cli.command.change;
 
 import dev.quorate.cli.cluster.AnnotationWriter;
-import dev.quorate.cli.cluster.ApiConnection;
-import dev.quorate.cli.cluster.ClusterOptions;
-import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.RequestRecords;
 import dev.quorate.cli.command.ChangeWaiter;
+import dev.quorate.cli.command.ClusterCommand;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.ImpactPrinter;
 import dev.quorate.cli.command.RequestGuard;
@@ -15,20 +13,17 @@ import dev.quorate.cli.command.TimeoutOption;
 import dev.quorate.cli.screen.DisruptionPreview;
 import dev.quorate.cli.screen.ExpectedImpact;
 import dev.quorate.cli.screen.MemberResolver;
-import dev.quorate.cli.text.CommandHints;
-import dev.quorate.cli.text.Lines;
 import dev.quorate.ensemble.request.Request;
 import dev.quorate.model.CancelCommands;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /**
  * The {@code replace} command. Shows what replacing a member and its volumes involves and, with
@@ -36,7 +31,6 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "replace",
-    mixinStandardHelpOptions = true,
     description = {
       "Replace a member and its volumes.",
       "Deletes the PVCs of the member, which then copies the data from the"
@@ -48,9 +42,7 @@ import picocli.CommandLine.Parameters;
       "  kubectl zk replace zk --member zk-2         # preview; changes nothing",
       "  kubectl zk replace zk --member zk-2 --yes"
     })
-public final class ReplaceCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
-  private String name;
+public final class ReplaceCommand extends ClusterCommand {
 
   @Option(
       names = "--member",
@@ -69,50 +61,37 @@ public final class ReplaceCommand implements Callable<Integer> {
 
   @Mixin private TimeoutOption timeout;
 
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
-
   public ReplaceCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() throws InterruptedException {
+  protected int run() throws InterruptedException {
     var limit = timeout.parse();
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
-      var pod = new MemberResolver(facts).resolvePod(member);
-      var commandHints = new CommandHints(facts.namespace(), name);
-      Lines.print(
-          context.out(),
-          new DisruptionPreview(facts, options.colorMode(context)).describeReplacement(pod));
-      var printer = new ImpactPrinter(context, apiConnection, facts);
-      ExpectedImpact.ofReplacement(facts, pod)
-          .ifPresent(impact -> printer.print("The replacement", impact));
-      if (!sure) {
-        throw new CommandException(
-            "Nothing was changed. To replace the member: "
-                + commandHints.command("replace", "--member", pod, "--yes"));
+    var facts = readCluster();
+    var pod = new MemberResolver(facts).resolvePod(member);
+    print(new DisruptionPreview(facts, colorMode()).describeReplacement(pod));
+    var printer = new ImpactPrinter(context, api(), facts);
+    ExpectedImpact.ofReplacement(facts, pod)
+        .ifPresent(impact -> printer.print("The replacement", impact));
+    if (!sure) {
+      throw new CommandException(
+          "Nothing was changed. To replace the member: "
+              + hints().command("replace", "--member", pod, "--yes"));
+    }
+    var waiter =
+        wait
+            ? Optional.of(new ChangeWaiter(api(), context, name).expectingNewPodAndVolume(pod))
+            : Optional.<ChangeWaiter>empty();
+    var cancel = CancelCommands.keepMember(facts.namespace(), pod);
+    var pvcs = listPvcs(pod);
+    try (var guard = new RequestGuard(context, () -> withdraw(pod, pvcs), cancel)) {
+      guard.send(() -> new AnnotationWriter(api()).annotatePod(pod, Labels.REPLACE, "true"));
+      if (waiter.isPresent()) {
+        return guard.keepIfOk(waiter.get().await(limit));
       }
-      var waiter =
-          wait
-              ? Optional.of(
-                  new ChangeWaiter(apiConnection, context, name).expectingNewPodAndVolume(pod))
-              : Optional.<ChangeWaiter>empty();
-      var cancel = CancelCommands.keepMember(facts.namespace(), pod);
-      var pvcs = listPvcs(apiConnection, pod);
-      try (var guard =
-          new RequestGuard(context, () -> withdraw(apiConnection, pod, pvcs), cancel)) {
-        guard.send(
-            () -> new AnnotationWriter(apiConnection).annotatePod(pod, Labels.REPLACE, "true"));
-        if (waiter.isPresent()) {
-          return guard.keepIfOk(waiter.get().await(limit));
-        }
-        Lines.print(
-            context.out(), List.of(commandHints.requestedMessage(), "To cancel it: " + cancel));
-        return guard.keepIfOk(ExitCode.OK);
-      }
+      print(List.of(hints().requestedMessage(), "To cancel it: " + cancel));
+      return guard.keepIfOk(ExitCode.OK);
     }
   }
 
@@ -120,30 +99,25 @@ public final class ReplaceCommand implements Callable<Integer> {
    * A member that has left and still has its PVCs simply rejoins. One that has lost them needs its
    * new pod, so that request must stay.
    */
-  private String withdraw(
-      ApiConnection apiConnection, String pod, List<? extends HasMetadata> pvcsBefore) {
-    var pvcs = listPvcs(apiConnection, pod);
+  private String withdraw(String pod, List<? extends HasMetadata> pvcsBefore) {
+    var pvcs = listPvcs(pod);
     if (isAnyDeleted(pvcsBefore, pvcs)) {
       return "The PVCs of %s are already deleted or terminating, so the replacement continues."
           .formatted(pod);
     }
-    if (pvcs.isEmpty()
-        && apiConnection.client().pods().inNamespace(apiConnection.namespace()).withName(pod).get()
-            == null) {
+    if (pvcs.isEmpty() && api().pods().withName(pod).get() == null) {
       return "%s has neither a pod nor a PVC, so there is no request to withdraw.".formatted(pod);
     }
-    new AnnotationWriter(apiConnection).annotatePod(pod, Labels.REPLACE, "false");
-    return RequestGuard.awaitOutcome(
-        apiConnection, context, name, () -> findOutcome(apiConnection, pod, pvcsBefore));
+    new AnnotationWriter(api()).annotatePod(pod, Labels.REPLACE, "false");
+    return RequestGuard.awaitOutcome(api(), context, name, () -> findOutcome(pod, pvcsBefore));
   }
 
   /** The operator deletes PVCs only after it has recorded that the member has left. */
-  private Optional<String> findOutcome(
-      ApiConnection apiConnection, String pod, List<? extends HasMetadata> pvcsBefore) {
+  private Optional<String> findOutcome(String pod, List<? extends HasMetadata> pvcsBefore) {
     boolean mayBeDeleting =
-        new RequestRecords(apiConnection, name)
+        new RequestRecords(api(), name)
             .isInState(Request.Kind.REPLACEMENT, pod, Request.State.STARTED);
-    if (isAnyDeleted(pvcsBefore, listPvcs(apiConnection, pod))) {
+    if (isAnyDeleted(pvcsBefore, listPvcs(pod))) {
       return Optional.of(
           "The operator had already deleted the PVCs of %s. If they stay in Terminating, run the command again."
               .formatted(pod));
@@ -163,16 +137,10 @@ public final class ReplaceCommand implements Callable<Integer> {
     return before.stream().anyMatch(pvc -> !remaining.contains(pvc.getMetadata().getUid()));
   }
 
-  private static List<? extends HasMetadata> listPvcs(ApiConnection apiConnection, String pod) {
+  private List<? extends HasMetadata> listPvcs(String pod) {
     var names =
         List.of(MemberMount.DATA.volume() + "-" + pod, MemberMount.DATALOG.volume() + "-" + pod);
-    return apiConnection
-        .client()
-        .persistentVolumeClaims()
-        .inNamespace(apiConnection.namespace())
-        .list()
-        .getItems()
-        .stream()
+    return api().resources(PersistentVolumeClaim.class).list().getItems().stream()
         .filter(pvc -> names.contains(pvc.getMetadata().getName()))
         .toList();
   }

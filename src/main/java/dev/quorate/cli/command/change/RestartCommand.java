@@ -1,28 +1,22 @@
 package dev.quorate.cli.command.change;
 
 import dev.quorate.cli.cluster.AnnotationWriter;
-import dev.quorate.cli.cluster.ApiConnection;
-import dev.quorate.cli.cluster.ClusterOptions;
-import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.command.ChangeWaiter;
+import dev.quorate.cli.command.ClusterCommand;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.ImpactPrinter;
 import dev.quorate.cli.command.TimeoutOption;
 import dev.quorate.cli.screen.DisruptionPreview;
 import dev.quorate.cli.screen.ExpectedImpact;
 import dev.quorate.cli.screen.MemberResolver;
-import dev.quorate.cli.text.CommandHints;
-import dev.quorate.cli.text.Lines;
 import dev.quorate.model.Labels;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /**
  * The {@code restart} command. Asks the operator, through an annotation, for a rolling restart or
@@ -30,7 +24,6 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "restart",
-    mixinStandardHelpOptions = true,
     description = {
       "Request a rolling restart.",
       "The operator restarts all members one at a time, or only the member in --member,"
@@ -38,9 +31,7 @@ import picocli.CommandLine.Parameters;
     },
     footerHeading = "%nExamples:%n",
     footer = {"  kubectl zk restart zk --wait", "  kubectl zk restart zk --member zk-1"})
-public final class RestartCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
-  private String name;
+public final class RestartCommand extends ClusterCommand {
 
   @Option(
       names = "--member",
@@ -54,47 +45,38 @@ public final class RestartCommand implements Callable<Integer> {
 
   @Mixin private TimeoutOption timeout;
 
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
-
   public RestartCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() throws InterruptedException {
+  protected int run() throws InterruptedException {
     var limit = timeout.parse();
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
-      var screen = new DisruptionPreview(facts, options.colorMode(context));
-      var writer = new AnnotationWriter(apiConnection);
-      var printer = new ImpactPrinter(context, apiConnection, facts);
-      var waiter =
-          wait
-              ? Optional.of(new ChangeWaiter(apiConnection, context, name))
-              : Optional.<ChangeWaiter>empty();
-      if (member == null) {
-        Lines.print(context.out(), screen.describeRollingRestart());
-        ExpectedImpact.ofRollingRestart(facts)
-            .ifPresent(impact -> printer.print("The restart", impact));
-        waiter = waiter.map(ChangeWaiter::expectingNewPods);
-        writer.annotateCluster(name, Labels.RESTART_AT, now());
-      } else {
-        var pod = new MemberResolver(facts).resolvePod(member);
-        Lines.print(context.out(), screen.describeRestart(pod));
-        ExpectedImpact.ofRestart(facts, pod)
-            .ifPresent(impact -> printer.print("The restart", impact));
-        waiter = waiter.map(any -> any.expectingNewPod(pod));
-        writer.annotatePod(pod, Labels.RESTART, "true");
-      }
-      if (waiter.isPresent()) {
-        return waiter.get().await(limit);
-      }
-      Lines.print(
-          context.out(), List.of(new CommandHints(facts.namespace(), name).requestedMessage()));
-      return ExitCode.OK;
+    var facts = readCluster();
+    var screen = new DisruptionPreview(facts, colorMode());
+    var writer = new AnnotationWriter(api());
+    var printer = new ImpactPrinter(context, api(), facts);
+    var waiter =
+        wait ? Optional.of(new ChangeWaiter(api(), context, name)) : Optional.<ChangeWaiter>empty();
+    if (member == null) {
+      print(screen.describeRollingRestart());
+      ExpectedImpact.ofRollingRestart(facts)
+          .ifPresent(impact -> printer.print("The restart", impact));
+      waiter = waiter.map(ChangeWaiter::expectingNewPods);
+      writer.annotateCluster(name, Labels.RESTART_AT, now());
+    } else {
+      var pod = new MemberResolver(facts).resolvePod(member);
+      print(screen.describeRestart(pod));
+      ExpectedImpact.ofRestart(facts, pod)
+          .ifPresent(impact -> printer.print("The restart", impact));
+      waiter = waiter.map(any -> any.expectingNewPod(pod));
+      writer.annotatePod(pod, Labels.RESTART, "true");
     }
+    if (waiter.isPresent()) {
+      return waiter.get().await(limit);
+    }
+    print(List.of(hints().requestedMessage()));
+    return ExitCode.OK;
   }
 
   private String now() {

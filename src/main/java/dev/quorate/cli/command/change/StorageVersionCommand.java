@@ -1,18 +1,14 @@
 package dev.quorate.cli.command.change;
 
-import dev.quorate.cli.cluster.ApiConnection;
-import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.KubernetesCommand;
 import dev.quorate.cli.migrate.StorageVersionMigrator;
 import dev.quorate.cli.migrate.StoredKind;
-import dev.quorate.cli.text.Lines;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /**
  * The {@code migrate-storage-version} command. Rewrites all custom resources in the storage version
@@ -21,7 +17,6 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "migrate-storage-version",
     aliases = "migrate",
-    mixinStandardHelpOptions = true,
     description = {
       "Migrate the CRD storage version.",
       "Rewrites all Quorate resources in all namespaces in the storage version of"
@@ -38,41 +33,36 @@ import picocli.CommandLine.Mixin;
       "1:some resources could not be rewritten; the output lists them",
       "2:the command could not start or continue"
     })
-public final class StorageVersionCommand implements Callable<Integer> {
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
+public final class StorageVersionCommand extends KubernetesCommand {
 
   public StorageVersionCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() {
+  protected int run() {
     if (options.namespace().isPresent()) {
       throw new CommandException(
           "CRDs are cluster-wide, so this command rewrites the"
               + " resources in all namespaces. Remove --namespace.");
     }
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var storageVersionMigrator = new StorageVersionMigrator(apiConnection);
-      var kinds = storageVersionMigrator.installedKinds();
-      if (kinds.isEmpty()) {
-        throw new CommandException(
-            "No Quorate CRDs are installed at %s. Select the Kubernetes cluster with --context."
-                .formatted(apiConnection.api()));
-      }
-      boolean allRewritten = true;
-      for (var kind : kinds) {
-        var result = storageVersionMigrator.rewrite(kind);
-        Lines.print(context.out(), formatResult(kind, result));
-        allRewritten &= result.failures().isEmpty();
-      }
-      if (!allRewritten) {
-        Lines.print(context.out(), List.of("Fix the errors above, and run the command again."));
-      }
-      return allRewritten ? ExitCode.OK : ExitCode.PROBLEMS;
+    var storageVersionMigrator = new StorageVersionMigrator(api());
+    var kinds = storageVersionMigrator.installedKinds();
+    if (kinds.isEmpty()) {
+      throw new CommandException(
+          "No Quorate CRDs are installed at %s. Select the Kubernetes cluster with --context."
+              .formatted(api().api()));
     }
+    boolean allRewritten = true;
+    for (var kind : kinds) {
+      var result = storageVersionMigrator.rewrite(kind);
+      print(formatResult(kind, result));
+      allRewritten &= result.failures().isEmpty();
+    }
+    if (!allRewritten) {
+      print(List.of("Fix the errors above, and run the command again."));
+    }
+    return allRewritten ? ExitCode.OK : ExitCode.PROBLEMS;
   }
 
   private static List<String> formatResult(StoredKind kind, StorageVersionMigrator.Result result) {

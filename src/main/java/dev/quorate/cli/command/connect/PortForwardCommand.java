@@ -1,25 +1,19 @@
 package dev.quorate.cli.command.connect;
 
-import dev.quorate.cli.cluster.ApiConnection;
-import dev.quorate.cli.cluster.ClusterOptions;
-import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.EnsemblePortForwarder;
 import dev.quorate.cli.cluster.SessionAccess;
+import dev.quorate.cli.command.ClusterCommand;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.model.ServerLine;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The {@code port-forward} command. Forwards a local port to the ready members of an ensemble. */
 @Command(
     name = "port-forward",
-    mixinStandardHelpOptions = true,
     description = {
       "Forward a local port to an ensemble.",
       "Each connection is routed to a ready member. Runs until you press Ctrl-C. Unlike kubectl"
@@ -27,9 +21,7 @@ import picocli.CommandLine.Parameters;
     },
     footerHeading = "%nExample:%n",
     footer = "  kubectl zk port-forward zk --port 12181")
-public final class PortForwardCommand implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
-  private String name;
+public final class PortForwardCommand extends ClusterCommand {
 
   @Option(
       names = "--port",
@@ -38,35 +30,28 @@ public final class PortForwardCommand implements Callable<Integer> {
           "Local port to listen on (default: 2181, or 2281 if the ensemble requires TLS).")
   private Optional<Integer> port = Optional.empty();
 
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
-
   public PortForwardCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() throws InterruptedException {
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
-      facts.requirePods(); // Without them, every connection would fail.
-      int memberPort = SessionAccess.of(apiConnection, facts).port();
-      try (var ensemblePortForwarder =
-          EnsemblePortForwarder.open(
-              context, apiConnection, name, memberPort, port.orElse(memberPort))) {
-        ensemblePortForwarder.onFailure(
-            reason -> context.err().println("A connection failed: " + reason));
-        context
-            .out()
-            .printf(
-                "Forwarding from %s to %s%s. Press Ctrl-C to stop.%n",
-                ensemblePortForwarder.address(),
-                name,
-                memberPort == ServerLine.TLS_CLIENT_PORT ? ", over TLS" : "");
-        context.out().flush();
-        new CountDownLatch(1).await();
-      }
+  protected int run() throws InterruptedException {
+    var facts = readCluster();
+    facts.requirePods(); // Without them, every connection would fail.
+    int memberPort = SessionAccess.of(api(), facts).port();
+    try (var ensemblePortForwarder =
+        EnsemblePortForwarder.open(context, api(), name, memberPort, port.orElse(memberPort))) {
+      ensemblePortForwarder.onFailure(
+          reason -> context.err().println("A connection failed: " + reason));
+      context
+          .out()
+          .printf(
+              "Forwarding from %s to %s%s. Press Ctrl-C to stop.%n",
+              ensemblePortForwarder.address(),
+              name,
+              memberPort == ServerLine.TLS_CLIENT_PORT ? ", over TLS" : "");
+      context.out().flush();
+      new CountDownLatch(1).await();
     }
     return ExitCode.OK;
   }

@@ -50,7 +50,7 @@ record ScanRun(CommandContext context, ApiConnection api, String cluster, ScanOp
   /** Reads the connections after the scan, so that they include the sessions of all its znodes. */
   private TreeReport withOwners(ZnodeSelection selection, List<String> gaps) {
     var members = new ClusterReader(api, context).readWithoutMembers(cluster).requirePods();
-    var reader = new LiveMemberReader(context.routes(), api, api.namespace());
+    var reader = new LiveMemberReader(context.routes(), api);
     var survey = ClientSurvey.of(members, reader.readClients(members));
     var pods = new ClientPods(api);
     var unknown = new LinkedHashSet<>(gaps);

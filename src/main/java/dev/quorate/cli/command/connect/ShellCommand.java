@@ -1,15 +1,12 @@
 package dev.quorate.cli.command.connect;
 
-import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFacts;
-import dev.quorate.cli.cluster.ClusterOptions;
-import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.EnsemblePortForwarder;
 import dev.quorate.cli.cluster.SessionAccess;
+import dev.quorate.cli.command.ClusterCommand;
 import dev.quorate.cli.command.ExitCode;
-import dev.quorate.cli.text.CommandHints;
 import dev.quorate.model.RecordLimit;
 import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
 import dev.quorate.zookeeper.Timeouts;
@@ -22,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jline.reader.Candidate;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
@@ -30,7 +26,6 @@ import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
 import org.jline.terminal.TerminalBuilder;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -40,7 +35,6 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "shell",
-    mixinStandardHelpOptions = true,
     preprocessor = ShellArgumentPreprocessor.class,
     description = {
       "Run the ZooKeeper shell (zkCli.sh).",
@@ -60,15 +54,12 @@ import picocli.CommandLine.Parameters;
       "1:the ZooKeeper command failed (with piped input: the last command)",
       "2:no command was run: invalid usage, ensemble not found or unreachable, or permission denied"
     })
-public final class ShellCommand implements Callable<Integer> {
+public final class ShellCommand extends ClusterCommand {
   private static final Timeouts TIMEOUTS =
       new Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofSeconds(30));
 
   /** A generous size for the header and the ACL of a request. */
   private static final int REQUEST_OVERHEAD_BYTES = 100;
-
-  @Parameters(index = "0", paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
-  private String name;
 
   @Parameters(
       index = "1..*",
@@ -85,38 +76,29 @@ public final class ShellCommand implements Callable<Integer> {
               + " permission to read the Secret NAME-superuser.")
   private boolean superuser;
 
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
-
   /** The members' {@code jute.maxbuffer}. */
   private long maxRequestBytes;
 
   public ShellCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() throws InterruptedException {
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
-      maxRequestBytes = RecordLimit.ofMember(ClusterFacts.configOf(facts.resource())).request();
-      var clientAccess = SessionAccess.of(apiConnection, facts);
-      var access = superuser ? clientAccess.asSuperuser(apiConnection, name) : clientAccess;
-      try (var ensemblePortForwarder =
-          EnsemblePortForwarder.open(context, apiConnection, name, access.port(), 0)) {
-        return runShell(apiConnection, ensemblePortForwarder, access);
-      }
+  protected int run() throws InterruptedException {
+    var facts = readCluster();
+    maxRequestBytes = RecordLimit.ofMember(ClusterFacts.configOf(facts.resource())).request();
+    var clientAccess = SessionAccess.of(api(), facts);
+    var access = superuser ? clientAccess.asSuperuser(api(), name) : clientAccess;
+    try (var ensemblePortForwarder =
+        EnsemblePortForwarder.open(context, api(), name, access.port(), 0)) {
+      return runShell(ensemblePortForwarder, access);
     }
   }
 
-  private int runShell(
-      ApiConnection apiConnection,
-      EnsemblePortForwarder ensemblePortForwarder,
-      SessionAccess access)
+  private int runShell(EnsemblePortForwarder ensemblePortForwarder, SessionAccess access)
       throws InterruptedException {
     try (var shell =
-        new CuratorZooKeeperAdmin(apiConnection.timeout(TIMEOUTS))
+        new CuratorZooKeeperAdmin(api().timeout(TIMEOUTS))
             .openShell(ensemblePortForwarder.address(), access.login())) {
       return (command.isEmpty() ? runFromStdin(shell) : runSingleCommand(shell))
           ? ExitCode.OK
@@ -125,9 +107,7 @@ public final class ShellCommand implements Callable<Integer> {
       throw new CommandException(
           "Cannot connect to any member of %s: %s. To find the cause: %s"
               .formatted(
-                  name,
-                  ensemblePortForwarder.failure().orElse(e.getMessage()),
-                  new CommandHints(apiConnection.namespace(), name).doctor()));
+                  name, ensemblePortForwarder.failure().orElse(e.getMessage()), hints().doctor()));
     }
   }
 
@@ -141,10 +121,10 @@ public final class ShellCommand implements Callable<Integer> {
     if (words.isEmpty()) {
       throw new CommandException("The ZooKeeper command is empty. Example: ls /");
     }
-    return run(shell, words);
+    return execute(shell, words);
   }
 
-  private boolean run(ZooKeeperShell shell, List<String> words)
+  private boolean execute(ZooKeeperShell shell, List<String> words)
       throws IOException, InterruptedException {
     var result = shell.run(words);
     context.err().print(result.stderr());
@@ -187,7 +167,7 @@ public final class ShellCommand implements Callable<Integer> {
     for (var line = piped.readLine(); line != null; line = piped.readLine()) {
       var words = ZooKeeperShell.splitArguments(line);
       if (!words.isEmpty()) {
-        hasSucceeded = run(shell, words);
+        hasSucceeded = execute(shell, words);
       }
     }
     return hasSucceeded;
@@ -215,7 +195,7 @@ public final class ShellCommand implements Callable<Integer> {
       while (true) {
         var words = ZooKeeperShell.splitArguments(reader.readLine(name + "> "));
         if (!words.isEmpty()) {
-          run(shell, words);
+          execute(shell, words);
         }
       }
     } catch (EndOfFileException | UserInterruptException _) {

@@ -1,13 +1,11 @@
 package dev.quorate.cli.command.connect;
 
-import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFacts;
-import dev.quorate.cli.cluster.ClusterOptions;
-import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.cluster.SessionAccess;
+import dev.quorate.cli.command.ClusterCommand;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.OutputOption;
 import dev.quorate.cli.screen.MemberResolver;
@@ -21,7 +19,6 @@ import dev.quorate.zookeeper.ZnodeLookup;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,7 +32,6 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "tree",
-    mixinStandardHelpOptions = true,
     description = {
       "Show, search and measure znodes.",
       "Shows the size and the number of children of each znode, but not its data. Changes nothing."
@@ -47,9 +43,7 @@ import picocli.CommandLine.Spec;
       "  kubectl zk tree zk --find 'orders-*'",
       "  kubectl zk tree zk /locks/orders --owners"
     })
-public final class TreeCommand implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
-  private String name;
+public final class TreeCommand extends ClusterCommand {
 
   @Parameters(
       index = "1",
@@ -91,49 +85,39 @@ public final class TreeCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ScanOptions scan;
   @Mixin private OutputOption output;
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
 
   public TreeCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() throws InterruptedException {
+  protected int run() throws InterruptedException {
     scan.validate(spec.commandLine().getParseResult());
     ZnodeBrowser.findPathError(path)
         .ifPresent(reason -> {
           throw new CommandException(
               "%s is not a valid znode path: %s. Example: /app".formatted(path, reason));
         });
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
-      var clientAccess = SessionAccess.of(apiConnection, facts);
-      var access = superuser ? clientAccess.asSuperuser(apiConnection, name) : clientAccess;
-      if (scan.isRequested()) {
-        return printScan(apiConnection, access);
-      }
-      var tree =
-          new MemberTreeReader(context, apiConnection, access, children)
-              .read(name, podsToQuery(facts), path, depth.orElse(2));
-      print(TreeReport.of(tree), TreeScreen.of(tree, options.colorMode(context)));
-      return tree.lookup() instanceof ZnodeLookup.Found ? ExitCode.OK : ExitCode.ERROR;
+    var facts = readCluster();
+    var clientAccess = SessionAccess.of(api(), facts);
+    var access = superuser ? clientAccess.asSuperuser(api(), name) : clientAccess;
+    if (scan.isRequested()) {
+      return printScan(access);
     }
+    var tree =
+        new MemberTreeReader(context, api(), access, children)
+            .read(name, podsToQuery(facts), path, depth.orElse(2));
+    print(TreeReport.of(tree), TreeScreen.of(tree, colorMode()));
+    return tree.lookup() instanceof ZnodeLookup.Found ? ExitCode.OK : ExitCode.ERROR;
   }
 
-  private int printScan(ApiConnection api, SessionAccess access) throws InterruptedException {
-    var reader = new ClusterReader(api, context);
+  private int printScan(SessionAccess access) throws InterruptedException {
     try (var session =
         new MemberSession(
-            context.routes(),
-            api,
-            access,
-            name,
-            () -> podsToQuery(reader.readWithoutMembers(name)))) {
+            context.routes(), api(), access, name, () -> podsToQuery(readCluster()))) {
       int levels = Math.max(0, depth.orElse(Integer.MAX_VALUE));
-      var report = new ScanRun(context, api, name, scan).run(session, path, levels);
-      print(report, ScanScreen.of(report, scan.owners, options.colorMode(context)));
+      var report = new ScanRun(context, api(), name, scan).run(session, path, levels);
+      print(report, ScanScreen.of(report, scan.owners, colorMode()));
       if (report.truncated()) {
         context.err().println("There are more results. To see them, raise --limit.");
       }

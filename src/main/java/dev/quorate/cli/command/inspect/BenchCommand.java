@@ -7,28 +7,23 @@ import dev.quorate.cli.bench.BenchScreen;
 import dev.quorate.cli.bench.DiskSpaceGate;
 import dev.quorate.cli.bench.InterruptHandler;
 import dev.quorate.cli.bench.Workload;
-import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.ClusterFinder;
-import dev.quorate.cli.cluster.ClusterOptions;
-import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.LiveMemberReader;
 import dev.quorate.cli.cluster.RouteCache;
 import dev.quorate.cli.cluster.SessionAccess;
+import dev.quorate.cli.command.ClusterCommand;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.LeaseOptions;
 import dev.quorate.cli.command.OutputOption;
 import dev.quorate.cli.text.CommandHints;
-import dev.quorate.cli.text.Lines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 
 /**
  * The {@code bench} command. Measures the throughput and latency of an ensemble with a bounded
@@ -36,7 +31,6 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "bench",
-    mixinStandardHelpOptions = true,
     description = {
       "Benchmark throughput and latency.",
       "Reads and writes temporary znodes below /quorate-bench, and deletes"
@@ -54,11 +48,8 @@ import picocli.CommandLine.Parameters;
       "2:the benchmark did not start: invalid usage, ensemble unhealthy or not"
           + " found, permission denied, or Kubernetes API unreachable"
     })
-public final class BenchCommand implements Callable<Integer> {
+public final class BenchCommand extends ClusterCommand {
   private static final int ID_LENGTH = 8;
-
-  @Parameters(paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
-  private String name;
 
   @Mixin private BenchOptions load;
 
@@ -66,28 +57,21 @@ public final class BenchCommand implements Callable<Integer> {
 
   @Mixin private OutputOption output;
 
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
-
   public BenchCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() {
+  protected int run() {
     var workload = load.toWorkload();
-    try (var apiConnection = ApiConnection.open(options, context);
-        var routes = new RouteCache(context.routes(), apiConnection)) {
-      var reader = new ClusterReader(apiConnection, context);
-      var facts = reader.readWithMembers(new ClusterFinder(apiConnection).require(name));
-      var members =
-          new LiveMemberReader(context.routes(), apiConnection, apiConnection.namespace());
-      var guard = new BenchHealthGuard(name, reader, lease.watch(reader), members, routes);
+    try (var routes = new RouteCache(context.routes(), api())) {
+      var facts = reader().readWithMembers(new ClusterFinder(api()).require(name));
+      var members = new LiveMemberReader(context.routes(), api());
+      var guard = new BenchHealthGuard(name, reader(), lease.watch(reader()), members, routes);
       requireSafeToRun(facts, workload, guard.findBlockers());
-      var access = SessionAccess.of(apiConnection, facts);
-      try (var sessions = new RouteCache(context.routes(), apiConnection, access.port())) {
-        return run(
+      var access = SessionAccess.of(api(), facts);
+      try (var sessions = new RouteCache(context.routes(), api(), access.port())) {
+        return measure(
             new BenchRun(facts, workload, sessions, access.login(), guard, newRunId()), workload);
       }
     }
@@ -114,13 +98,13 @@ public final class BenchCommand implements Callable<Integer> {
     }
   }
 
-  private int run(BenchRun benchRun, Workload workload) {
+  private int measure(BenchRun benchRun, Workload workload) {
     if (!output.isMachineReadable()) {
-      Lines.print(context.out(), BenchScreen.formatStartMessage(workload, benchRun.path()));
+      print(BenchScreen.formatStartMessage(workload, benchRun.path()));
     }
     try (var interruptHandler = new InterruptHandler(benchRun::interrupt)) {
       var report = interruptHandler.runToCompletion(benchRun::run);
-      output.print(context, () -> BenchScreen.of(report, options.colorMode(context)), () -> report);
+      output.print(context, () -> BenchScreen.of(report, colorMode()), () -> report);
       return report.isWhole() ? ExitCode.OK : ExitCode.PROBLEMS;
     }
   }

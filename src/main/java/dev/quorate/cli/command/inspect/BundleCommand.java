@@ -3,27 +3,22 @@ package dev.quorate.cli.command.inspect;
 import dev.quorate.backup.OwnerOnlyFiles;
 import dev.quorate.cli.bundle.SupportBundle;
 import dev.quorate.cli.bundle.TarGzWriter;
-import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterFinder;
-import dev.quorate.cli.cluster.ClusterOptions;
-import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.command.ClusterCommand;
 import dev.quorate.cli.command.DefaultFileName;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.LeaseOptions;
-import dev.quorate.cli.text.Lines;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /**
  * The {@code bundle} command. Writes a support archive with a cluster's objects, events and logs,
@@ -31,7 +26,6 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "bundle",
-    mixinStandardHelpOptions = true,
     description = {
       "Write a support bundle (.tar.gz).",
       "The bundle contains the ZookeeperCluster, its Kubernetes objects, events,"
@@ -40,9 +34,7 @@ import picocli.CommandLine.Parameters;
     },
     footerHeading = "%nExample:%n",
     footer = "  kubectl zk bundle zk --file zk-support.tar.gz")
-public final class BundleCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
-  private String name;
+public final class BundleCommand extends ClusterCommand {
 
   @Option(
       names = "--file",
@@ -61,29 +53,24 @@ public final class BundleCommand implements Callable<Integer> {
 
   @Mixin private LeaseOptions lease;
 
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
-
   public BundleCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() {
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var cluster = new ClusterFinder(apiConnection).require(name);
-      var reader = new ClusterReader(apiConnection, context);
-      var facts = reader.readWithMembers(cluster);
-      var examination = lease.examine(facts, reader);
-      var target = targetFile(apiConnection.namespace());
+  protected int run() {
+    try {
+      var cluster = new ClusterFinder(api()).require(name);
+      var facts = reader().readWithMembers(cluster);
+      var examination = lease.examine(facts, reader());
+      var target = targetFile(api().namespace());
       // Only the owner can read the archive, and an existing file is never overwritten.
       try (var out = Channels.newOutputStream(OwnerOnlyFiles.create(target));
           var archive = new TarGzWriter(out, context.clock().instant())) {
         var supportBundle =
-            new SupportBundle(apiConnection, context, cluster, tail, lease.namespace(), archive);
+            new SupportBundle(api(), context, cluster, tail, lease.namespace(), archive);
         var unreadable = supportBundle.collect(examination, facts);
-        Lines.print(context.out(), formatSummary(target, supportBundle.fileCount(), unreadable));
+        print(formatSummary(target, supportBundle.fileCount(), unreadable));
       }
       return ExitCode.OK;
     } catch (FileAlreadyExistsException e) {

@@ -1,18 +1,15 @@
 package dev.quorate.cli.command.inspect;
 
-import dev.quorate.cli.cluster.ApiConnection;
-import dev.quorate.cli.cluster.ClusterOptions;
-import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.OperatorHealth;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.KubernetesCommand;
 import dev.quorate.cli.command.LeaseOptions;
 import dev.quorate.cli.console.ConsolePages;
 import dev.quorate.cli.console.ConsoleServer;
 import dev.quorate.cli.screen.ClusterCheckup;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,7 +21,6 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "console",
-    mixinStandardHelpOptions = true,
     description = {
       "Start a read-only web console.",
       "Shows the members, problems, load and znodes of the ensembles in the namespace. The"
@@ -32,7 +28,7 @@ import picocli.CommandLine.Option;
     },
     footerHeading = "%nExample:%n",
     footer = "  kubectl zk console --port 8080")
-public final class ConsoleCommand implements Callable<Integer> {
+public final class ConsoleCommand extends KubernetesCommand {
   @Option(
       names = "--port",
       paramLabel = "PORT",
@@ -42,33 +38,26 @@ public final class ConsoleCommand implements Callable<Integer> {
 
   @Mixin private LeaseOptions lease;
 
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
-
   public ConsoleCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() throws InterruptedException {
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var leaseWatch = lease.watch(new ClusterReader(apiConnection, context));
-      try (var pages =
-              new ConsolePages(
-                  context,
-                  apiConnection,
-                  facts ->
-                      ClusterCheckup.of(facts, OperatorHealth.of(facts, leaseWatch.observe())));
-          var server = ConsoleServer.start(port, pages)) {
-        context.out().printf("Open %s%nPress Ctrl-C to stop the console.%n", server.address());
-        context.out().flush();
-        new CountDownLatch(1).await();
-      } catch (IOException e) {
-        throw new CommandException(
-            "Cannot listen on local port %d: %s. Choose a different port with --port."
-                .formatted(port, e.getMessage()));
-      }
+  protected int run() throws InterruptedException {
+    var leaseWatch = lease.watch(reader());
+    try (var pages =
+            new ConsolePages(
+                context,
+                api(),
+                facts -> ClusterCheckup.of(facts, OperatorHealth.of(facts, leaseWatch.observe())));
+        var server = ConsoleServer.start(port, pages)) {
+      context.out().printf("Open %s%nPress Ctrl-C to stop the console.%n", server.address());
+      context.out().flush();
+      new CountDownLatch(1).await();
+    } catch (IOException e) {
+      throw new CommandException(
+          "Cannot listen on local port %d: %s. Choose a different port with --port."
+              .formatted(port, e.getMessage()));
     }
     return ExitCode.OK;
   }

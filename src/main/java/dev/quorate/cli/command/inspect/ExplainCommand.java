@@ -1,12 +1,11 @@
 package dev.quorate.cli.command.inspect;
 
-import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.KubernetesCommand;
 import dev.quorate.cli.screen.ManualFormatter;
 import dev.quorate.cli.text.Cell;
-import dev.quorate.cli.text.Lines;
 import dev.quorate.cli.text.Table;
 import dev.quorate.ensemble.diagnosis.DiagnosticRules;
 import dev.quorate.ensemble.diagnosis.rule.DiagnosticRule;
@@ -15,9 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -27,11 +24,10 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "explain",
-    mixinStandardHelpOptions = true,
     description =
         "Explain a problem, alert, reason, condition or member state. For a problem or an alert,"
             + " print its runbook. Without RULE, list all diagnostic rules.")
-public final class ExplainCommand implements Callable<Integer> {
+public final class ExplainCommand extends KubernetesCommand {
   /** The file in the runbook folder that is not a runbook. */
   private static final String INDEX = "README.md";
 
@@ -53,23 +49,18 @@ public final class ExplainCommand implements Callable<Integer> {
       defaultValue = "${sys:quorate.runbooks:-docs/runbooks}")
   private Path runbooks;
 
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
-
   public ExplainCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() throws IOException {
+  protected int run() throws IOException {
     if (name == null) {
-      Lines.print(context.out(), ruleTable().lines(options.colorMode(context)));
+      print(ruleTable().lines(colorMode()));
       return ExitCode.OK;
     }
     var runbook = findRunbook();
-    Lines.print(
-        context.out(),
+    print(
         runbook.isPresent()
             ? ManualFormatter.format(Files.readAllLines(runbook.get()))
             : explainStatusTerm());

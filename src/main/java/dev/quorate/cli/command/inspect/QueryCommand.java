@@ -1,26 +1,21 @@
 package dev.quorate.cli.command.inspect;
 
-import dev.quorate.cli.cluster.ApiConnection;
-import dev.quorate.cli.cluster.ClusterOptions;
-import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.LiveMemberReader;
 import dev.quorate.cli.cluster.PodSummary;
+import dev.quorate.cli.command.ClusterCommand;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.screen.MemberResolver;
 import dev.quorate.ensemble.state.Probed;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The {@code query} command. Prints one member's response to a command of its AdminServer. */
 @Command(
     name = "query",
-    mixinStandardHelpOptions = true,
     description = {
       "Print the metrics or settings of one member.",
       "Sends a read-only command to the member's AdminServer, which also responds when the client"
@@ -28,13 +23,10 @@ import picocli.CommandLine.Parameters;
     },
     footerHeading = "%nExample:%n",
     footer = "  kubectl zk query zk zk-0 | grep fsynctime")
-public final class QueryCommand implements Callable<Integer> {
+public final class QueryCommand extends ClusterCommand {
   /** The AdminServer also has commands that change the server. */
   private static final List<String> COMMANDS =
       List.of("monitor", "configuration", "voting_view", "watch_summary");
-
-  @Parameters(index = "0", paramLabel = "NAME", description = "Name of the ZookeeperCluster.")
-  private String name;
 
   @Parameters(
       index = "1",
@@ -49,32 +41,26 @@ public final class QueryCommand implements Callable<Integer> {
       description = "monitor (the default), configuration, voting_view or watch_summary.")
   private String command;
 
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
-
   public QueryCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() {
+  protected int run() {
     if (!COMMANDS.contains(command)) {
       throw new CommandException(
           "There is no query %s. Use one of: %s.".formatted(command, String.join(", ", COMMANDS)));
     }
     podName = MemberResolver.toPodName(name, podName);
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var facts = new ClusterReader(apiConnection, context).readWithoutMembers(name);
-      var reader = new LiveMemberReader(context.routes(), apiConnection, apiConnection.namespace());
-      switch (reader.query(findPod(facts.requirePods()), command)) {
-        case Probed.Known<String>(var json) -> json.lines().forEach(context.data()::println);
-        case Probed.Unknown<String>(var reason) ->
-            throw new CommandException("Cannot query %s: %s.".formatted(podName, reason));
-      }
-      context.out().flush();
-      return ExitCode.OK;
+    var facts = readCluster();
+    var reader = new LiveMemberReader(context.routes(), api());
+    switch (reader.query(findPod(facts.requirePods()), command)) {
+      case Probed.Known<String>(var json) -> json.lines().forEach(context.data()::println);
+      case Probed.Unknown<String>(var reason) ->
+          throw new CommandException("Cannot query %s: %s.".formatted(podName, reason));
     }
+    context.out().flush();
+    return ExitCode.OK;
   }
 
   private PodSummary findPod(Collection<PodSummary> pods) {

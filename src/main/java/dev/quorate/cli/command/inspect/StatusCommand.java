@@ -1,15 +1,13 @@
 package dev.quorate.cli.command.inspect;
 
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.cli.cluster.ApiConnection;
 import dev.quorate.cli.cluster.ClusterChangeWatch;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.ClusterFinder;
-import dev.quorate.cli.cluster.ClusterOptions;
-import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.KubernetesCommand;
 import dev.quorate.cli.command.OutputOption;
 import dev.quorate.cli.screen.ClusterList;
 import dev.quorate.cli.screen.ClusterScreen;
@@ -19,7 +17,6 @@ import dev.quorate.cli.text.TerminalSanitizer;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,7 +28,6 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "status",
-    mixinStandardHelpOptions = true,
     description = {
       "Show the status of an ensemble.",
       "Shows the quorum, members and problems, and why the operator is"
@@ -43,7 +39,7 @@ import picocli.CommandLine.Parameters;
       "  kubectl zk status zk --watch",
       "  kubectl zk status zk -o json"
     })
-public final class StatusCommand implements Callable<Integer> {
+public final class StatusCommand extends KubernetesCommand {
   private static final String CLEAR_SCREEN =
       TerminalSanitizer.escapeSequence("H") + TerminalSanitizer.escapeSequence("2J");
 
@@ -70,32 +66,24 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Mixin private OutputOption output;
 
-  @Mixin private ClusterOptions options;
-
-  private final CommandContext context;
-
   public StatusCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() {
+  protected int run() {
     validateOptions();
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      if (name == null) {
-        printClusterList(apiConnection);
-      } else if (watch) {
-        watch(apiConnection);
-      } else {
-        var facts = readFacts(apiConnection);
-        output.print(
-            context,
-            () -> ClusterScreen.of(facts, options.colorMode(context)),
-            () -> StatusReport.of(facts));
-        return facts.isComplete() ? ExitCode.OK : ExitCode.PROBLEMS;
-      }
-      return ExitCode.OK;
+    if (name == null) {
+      printClusterList();
+    } else if (watch) {
+      watch();
+    } else {
+      var facts = readFacts();
+      output.print(
+          context, () -> ClusterScreen.of(facts, colorMode()), () -> StatusReport.of(facts));
+      return facts.isComplete() ? ExitCode.OK : ExitCode.PROBLEMS;
     }
+    return ExitCode.OK;
   }
 
   private void validateOptions() {
@@ -114,17 +102,17 @@ public final class StatusCommand implements Callable<Integer> {
     }
   }
 
-  private void printClusterList(ApiConnection apiConnection) {
-    var clusterFinder = new ClusterFinder(apiConnection);
+  private void printClusterList() {
+    var clusterFinder = new ClusterFinder(api());
     var items =
         allNamespaces ? clusterFinder.listInAllNamespaces() : clusterFinder.listInNamespace();
-    output.print(context, () -> formatClusterList(items, apiConnection.namespace()), () -> items);
+    output.print(context, () -> formatClusterList(items, api().namespace()), () -> items);
   }
 
   private List<String> formatClusterList(List<ZookeeperCluster> items, String namespace) {
     if (!items.isEmpty()) {
       var now = context.clock().instant();
-      return ClusterList.of(items, allNamespaces, now, options.colorMode(context));
+      return ClusterList.of(items, allNamespaces, now, colorMode());
     }
     return List.of(
         allNamespaces
@@ -132,22 +120,22 @@ public final class StatusCommand implements Callable<Integer> {
             : "There is no ZookeeperCluster in namespace %s.".formatted(namespace));
   }
 
-  private ClusterFacts readFacts(ApiConnection apiConnection) {
-    var resource = new ClusterFinder(apiConnection).require(name);
-    return new ClusterReader(apiConnection, context).readWithMembers(resource);
+  private ClusterFacts readFacts() {
+    var resource = new ClusterFinder(api()).require(name);
+    return reader().readWithMembers(resource);
   }
 
-  private String renderStatus(ApiConnection apiConnection) {
-    return Lines.join(ClusterScreen.of(readFacts(apiConnection), options.colorMode(context)));
+  private String renderStatus() {
+    return Lines.join(ClusterScreen.of(readFacts(), colorMode()));
   }
 
-  private void watch(ApiConnection apiConnection) {
+  private void watch() {
     // The watch is opened before the first read, so that no change is missed between the two.
-    try (var clusterChangeWatch = new ClusterChangeWatch(apiConnection, name)) {
-      draw(renderStatus(apiConnection));
+    try (var clusterChangeWatch = new ClusterChangeWatch(api(), name)) {
+      draw(renderStatus());
       while (!Thread.currentThread().isInterrupted() && !context.out().checkError()) {
         clusterChangeWatch.awaitChange(Duration.ofSeconds(interval));
-        draw(renderStatusOrError(apiConnection));
+        draw(renderStatusOrError());
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -158,11 +146,11 @@ public final class StatusCommand implements Callable<Integer> {
    * If the API server is temporarily unavailable, returns the error as text, so that the watch
    * continues.
    */
-  private String renderStatusOrError(ApiConnection apiConnection) {
+  private String renderStatusOrError() {
     try {
-      return renderStatus(apiConnection);
+      return renderStatus();
     } catch (KubernetesClientException e) {
-      return apiConnection.explain(e) + "\n";
+      return api().explain(e) + "\n";
     }
   }
 

@@ -1,17 +1,14 @@
 package dev.quorate.cli.command.inspect;
 
-import dev.quorate.cli.cluster.ApiConnection;
-import dev.quorate.cli.cluster.ClusterOptions;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.command.ExitCode;
+import dev.quorate.cli.command.KubernetesCommand;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -19,11 +16,10 @@ import picocli.CommandLine.Spec;
 /** The {@code version} command. Prints the versions of the plugin and of the operator. */
 @Command(
     name = "version",
-    mixinStandardHelpOptions = true,
     description = "Print the versions of the plugin and the operator.",
     footerHeading = "%nExample:%n",
     footer = "  kubectl zk version")
-public final class VersionCommand implements Callable<Integer> {
+public final class VersionCommand extends KubernetesCommand {
   private static final Pattern IMAGE_TAG = Pattern.compile("[^@]+:([^:/@]+)(@.*)?");
 
   @Option(
@@ -33,39 +29,27 @@ public final class VersionCommand implements Callable<Integer> {
       description = "Namespace in which the operator runs (default: ${DEFAULT-VALUE}).")
   private String namespace;
 
-  @Mixin private ClusterOptions options;
   @Spec private CommandSpec spec;
 
-  private final CommandContext context;
-
   public VersionCommand(CommandContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public Integer call() {
+  protected int run() {
     context.out().println("Plugin: " + spec.version()[0]);
-    try (var apiConnection = ApiConnection.open(options, context)) {
-      var operators =
-          apiConnection
-              .client()
-              .apps()
-              .deployments()
-              .inNamespace(namespace)
-              .list()
-              .getItems()
-              .stream()
-              .flatMap(deployment -> describe(deployment).stream())
-              .toList();
-      if (operators.isEmpty()) {
-        throw new CommandException(
-            "There is no Deployment of the operator in namespace %s. Select its namespace with --operator-namespace."
-                .formatted(namespace));
-      }
-      operators.forEach(context.out()::println);
-      context.out().flush();
-      return ExitCode.OK;
+    var operators =
+        api().client().apps().deployments().inNamespace(namespace).list().getItems().stream()
+            .flatMap(deployment -> describe(deployment).stream())
+            .toList();
+    if (operators.isEmpty()) {
+      throw new CommandException(
+          "There is no Deployment of the operator in namespace %s. Select its namespace with --operator-namespace."
+              .formatted(namespace));
     }
+    operators.forEach(context.out()::println);
+    context.out().flush();
+    return ExitCode.OK;
   }
 
   /** Recognizes the operator by its settings, because a chart can change its names and labels. */
