@@ -19,25 +19,12 @@ import java.util.Map;
  * Checks whether an ensemble is healthy enough for benchmark load. Every call reads the status and
  * queries the members again.
  */
-public final class BenchHealthGuard {
-  private final String name;
-  private final ClusterReader reader;
-  private final OperatorLeaseWatch lease;
-  private final LiveMemberReader members;
-  private final RouteCache routes;
-
-  public BenchHealthGuard(
-      String name,
-      ClusterReader reader,
-      OperatorLeaseWatch lease,
-      LiveMemberReader members,
-      RouteCache routes) {
-    this.name = name;
-    this.reader = reader;
-    this.lease = lease;
-    this.members = members;
-    this.routes = routes;
-  }
+public record BenchHealthGuard(
+    String name,
+    ClusterReader reader,
+    OperatorLeaseWatch lease,
+    LiveMemberReader members,
+    RouteCache routes) {
 
   /**
    * Returns the reasons why no load may be applied now. A failure to read the state is also a

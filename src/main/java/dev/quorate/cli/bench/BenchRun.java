@@ -75,10 +75,6 @@ public final class BenchRun {
     stop.raise(List.of(INTERRUPTED));
   }
 
-  private List<PodSummary> pods() {
-    return facts.pods().ifKnown().stream().flatMap(all -> all.values().stream()).toList();
-  }
-
   private MeasuringSession newSession(PodSummary pod) {
     var route = routes.routeTo(pod);
     return new MeasuringSession(
@@ -92,7 +88,9 @@ public final class BenchRun {
   public BenchReport run() {
     Optional<String> failure;
     Measurement measurement = null;
-    try (var sessions = BenchSessions.open(this::newSession, pods(), workload.clients())) {
+    try (var sessions =
+        BenchSessions.open(
+            this::newSession, List.copyOf(facts.requirePods()), workload.clients())) {
       failure = znodes.create(sessions.znodeOwner(), data, stop);
       if (failure.isEmpty()) {
         measurement = measure(sessions);
@@ -113,7 +111,7 @@ public final class BenchRun {
   }
 
   private Stream<BenchSessions.Client> cleanupClients() {
-    return pods().stream().map(pod -> BenchSessions.newClient(this::newSession, pod));
+    return facts.requirePods().stream().map(pod -> BenchSessions.newClient(this::newSession, pod));
   }
 
   private Measurement measure(BenchSessions sessions) {

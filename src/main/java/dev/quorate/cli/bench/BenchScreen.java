@@ -50,7 +50,6 @@ public final class BenchScreen {
   public static List<String> formatStartMessage(Workload workload, String path) {
     return new TextPage(ColorMode.PLAIN)
         .paragraph(
-            "",
             ("Sending %d requests/s for %d s, after a warm-up of 1 s: %d%% reads, %s of"
                     + " %s below %s. Press Ctrl-C to stop and delete the znodes.")
                 .formatted(
@@ -67,10 +66,10 @@ public final class BenchScreen {
   public static List<String> of(BenchReport report, ColorMode colorMode) {
     var screen = new BenchScreen(report, colorMode);
     screen.addHeader();
-    screen.textPage.blankLine().lines(screen.statsTable().lines(colorMode));
+    screen.textPage.blankLine().table(screen.statsTable());
     if (!report.shares().isEmpty()) {
-      screen.textPage.blankLine().lines(screen.latencyTable().lines(colorMode));
-      screen.textPage.blankLine().lines(screen.timelineTable().lines(colorMode));
+      screen.textPage.blankLine().table(screen.latencyTable());
+      screen.textPage.blankLine().table(screen.timelineTable());
     }
     screen.textPage.blankLine();
     screen.addNotes();
@@ -89,15 +88,14 @@ public final class BenchScreen {
     textPage.line(
         "%s in %s   %s of load   %s: %s"
             .formatted(
-                textPage.colorMode().bold(report.name()),
+                textPage.bold(report.name()),
                 report.namespace(),
                 seconds(report.lasted()),
                 pluralize(report.workload().clients(), "client"),
                 clients));
     report
         .stopped()
-        .forEach(reason ->
-            textPage.line(textPage.colorMode().style(Tone.BAD, "stopped early: ") + reason));
+        .forEach(reason -> textPage.line(textPage.style(Tone.BAD, "stopped early: ") + reason));
   }
 
   private static String seconds(double seconds) {
@@ -146,12 +144,11 @@ public final class BenchScreen {
     var table = new Table("LATENCY UP TO", "READS", "", "WRITES", "");
     for (LatencyBucket bucket : report.shares()) {
       table.addRow(
-          List.of(
-              Cell.of(formatBucketBound(bucket.upTo())),
-              Cell.of(Long.toString(bucket.reads())),
-              Cell.of(bar((double) bucket.reads(), max)),
-              Cell.of(Long.toString(bucket.writes())),
-              Cell.of(bar((double) bucket.writes(), max))));
+          formatBucketBound(bucket.upTo()),
+          bucket.reads(),
+          bar((double) bucket.reads(), max),
+          bucket.writes(),
+          bar((double) bucket.writes(), max));
     }
     return table;
   }
@@ -174,26 +171,20 @@ public final class BenchScreen {
     for (TimeSlice slice : report.course()) {
       boolean isSingleSecond = slice.to() - slice.from() == 1;
       table.addRow(
-          List.of(
-              Cell.of(
-                  isSingleSecond
-                      ? Integer.toString(slice.to())
-                      : (slice.from() + 1) + "-" + slice.to()),
-              Cell.of(HumanFormat.number(slice.perSecond())),
-              Cell.of(bar(slice.perSecond(), Math.max(1, max))),
-              slice.slowest() > 0 ? millis(Double.valueOf(slice.slowest())) : Cell.of("-")));
+          isSingleSecond ? Integer.toString(slice.to()) : (slice.from() + 1) + "-" + slice.to(),
+          HumanFormat.number(slice.perSecond()),
+          bar(slice.perSecond(), Math.max(1, max)),
+          slice.slowest() > 0 ? millis(Double.valueOf(slice.slowest())) : Cell.of("-"));
     }
     return table;
   }
 
   private void addNotes() {
     textPage.paragraph(
-        "",
         "The connected member answers a read; a write requires the leader and"
             + " a majority. Latency is measured from the scheduled time of a"
             + " request, so it includes waiting for a free client.");
     textPage.paragraph(
-        "",
         "Latency includes the tunnel through the Kubernetes API."
             + " Clients inside the Kubernetes cluster see lower latency.");
     if (report.hasBacklog()) {
@@ -202,13 +193,12 @@ public final class BenchScreen {
     if (report.left().isEmpty()) {
       textPage.line("All benchmark znodes were deleted.");
     } else {
-      report.left().forEach(leftover -> textPage.paragraph("", leftover));
+      report.left().forEach(textPage::paragraph);
     }
   }
 
   private void addBacklogNote() {
     textPage.paragraph(
-        "",
         ("%d of %d requests were not sent because no client was free: %s cannot send %d requests/s"
                 + " at this latency (%s). To avoid queuing, increase --clients or reduce --rate.")
             .formatted(

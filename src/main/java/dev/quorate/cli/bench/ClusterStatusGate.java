@@ -47,7 +47,10 @@ public final class ClusterStatusGate {
     if (operator.problems().isEmpty()) {
       facts.status().ifPresent(gate::checkGeneration);
     }
-    facts.status().ifPresentOrElse(gate::checkStatus, gate::addMissingStatus);
+    facts
+        .status()
+        .ifPresentOrElse(
+            gate::checkStatus, () -> gate.add("the operator has not written a status yet"));
     gate.checkPods();
     return List.copyOf(gate.blockers);
   }
@@ -56,10 +59,6 @@ public final class ClusterStatusGate {
     if (facts.resource().getMetadata().getDeletionTimestamp() != null) {
       blockers.add(facts.name() + " is being deleted");
     }
-  }
-
-  private void addMissingStatus() {
-    blockers.add("the operator has not written a status yet");
   }
 
   private void checkStatus(ZookeeperClusterStatus status) {
@@ -106,12 +105,12 @@ public final class ClusterStatusGate {
   }
 
   private void checkCondition(ConditionType type) {
-    boolean isOptional = type == ConditionType.ENCRYPTED && facts.condition(type.text()).isEmpty();
+    boolean isOptional = type == ConditionType.ENCRYPTED && facts.condition(type).isEmpty();
     if (type == ConditionType.SPEC_WARNINGS || type == ConditionType.RESTORED || isOptional) {
       return;
     }
     facts
-        .condition(type.text())
+        .condition(type)
         .ifPresentOrElse(
             this::checkCondition, () -> add("the status has no condition " + type.text()));
   }

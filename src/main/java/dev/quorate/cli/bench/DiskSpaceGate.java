@@ -1,7 +1,6 @@
 package dev.quorate.cli.bench;
 
 import dev.quorate.cli.cluster.ClusterFacts;
-import dev.quorate.cli.cluster.VolumeSizes;
 import dev.quorate.cli.screen.DiskUsage;
 import dev.quorate.cli.text.HumanFormat;
 import java.util.List;
@@ -31,10 +30,7 @@ public final class DiskSpaceGate {
   }
 
   private static Stream<String> checkMember(ClusterFacts facts, String name, Workload workload) {
-    var sizes = facts.volumes().getOrDefault(name, VolumeSizes.UNKNOWN);
-    return facts
-        .liveMember(name)
-        .flatMap(live -> DiskUsage.of(live, sizes))
+    return DiskUsage.of(facts, name)
         .filter(usage -> usage.size().isPresent())
         .map(usage -> checkUsage(name, usage, workload))
         .orElseGet(() -> Optional.of("the disk usage of %s is unknown".formatted(name)))

@@ -9,28 +9,17 @@ import java.util.random.RandomGenerator;
  * One benchmark client. Sends the scheduled requests one at a time, until none are left or one
  * fails.
  */
-public final class LoadWorker {
-  private final RequestSchedule requestSchedule;
-  private final PacingClock clock;
-  private final Requests requests;
-  private final LatencyRecorder recorder;
+public record LoadWorker(
+    RequestSchedule requestSchedule,
+    PacingClock clock,
+    Requests requests,
+    LatencyRecorder recorder) {
 
   /** The operations of a client. Each returns the failure, or empty on success. */
   public interface Requests {
     Optional<String> read(String path);
 
     Optional<String> write(String path);
-  }
-
-  public LoadWorker(
-      RequestSchedule requestSchedule,
-      PacingClock clock,
-      Requests requests,
-      LatencyRecorder recorder) {
-    this.requestSchedule = requestSchedule;
-    this.clock = clock;
-    this.requests = requests;
-    this.recorder = recorder;
   }
 
   /**

@@ -22,14 +22,7 @@ public final class EventListing {
     var name = cluster.getMetadata().getName();
     // Uses the core API. The events.k8s.io API has the same events, but the built-in view role may
     // not read them there.
-    List<Event> events =
-        apiConnection
-            .client()
-            .v1()
-            .events()
-            .inNamespace(apiConnection.namespace())
-            .list()
-            .getItems();
+    List<Event> events = apiConnection.resources(Event.class).list().getItems();
     var lines =
         events.stream()
             .filter(e -> isAbout(e.getInvolvedObject().getName(), name))

@@ -14,16 +14,18 @@ import dev.quorate.cli.text.ColorMode;
 import dev.quorate.cli.text.Lines;
 import dev.quorate.model.Labels;
 import dev.quorate.model.SecretRedactor;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.KubernetesResourceList;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -36,6 +38,17 @@ public final class SupportBundle {
 
   /** The name of the operator's container. */
   private static final String OPERATOR_CONTAINER = "quorate";
+
+  /** Secrets are left out on purpose. */
+  private static final List<Class<? extends HasMetadata>> OWNED_KINDS =
+      List.of(
+          StatefulSet.class,
+          Pod.class,
+          PersistentVolumeClaim.class,
+          Service.class,
+          ConfigMap.class,
+          PodDisruptionBudget.class,
+          ServiceAccount.class);
 
   private final ApiConnection apiConnection;
   private final CommandContext context;
@@ -67,11 +80,6 @@ public final class SupportBundle {
     this.archive = archive;
   }
 
-  @FunctionalInterface
-  private interface ContentSupplier {
-    String read();
-  }
-
   /** Writes all files to the archive. Returns what could not be read, and why. */
   public List<String> collect(ClusterCheckup examination, ClusterFacts facts) throws IOException {
     add("cluster.yaml", () -> ObjectRedactor.toRedactedYaml(cluster));
@@ -92,10 +100,10 @@ public final class SupportBundle {
     return fileCount;
   }
 
-  private void add(String name, ContentSupplier content) throws IOException {
+  private void add(String name, Supplier<String> content) throws IOException {
     String text;
     try {
-      text = content.read();
+      text = content.get();
     } catch (KubernetesClientException e) {
       unreadable.add("%s: %s".formatted(name, ApiConnection.messageOf(e)));
       return;
@@ -106,18 +114,24 @@ public final class SupportBundle {
 
   private List<Pod> addOwnedObjects() throws IOException {
     List<Pod> pods = new ArrayList<>();
-    for (var kind : ownedObjectsByKind().entrySet()) {
+    for (var type : OWNED_KINDS) {
+      var kind = type.getSimpleName();
       List<? extends HasMetadata> objects;
       try {
-        objects = kind.getValue().get();
+        objects =
+            apiConnection
+                .resources(type)
+                .withLabel(Labels.CLUSTER, cluster.getMetadata().getName())
+                .list()
+                .getItems();
       } catch (KubernetesClientException e) {
-        unreadable.add("objects/%s: %s".formatted(kind.getKey(), ApiConnection.messageOf(e)));
+        unreadable.add("objects/%s: %s".formatted(kind, ApiConnection.messageOf(e)));
         continue;
       }
       for (var object : objects) {
         var name = object.getMetadata().getName();
         add(
-            "objects/%s/%s.yaml".formatted(kind.getKey(), name),
+            "objects/%s/%s.yaml".formatted(kind, name),
             () -> ObjectRedactor.toRedactedYaml(object));
         if (object instanceof Pod pod) {
           pods.add(pod);
@@ -129,9 +143,7 @@ public final class SupportBundle {
 
   private void addLogs(String folder, Pod pod) throws IOException {
     for (var log : logs.logsOf(pod).entrySet()) {
-      add(
-          "%s/%s/%s".formatted(folder, pod.getMetadata().getName(), log.getKey()),
-          () -> log.getValue().get());
+      add("%s/%s/%s".formatted(folder, pod.getMetadata().getName(), log.getKey()), log.getValue());
     }
   }
 
@@ -190,33 +202,5 @@ public final class SupportBundle {
       unreadable.forEach(item -> lines.add("  " + item));
     }
     return Lines.join(lines);
-  }
-
-  /**
-   * Lists the Kubernetes objects that belong to a cluster, by kind. It never reads Secrets. Returns
-   * a supplier for each kind, because the user may be allowed to list some kinds but not others.
-   */
-  private Map<String, Supplier<List<? extends HasMetadata>>> ownedObjectsByKind() {
-    var client = apiConnection.client();
-    Map<String, Supplier<List<? extends HasMetadata>>> kinds = new LinkedHashMap<>();
-    kinds.put("StatefulSet", () -> listWithClusterLabel(client.apps().statefulSets()));
-    kinds.put("Pod", () -> listWithClusterLabel(client.pods()));
-    kinds.put("PersistentVolumeClaim", () -> listWithClusterLabel(client.persistentVolumeClaims()));
-    kinds.put("Service", () -> listWithClusterLabel(client.services()));
-    kinds.put("ConfigMap", () -> listWithClusterLabel(client.configMaps()));
-    kinds.put(
-        "PodDisruptionBudget",
-        () -> listWithClusterLabel(client.policy().v1().podDisruptionBudget()));
-    kinds.put("ServiceAccount", () -> listWithClusterLabel(client.serviceAccounts()));
-    return kinds;
-  }
-
-  private <T extends HasMetadata, L extends KubernetesResourceList<T>> List<T> listWithClusterLabel(
-      MixedOperation<T, L, ?> objects) {
-    return objects
-        .inNamespace(apiConnection.namespace())
-        .withLabel(Labels.CLUSTER, cluster.getMetadata().getName())
-        .list()
-        .getItems();
   }
 }

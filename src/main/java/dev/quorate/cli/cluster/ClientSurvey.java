@@ -50,10 +50,10 @@ public record ClientSurvey(Map<String, Probed<List<ClientConnection>>> members) 
         .toList();
   }
 
-  private static <T> Map<String, String> podsByReason(Map<String, Probed<T>> answers) {
+  public static Map<String, String> podsByReason(Map<String, ? extends Probed<?>> answers) {
     Map<String, String> pods = new LinkedHashMap<>();
     answers.forEach((pod, answer) -> {
-      if (answer instanceof Probed.Unknown<T>(String reason)) {
+      if (answer instanceof Probed.Unknown<?>(String reason)) {
         pods.merge(reason, pod, (first, second) -> first + ", " + second);
       }
     });

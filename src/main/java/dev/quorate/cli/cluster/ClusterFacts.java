@@ -70,8 +70,13 @@ public record ClusterFacts(
     return statusList(ZookeeperClusterStatus::conditions);
   }
 
-  public Optional<Condition> condition(String type) {
+  public Optional<Condition> condition(ConditionType type) {
     return Conditions.find(conditions(), type);
+  }
+
+  /** Returns the leader's pod according to the status. */
+  public Optional<String> reportedLeader() {
+    return status().map(ZookeeperClusterStatus::quorum).map(quorum -> quorum.leader());
   }
 
   /** Returns the value of an annotation of the resource. */
@@ -92,12 +97,12 @@ public record ClusterFacts(
   }
 
   public boolean hasQuorum() {
-    return condition(ConditionType.QUORUM_AVAILABLE.text()).filter(Conditions::isTrue).isPresent();
+    return condition(ConditionType.QUORUM_AVAILABLE).filter(Conditions::isTrue).isPresent();
   }
 
   /** Returns whether a restore or recovery has stopped the members, or is stopping them. */
   public boolean isRecovering() {
-    return condition(ConditionType.READY.text())
+    return condition(ConditionType.READY)
         .filter(c -> Reason.RECOVERING.text().equals(c.reason()))
         .isPresent();
   }
@@ -112,7 +117,7 @@ public record ClusterFacts(
 
   /** Returns whether the operator cannot continue without manual action. */
   public boolean isStalled() {
-    return condition(ConditionType.STALLED.text()).filter(Conditions::isTrue).isPresent();
+    return condition(ConditionType.STALLED).filter(Conditions::isTrue).isPresent();
   }
 
   public List<MemberStatus> members() {

@@ -35,18 +35,11 @@ public final class ClusterFinder {
 
   private String notFoundMessage(String name) {
     var local = listInNamespace();
-    var otherNamespaces = local.isEmpty() ? describeOtherNamespaces() : "";
-    return "There is no ZookeeperCluster %s in namespace %s.%s"
-        .formatted(
-            name,
-            namespace,
-            local.isEmpty()
-                ? otherNamespaces
-                : " Found in this namespace: "
-                    + local.stream()
-                        .map(c -> c.getMetadata().getName())
-                        .collect(Collectors.joining(", "))
-                    + ".");
+    var names =
+        local.stream().map(c -> c.getMetadata().getName()).collect(Collectors.joining(", "));
+    var hint =
+        local.isEmpty() ? describeOtherNamespaces() : " Found in this namespace: " + names + ".";
+    return "There is no ZookeeperCluster %s in namespace %s.%s".formatted(name, namespace, hint);
   }
 
   /** A user who may not list all namespaces gets a shorter message. */

@@ -102,9 +102,7 @@ public final class ClusterReader {
     try {
       return Probed.known(
           apiConnection
-              .client()
               .pods()
-              .inNamespace(meta.getNamespace())
               .withLabels(Labels.clusterSelector(meta.getName()))
               .withLabel(Labels.ROLE)
               .list()
@@ -124,9 +122,7 @@ public final class ClusterReader {
     try {
       var pvcs =
           apiConnection
-              .client()
-              .persistentVolumeClaims()
-              .inNamespace(meta.getNamespace())
+              .resources(PersistentVolumeClaim.class)
               .withLabel(Labels.CLUSTER, meta.getName())
               .list()
               .getItems();

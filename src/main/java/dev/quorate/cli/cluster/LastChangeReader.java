@@ -32,7 +32,7 @@ final class LastChangeReader {
 
   /** Returns empty if the members run with the current spec, or the change is making progress. */
   Optional<LastChange> find(ClusterFacts facts) {
-    var ready = facts.condition(ConditionType.READY.text());
+    var ready = facts.condition(ConditionType.READY);
     if (ready.filter(Conditions::isTrue).isPresent()) {
       return Optional.empty();
     }
@@ -56,7 +56,7 @@ final class LastChangeReader {
 
   private Optional<LastChange> findAppliedChange(ClusterFacts facts) {
     boolean isOutdated =
-        facts.condition(ConditionType.UP_TO_DATE.text()).filter(Conditions::isFalse).isPresent();
+        facts.condition(ConditionType.UP_TO_DATE).filter(Conditions::isFalse).isPresent();
     var pods = pods(facts.resource()).toList();
     return facts.status().stream()
         .flatMap(status -> Stream.ofNullable(status.configurationHistory()))

@@ -100,7 +100,7 @@ public record OperatorHealth(List<String> problems, List<String> notes) {
 
   /** Returns why there is no diagnosis; empty if the operator has reported one. */
   public static Optional<String> missingDiagnosisReason(ClusterFacts facts) {
-    var diagnosisClear = facts.condition(ConditionType.DIAGNOSIS_CLEAR.text());
+    var diagnosisClear = facts.condition(ConditionType.DIAGNOSIS_CLEAR);
     return diagnosisClear.isEmpty()
         ? Optional.of("the operator has not reported the DiagnosisClear condition")
         : diagnosisClear.filter(c -> "Unknown".equals(c.status())).map(Condition::message);

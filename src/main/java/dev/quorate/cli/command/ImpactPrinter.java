@@ -17,12 +17,12 @@ public record ImpactPrinter(
   private static final long HARMLESS_PAUSE_MILLIS = 1000;
 
   public void print(String subject, ExpectedImpact impact) {
-    var page = new TextPage(ColorMode.PLAIN).paragraph("", impact.describe(subject));
+    var page = new TextPage(ColorMode.PLAIN).paragraph(impact.describe(subject));
     if (impact.writePauseMillis() > HARMLESS_PAUSE_MILLIS) {
       var clients =
           new LiveMemberReader(context.routes(), apiConnection)
               .readClients(facts.pods().ifKnown().orElse(Map.of()).values());
-      impact.checkSessionTimeouts(clients).ifPresent(warning -> page.paragraph("", warning));
+      impact.checkSessionTimeouts(clients).ifPresent(page::paragraph);
     }
     Lines.print(context.out(), page.toLines());
   }

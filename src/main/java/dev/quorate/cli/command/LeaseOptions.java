@@ -35,10 +35,9 @@ public final class LeaseOptions {
    * status is up to date.
    */
   public ClusterCheckup examine(ClusterFacts facts, ClusterReader reader) {
-    var examination =
-        ClusterCheckup.of(facts, OperatorHealth.of(facts, watch(reader).observe()))
-            .withRequests(reader.describeRequests(facts));
-    return reader.findLastChange(facts).map(examination::withLastChange).orElse(examination);
+    var operator = OperatorHealth.of(facts, watch(reader).observe());
+    return ClusterCheckup.of(
+        facts, operator, reader.describeRequests(facts), reader.findLastChange(facts).orElse(null));
   }
 
   public OperatorLeaseWatch watch(ClusterReader reader) {

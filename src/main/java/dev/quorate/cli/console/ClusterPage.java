@@ -109,7 +109,7 @@ record ClusterPage(
   /** Unavailable quorum is more severe than a member that is down, so it determines the color. */
   private Tone tone() {
     return facts
-        .condition(ConditionType.QUORUM_AVAILABLE.text())
+        .condition(ConditionType.QUORUM_AVAILABLE)
         .map(ConditionTone::of)
         .filter(tone -> tone != Tone.GOOD)
         .orElseGet(() -> readyCell().tone());

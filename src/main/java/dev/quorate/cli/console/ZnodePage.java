@@ -44,7 +44,7 @@ record ZnodePage(CommandHints commandHints, ClusterOptions options, String path,
     for (var child : subtree.children()) {
       var cell = Cell.of(child.name());
       names.put(cell, child.name());
-      table.addRow(List.of(cell, TreeScreen.describe(child.lookup())));
+      table.addRow(cell, TreeScreen.describe(child.lookup()));
     }
     for (int end = 0; end >= 0 && !path.equals("/"); end = path.indexOf('/', end + 1)) {
       ancestors.put(

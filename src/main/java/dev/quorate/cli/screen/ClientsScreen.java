@@ -5,16 +5,13 @@ import dev.quorate.cli.cluster.ClientPods;
 import dev.quorate.cli.cluster.ClientSurvey;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.OperatorHealth;
-import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.ColorMode;
 import dev.quorate.cli.text.Table;
 import dev.quorate.cli.text.TextPage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The output of the {@code clients} command: the sessions by client address, and the clients that
@@ -75,29 +72,26 @@ public record ClientsScreen(
   public List<String> lines(ColorMode colorMode) {
     var textPage = new TextPage(colorMode);
     var table = new Table("ADDRESS", "POD", "USERS", "SESSIONS", "MEMBERS");
-    clients.forEach(client -> table.addRow(row(client)));
+    for (var client : clients) {
+      var users = client.users().isEmpty() ? null : String.join(",", client.users());
+      table.addRow(
+          client.address(),
+          client.pod(),
+          users,
+          client.sessions(),
+          String.join(",", client.members()));
+    }
     if (clients.isEmpty()) {
       textPage.line(
           unknown.isEmpty()
               ? "No connected clients found."
               : "The members that answered have no clients.");
     } else {
-      textPage.lines(table.lines(colorMode));
+      textPage.table(table);
     }
-    unknown.forEach(message -> textPage.paragraph("", message));
-    unknownPods.forEach(message -> textPage.paragraph("", message));
-    return textPage.blankLine().paragraph("", missingClientsMessage()).toLines();
-  }
-
-  private static List<Cell> row(Client client) {
-    return Stream.of(
-            client.address(),
-            Objects.toString(client.pod(), "-"),
-            client.users().isEmpty() ? "-" : String.join(",", client.users()),
-            Integer.toString(client.sessions()),
-            String.join(",", client.members()))
-        .map(Cell::of)
-        .toList();
+    unknown.forEach(textPage::paragraph);
+    unknownPods.forEach(textPage::paragraph);
+    return textPage.blankLine().paragraph(missingClientsMessage()).toLines();
   }
 
   private String missingClientsMessage() {

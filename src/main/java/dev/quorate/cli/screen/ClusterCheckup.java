@@ -42,6 +42,12 @@ public record ClusterCheckup(
   private static final Pattern ENDS_IN_COMMAND = Pattern.compile("(:|run|see|with) kubectl [^;]*$");
 
   public static ClusterCheckup of(ClusterFacts facts, OperatorHealth operator) {
+    return of(facts, operator, List.of(), null);
+  }
+
+  /** Also includes the open requests, and the change that may have broken the ensemble or null. */
+  public static ClusterCheckup of(
+      ClusterFacts facts, OperatorHealth operator, List<String> requests, LastChange change) {
     return new ClusterCheckup(
         facts.namespace(),
         facts.name(),
@@ -49,41 +55,11 @@ public record ClusterCheckup(
         OperatorHealth.missingDiagnosisReason(facts),
         // An outdated status does not show whether the cluster is ready.
         operator.problems().isEmpty() ? Outage.of(facts) : Optional.empty(),
-        operator.problems().isEmpty() ? NotReady.of(facts) : Optional.empty(),
+        operator.problems().isEmpty() ? NotReady.of(facts, change) : Optional.empty(),
         facts.problems(),
         facts.advisories(),
-        List.of(),
-        facts.now());
-  }
-
-  /** Returns a copy that includes the most recent spec change. */
-  public ClusterCheckup withLastChange(LastChange change) {
-    return new ClusterCheckup(
-        namespace,
-        cluster,
-        operator,
-        missingDiagnosisReason,
-        outage,
-        notReady.map(notReadyState -> notReadyState.withLastChange(change)),
-        problems,
-        advisories,
         requests,
-        now);
-  }
-
-  /** Returns a copy that includes the destructive requests. */
-  public ClusterCheckup withRequests(List<String> descriptions) {
-    return new ClusterCheckup(
-        namespace,
-        cluster,
-        operator,
-        missingDiagnosisReason,
-        outage,
-        notReady,
-        problems,
-        advisories,
-        descriptions,
-        now);
+        facts.now());
   }
 
   /** Returns whether nothing needs attention and the status can be trusted. */

@@ -58,18 +58,18 @@ public final class ClusterScreen {
     addMembers();
     addApplications(facts.applications());
     addBackups();
-    facts.unread().forEach(reason -> textPage.blankLine().paragraph("", reason));
+    facts.unread().forEach(reason -> textPage.blankLine().paragraph(reason));
     addProblems();
     addBlockers();
     addRollout();
-    addPlan();
+    facts.plan().ifPresent(this::addPlan);
     addAdvisories();
     return textPage.toLines();
   }
 
   private void addHeadline() {
     List<String> parts = new ArrayList<>();
-    parts.add(textPage.colorMode().bold(facts.name()) + " in " + facts.namespace());
+    parts.add(textPage.bold(facts.name()) + " in " + facts.namespace());
     parts.add(formatReadiness());
     facts
         .status()
@@ -87,38 +87,33 @@ public final class ClusterScreen {
         .map(ZookeeperClusterStatus::endpoint)
         .ifPresent(endpoint -> textPage.line("clients connect to " + endpoint));
     facts
-        .condition(ConditionType.RESTORED.text())
+        .condition(ConditionType.RESTORED)
         .ifPresent(restored ->
             textPage.paragraph(
-                "",
                 "%s ago, the operator %s"
                     .formatted(
                         HumanFormat.age(restored.lastTransitionTime(), facts.now()),
                         restored.message())));
     if (facts.status().isEmpty()) {
       textPage.paragraph(
-          "",
           "The operator has not written a status yet. To find the cause: " + commandHints.doctor());
     }
   }
 
   private String formatReadiness() {
     return facts
-        .condition(ConditionType.READY.text())
+        .condition(ConditionType.READY)
         .map(c ->
-            textPage
-                .colorMode()
-                .style(
-                    ConditionTone.of(c),
-                    ConditionTone.isHealthy(c) ? "ready" : "not ready: " + c.reason()))
-        .orElse(textPage.colorMode().style(Tone.WARNING, "no status"));
+            textPage.style(
+                ConditionTone.of(c),
+                ConditionTone.isHealthy(c) ? "ready" : "not ready: " + c.reason()))
+        .orElse(textPage.style(Tone.WARNING, "no status"));
   }
 
   private String formatLeader() {
-    var currentLeader =
-        facts.status().map(ZookeeperClusterStatus::quorum).map(QuorumStatus::leader).orElse(null);
+    var currentLeader = facts.reportedLeader().orElse(null);
     if (currentLeader == null) {
-      return textPage.colorMode().style(Tone.BAD, "no leader");
+      return textPage.style(Tone.BAD, "no leader");
     }
     Optional<LeaderStatus> latest =
         facts
@@ -162,7 +157,7 @@ public final class ClusterScreen {
     textPage.line(
         "%s is %s: %s, for %s"
             .formatted(
-                textPage.colorMode().style(ConditionTone.of(condition), condition.type()),
+                textPage.style(ConditionTone.of(condition), condition.type()),
                 condition.status(),
                 condition.reason(),
                 HumanFormat.age(condition.lastTransitionTime(), facts.now())));
@@ -180,8 +175,8 @@ public final class ClusterScreen {
       textPage.line("There are no members yet.");
       return;
     }
-    textPage.lines(table.table().lines(textPage.colorMode()));
-    table.notes().forEach(note -> textPage.paragraph("", note));
+    textPage.table(table.table());
+    table.notes().forEach(textPage::paragraph);
     table.messages().forEach(message -> textPage.paragraph(INDENT, message));
   }
 
@@ -198,9 +193,7 @@ public final class ClusterScreen {
     String cause = problem.causedBy() == null ? "" : ", caused by " + problem.causedBy();
     textPage.line(
         INDENT
-            + textPage
-                .colorMode()
-                .style(SeverityTone.of(problem), problem.level() + " " + problem.rule())
+            + textPage.style(SeverityTone.of(problem), problem.level() + " " + problem.rule())
             + ClusterCheckup.formatMemberAndAge(problem, facts.now())
             + cause);
   }
@@ -219,7 +212,7 @@ public final class ClusterScreen {
         "%s%s%s, for %s"
             .formatted(
                 INDENT,
-                textPage.colorMode().style(Tone.WARNING, blocked.reason()),
+                textPage.style(Tone.WARNING, blocked.reason()),
                 memberSuffix,
                 HumanFormat.age(blocked.since(), facts.now())));
     textPage.paragraph(INDENT + INDENT, Objects.toString(blocked.message(), ""));
@@ -253,10 +246,6 @@ public final class ClusterScreen {
                 HumanFormat.age(rollout.startedAt(), facts.now())));
   }
 
-  private void addPlan() {
-    facts.plan().ifPresent(this::addPlan);
-  }
-
   private void addPlan(PlanStatus plan) {
     textPage.section("PLAN");
     int more = plan.more() == null ? 0 : plan.more();
@@ -280,7 +269,6 @@ public final class ClusterScreen {
     if (!unmentioned.isEmpty()) {
       textPage.blankLine();
       textPage.paragraph(
-          "",
           "Known bugs and CVEs of this ZooKeeper version: "
               + unmentioned.stream().map(AdvisoryStatus::id).collect(Collectors.joining(", ")));
       textPage.line("For details: " + commandHints.doctor());
@@ -297,7 +285,7 @@ public final class ClusterScreen {
     }
     textPage.blankLine();
     var table = applicationTable(applications.stream().limit(MAX_APPLICATION_ROWS).toList());
-    textPage.lines(table.lines(textPage.colorMode()));
+    textPage.table(table);
     applications.stream()
         .limit(MAX_APPLICATION_ROWS)
         .filter(application -> application.message() != null)
@@ -320,7 +308,7 @@ public final class ClusterScreen {
   private void addBackups() {
     if (!facts.backups().isEmpty()) {
       textPage.blankLine();
-      textPage.lines(backupTable(facts.backups()).lines(textPage.colorMode()));
+      textPage.table(backupTable(facts.backups()));
       facts.unfinishedRestores().forEach(restore -> textPage.paragraph(INDENT, restore));
     }
   }

@@ -1,5 +1,6 @@
 package dev.quorate.cli.screen;
 
+import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.LiveMember;
 import dev.quorate.cli.cluster.VolumeSizes;
 import dev.quorate.cli.text.HumanFormat;
@@ -29,6 +30,11 @@ public record DiskUsage(double used, OptionalDouble size) {
         ? Optional.of(new DiskUsage(Math.max(data, log), sizes.data()))
         : Stream.of(new DiskUsage(data, sizes.data()), new DiskUsage(log, sizes.log()))
             .max((a, b) -> Double.compare(a.usedRatio(), b.usedRatio()));
+  }
+
+  public static Optional<DiskUsage> of(ClusterFacts facts, String pod) {
+    var sizes = facts.volumes().getOrDefault(pod, VolumeSizes.UNKNOWN);
+    return facts.liveMember(pod).flatMap(member -> of(member, sizes));
   }
 
   private double usedRatio() {

@@ -27,22 +27,19 @@ public final class DisruptionPreview {
     int count = facts.members().size();
     if (facts.members().stream().map(MemberStatus::name).anyMatch(members::isOnlyVoter)) {
       textPage.paragraph(
-          "",
           "%s has only one voter, so the ensemble is unavailable during the restart."
-              .formatted(name()));
+              .formatted(facts.name()));
     } else {
       textPage.paragraph(
-          "",
           ("The %d members of %s will restart one at a time, the leader%s last. Each restart"
                   + " waits until all other members are synced. Expect one leader election.")
-              .formatted(count, name(), leaderSuffix()));
+              .formatted(count, facts.name(), leaderSuffix()));
     }
     return withDelayNotes();
   }
 
   public List<String> describeRestart(String pod) {
     textPage.paragraph(
-        "",
         members.isOnlyVoter(pod)
             ? "%s is the only voter, so the ensemble is unavailable during the restart."
                 .formatted(pod)
@@ -63,7 +60,6 @@ public final class DisruptionPreview {
               .formatted(pod));
     }
     textPage.paragraph(
-        "",
         ("%s will leave the ensemble as soon as all other members are synced."
                 + " Its PVCs and all data on them will be deleted. It will then rejoin"
                 + " with new PVCs and copy the data from the leader.%s")
@@ -73,36 +69,25 @@ public final class DisruptionPreview {
     return withDelayNotes();
   }
 
-  private String name() {
-    return facts.name();
-  }
-
   private String leaderSuffix() {
-    return facts
-        .status()
-        .map(s -> s.quorum())
-        .map(q -> q.leader())
-        .map(pod -> " (%s)".formatted(pod))
-        .orElse("");
+    return facts.reportedLeader().map(pod -> " (%s)".formatted(pod)).orElse("");
   }
 
   private List<String> withDelayNotes() {
     var spec = Optional.ofNullable(facts.resource().getSpec());
     var rollout = spec.map(ZookeeperClusterSpec::rollout);
     if (spec.map(ZookeeperClusterSpec::paused).orElse(false)) {
-      textPage.paragraph("", "The request waits because reconciliation is paused (spec.paused).");
+      textPage.paragraph("The request waits because reconciliation is paused (spec.paused).");
     }
     if (rollout.map(RolloutSpec::paused).orElse(false)) {
-      textPage.paragraph(
-          "", "The request may wait because rollouts are paused (spec.rollout.paused).");
+      textPage.paragraph("The request may wait because rollouts are paused (spec.rollout.paused).");
     }
     if (rollout.map(RolloutSpec::windows).filter(windows -> !windows.isEmpty()).isPresent()) {
       textPage.paragraph(
-          "", "The request waits for the next maintenance window (spec.rollout.windows).");
+          "The request waits for the next maintenance window (spec.rollout.windows).");
     }
     if (PlanScreen.requiresApproval(facts)) {
       textPage.paragraph(
-          "",
           "The request waits for your approval: "
               + new CommandHints(facts.namespace(), facts.name()).plan());
     }

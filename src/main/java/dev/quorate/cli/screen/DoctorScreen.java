@@ -35,9 +35,7 @@ public final class DoctorScreen {
   private List<String> lines() {
     textPage.line(headline());
     if (!examination.operator().problems().isEmpty()) {
-      textPage
-          .blankLine()
-          .line(textPage.colorMode().style(Tone.BAD, "The operator is not responding."));
+      textPage.blankLine().line(textPage.style(Tone.BAD, "The operator is not responding."));
       examination
           .operator()
           .problems()
@@ -55,7 +53,6 @@ public final class DoctorScreen {
             textPage
                 .blankLine()
                 .paragraph(
-                    "",
                     "There is no diagnosis yet: %s.%s"
                         .formatted(
                             reason,
@@ -73,15 +70,13 @@ public final class DoctorScreen {
     addAdvisories();
     if (!examination.operator().notes().isEmpty()) {
       textPage.blankLine();
-      examination.operator().notes().forEach(note -> textPage.paragraph("", note));
+      examination.operator().notes().forEach(textPage::paragraph);
     }
     return textPage.toLines();
   }
 
   private void addOutage(Outage outage) {
-    textPage
-        .blankLine()
-        .line(textPage.colorMode().style(Tone.BAD, outage.title(examination.now())));
+    textPage.blankLine().line(textPage.style(Tone.BAD, outage.title(examination.now())));
     textPage.paragraph(INDENT, ClusterCheckup.toSentence(outage.message()));
     textPage.line(INDENT + "more: " + CommandHints.explain(DiagnosticRules.NO_QUORUM));
   }
@@ -108,21 +103,20 @@ public final class DoctorScreen {
 
   private String headline() {
     String prefix =
-        "%s in %s: "
-            .formatted(textPage.colorMode().bold(examination.cluster()), examination.namespace());
+        "%s in %s: ".formatted(textPage.bold(examination.cluster()), examination.namespace());
     if (examination.isClear()) {
-      return prefix + textPage.colorMode().style(Tone.GOOD, "no problems") + formatNoteCount();
+      return prefix + textPage.style(Tone.GOOD, "no problems") + formatNoteCount();
     }
     int problems = examination.problems().size();
-    var ready = examination.notReady().map(n -> textPage.colorMode().style(tone(n), "not ready"));
+    var ready = examination.notReady().map(n -> textPage.style(tone(n), "not ready"));
     if (problems == 0) {
-      return prefix + ready.orElse(textPage.colorMode().style(Tone.WARNING, "unknown"));
+      return prefix + ready.orElse(textPage.style(Tone.WARNING, "unknown"));
     }
     // During an outage, a count would suggest that every listed problem causes it.
     int causes = examination.outage().isPresent() ? 0 : examination.rootCauses().size();
     return prefix
         + ready.map(text -> text + ", ").orElse("")
-        + textPage.colorMode().style(Tone.BAD, problems == 1 ? "1 problem" : problems + " problems")
+        + textPage.style(Tone.BAD, problems == 1 ? "1 problem" : problems + " problems")
         + (problems == 1 || causes == 0
             ? ""
             : causes == 1 ? ", 1 root cause" : ", %d root causes".formatted(causes));
@@ -147,8 +141,7 @@ public final class DoctorScreen {
             ? ""
             : ", for " + HumanFormat.age(notReady.since(), examination.now());
     textPage.blankLine();
-    textPage.line(
-        textPage.colorMode().style(tone(notReady), "Not ready: " + notReady.reason()) + since);
+    textPage.line(textPage.style(tone(notReady), "Not ready: " + notReady.reason()) + since);
     textPage.paragraph(INDENT, ClusterCheckup.toSentence(notReady.message()));
     var change = notReady.lastChange();
     if (change != null) {
@@ -159,7 +152,7 @@ public final class DoctorScreen {
               + (change.time() == null
                   ? ""
                   : ", %s ago".formatted(HumanFormat.age(change.time(), examination.now()))));
-      textPage.line(INDENT + "to undo it: " + textPage.colorMode().bold(change.undo()));
+      textPage.line(INDENT + "to undo it: " + textPage.bold(change.undo()));
     }
   }
 
@@ -173,7 +166,7 @@ public final class DoctorScreen {
     String innerIndent = indent + INDENT;
     textPage.paragraph(innerIndent, ClusterCheckup.toSentence(problem));
     if (problem.command() != null) {
-      textPage.line(innerIndent + "next: " + textPage.colorMode().bold(problem.command()));
+      textPage.line(innerIndent + "next: " + textPage.bold(problem.command()));
     }
     ClusterCheckup.explainCommand(problem)
         .ifPresent(command -> textPage.line(innerIndent + "more: " + command));
@@ -184,9 +177,7 @@ public final class DoctorScreen {
 
   private String title(ProblemStatus problem, boolean isCause) {
     return (isCause ? "" : "leads to: ")
-        + textPage
-            .colorMode()
-            .style(SeverityTone.of(problem), problem.level() + " " + problem.rule())
+        + textPage.style(SeverityTone.of(problem), problem.level() + " " + problem.rule())
         + ClusterCheckup.formatMemberAndAge(problem, examination.now());
   }
 }

@@ -9,18 +9,12 @@ import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Role;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * Resolves a {@code --member} argument, which is a pod name or a voter's ordinal, and reports
  * whether that member is the leader or the only voter.
  */
-public final class MemberResolver {
-  private final ClusterFacts facts;
-
-  public MemberResolver(ClusterFacts facts) {
-    this.facts = facts;
-  }
+public record MemberResolver(ClusterFacts facts) {
 
   public static String toPodName(String cluster, String argument) {
     return argument.matches("\\d+") ? cluster + "-" + argument : argument;
@@ -56,10 +50,6 @@ public final class MemberResolver {
   }
 
   public boolean isLeader(String pod) {
-    return facts
-        .status()
-        .map(s -> s.quorum())
-        .filter(q -> Objects.equals(q.leader(), pod))
-        .isPresent();
+    return facts.reportedLeader().filter(leader -> leader.equals(pod)).isPresent();
   }
 }

@@ -1,10 +1,9 @@
 package dev.quorate.cli.screen;
 
 import dev.quorate.api.MemberStatus;
+import dev.quorate.cli.cluster.ClientSurvey;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.LiveMember;
-import dev.quorate.cli.cluster.PodSummary;
-import dev.quorate.cli.cluster.VolumeSizes;
 import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.Table;
@@ -74,7 +73,7 @@ public final class MemberTable {
     cells.add(live.map(this::lagCell).orElse(Cell.of(UNKNOWN)));
     cells.add(Cell.of(live.map(MemberTable::formatLatency).orElse(UNKNOWN)));
     cells.add(Cell.of(live.map(l -> Long.toString(l.connections())).orElse(UNKNOWN)));
-    cells.add(diskCell(pod, live));
+    cells.add(diskCell(pod));
     cells.add(podCell(pod));
     if (isAnythingPending()) {
       cells.add(
@@ -116,9 +115,8 @@ public final class MemberTable {
             HumanFormat.number(member.latency().max()));
   }
 
-  private Cell diskCell(String pod, Optional<LiveMember> live) {
-    var sizes = facts.volumes().getOrDefault(pod, VolumeSizes.UNKNOWN);
-    return live.flatMap(l -> DiskUsage.of(l, sizes))
+  private Cell diskCell(String pod) {
+    return DiskUsage.of(facts, pod)
         .map(usage -> Cell.of(usage.tone(), usage.describe()))
         .orElse(Cell.of(UNKNOWN));
   }
@@ -143,19 +141,10 @@ public final class MemberTable {
 
   /** Returns why values in the table are unknown. Each reason appears once. */
   public List<String> notes() {
-    Map<String, List<String>> podsByReason = new LinkedHashMap<>();
-    if (facts.pods() instanceof Probed.Unknown<Map<String, PodSummary>>(String reason)) {
-      podsByReason.computeIfAbsent(reason, _ -> new ArrayList<>()).add("pods");
-    }
-    facts
-        .live()
-        .forEach((pod, probed) -> {
-          if (probed instanceof Probed.Unknown<LiveMember>(String reason)) {
-            podsByReason.computeIfAbsent(reason, _ -> new ArrayList<>()).add(pod);
-          }
-        });
-    return podsByReason.entrySet().stream()
-        .map(e -> "%s: %s".formatted(String.join(", ", e.getValue()), e.getKey()))
+    Map<String, Probed<?>> sources = new LinkedHashMap<>(Map.of("pods", facts.pods()));
+    sources.putAll(facts.live());
+    return ClientSurvey.podsByReason(sources).entrySet().stream()
+        .map(e -> "%s: %s".formatted(e.getValue(), e.getKey()))
         .toList();
   }
 }

@@ -22,11 +22,11 @@ public record NotReady(
     String reason, String message, String since, boolean stalled, LastChange lastChange) {
 
   /** Returns empty if the cluster is ready or has no status. */
-  static Optional<NotReady> of(ClusterFacts facts) {
-    return facts.condition(ConditionType.READY.text()).flatMap(ready -> of(facts, ready));
+  static Optional<NotReady> of(ClusterFacts facts, LastChange change) {
+    return facts.condition(ConditionType.READY).flatMap(ready -> of(facts, ready, change));
   }
 
-  private static Optional<NotReady> of(ClusterFacts facts, Condition ready) {
+  private static Optional<NotReady> of(ClusterFacts facts, Condition ready, LastChange change) {
     if (!Conditions.isTrue(ready)) {
       return Optional.of(
           new NotReady(
@@ -34,7 +34,7 @@ public record NotReady(
               ready.message(),
               ready.lastTransitionTime(),
               facts.isStalled(),
-              null));
+              change));
     }
     var generation = facts.resource().getMetadata().getGeneration();
     return facts
@@ -48,9 +48,5 @@ public record NotReady(
                 null,
                 false,
                 null));
-  }
-
-  NotReady withLastChange(LastChange change) {
-    return new NotReady(reason, message, since, stalled, change);
   }
 }

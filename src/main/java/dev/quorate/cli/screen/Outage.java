@@ -24,7 +24,7 @@ public record Outage(String reason, String message, String since, boolean confir
 
   static Optional<Outage> of(ClusterFacts facts) {
     return facts
-        .condition(ConditionType.QUORUM_AVAILABLE.text())
+        .condition(ConditionType.QUORUM_AVAILABLE)
         .filter(c -> REASONS.stream().anyMatch(reason -> reason.text().equals(c.reason())))
         .map(c ->
             new Outage(c.reason(), c.message(), c.lastTransitionTime(), Conditions.isFalse(c)));

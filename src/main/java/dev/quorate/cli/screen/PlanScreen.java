@@ -40,11 +40,9 @@ public final class PlanScreen {
   }
 
   private void addNoPlanMessage() {
-    String prefix =
-        "%s in %s: ".formatted(textPage.colorMode().bold(facts.name()), facts.namespace());
+    String prefix = "%s in %s: ".formatted(textPage.bold(facts.name()), facts.namespace());
     if (isUnknown(facts)) {
       textPage.paragraph(
-          "",
           prefix
               + "the plan is unknown, because the operator has not reconciled the current spec. If this lasts: "
               + commandHints.doctor());
@@ -52,12 +50,12 @@ public final class PlanScreen {
     }
     if (requiresApproval(facts)) {
       textPage.paragraph(
-          "", prefix + "no change is pending. The next change will wait for your approval.");
+          prefix + "no change is pending. The next change will wait for your approval.");
       return;
     }
-    textPage.paragraph("", prefix + "no plan, because changes do not require approval.");
-    textPage.paragraph("", "To review the next change before it starts:");
-    textPage.line(INDENT + textPage.colorMode().bold(commandHints.annotate(Labels.PLAN, "true")));
+    textPage.paragraph(prefix + "no plan, because changes do not require approval.");
+    textPage.paragraph("To review the next change before it starts:");
+    textPage.line(INDENT + textPage.bold(commandHints.annotate(Labels.PLAN, "true")));
   }
 
   /** Returns whether the plan may be missing only because the operator has not seen the spec. */
@@ -67,23 +65,23 @@ public final class PlanScreen {
 
   /** Returns whether changes need manual approval, because of the spec or an annotation. */
   public static boolean requiresApproval(ClusterFacts facts) {
-    var annotations = facts.resource().getMetadata().getAnnotations();
+
     boolean bySpec =
         Optional.ofNullable(facts.resource().getSpec())
             .map(ZookeeperClusterSpec::rollout)
             .map(RolloutSpec::approval)
             .filter(ApprovalMode.MANUAL::equals)
             .isPresent();
-    return bySpec || (annotations != null && "true".equals(annotations.get(Labels.PLAN)));
+    return bySpec || facts.annotation(Labels.PLAN).filter("true"::equals).isPresent();
   }
 
   private void addPlan(PlanStatus plan) {
     textPage.line(
         "%s in %s: plan %s, %s"
             .formatted(
-                textPage.colorMode().bold(facts.name()),
+                textPage.bold(facts.name()),
                 facts.namespace(),
-                textPage.colorMode().bold(plan.hash()),
+                textPage.bold(plan.hash()),
                 formatApproval(plan)));
     int done = plan.done() == null ? 0 : plan.done();
     if (done > 0) {
@@ -97,23 +95,19 @@ public final class PlanScreen {
     }
     if (!APPROVED.equals(plan.approval())) {
       textPage.blankLine().line("To approve this plan:");
-      textPage.line(
-          INDENT
-              + textPage.colorMode().bold(commandHints.command("plan", "--approve", plan.hash())));
+      textPage.line(INDENT + textPage.bold(commandHints.command("plan", "--approve", plan.hash())));
     }
   }
 
   private String formatApproval(PlanStatus plan) {
     if (APPROVED.equals(plan.approval())) {
-      return textPage.colorMode().style(Tone.GOOD, "approved");
+      return textPage.style(Tone.GOOD, "approved");
     }
-    return textPage
-        .colorMode()
-        .style(
-            Tone.WARNING,
-            OUTDATED.equals(plan.approval())
-                ? "changed since it was approved"
-                : "waiting for approval");
+    return textPage.style(
+        Tone.WARNING,
+        OUTDATED.equals(plan.approval())
+            ? "changed since it was approved"
+            : "waiting for approval");
   }
 
   private void addStep(StepStatus step) {
@@ -121,7 +115,7 @@ public final class PlanScreen {
         "%s %s %s"
             .formatted(
                 (step.number() + ".  ").substring(0, 3),
-                textPage.colorMode().bold(step.action()),
+                textPage.bold(step.action()),
                 step.subject()));
     if (step.why() != null && !step.why().isEmpty()) {
       textPage.paragraph(INDENT + " ", step.why());

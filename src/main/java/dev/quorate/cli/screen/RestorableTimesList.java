@@ -1,7 +1,6 @@
 package dev.quorate.cli.screen;
 
 import dev.quorate.api.ZookeeperBackupSchedule;
-import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.ColorMode;
 import dev.quorate.cli.text.Table;
 import dev.quorate.model.Reason;
@@ -29,8 +28,8 @@ public record RestorableTimesList(List<ZookeeperBackupSchedule> schedules) {
           var name = schedule.getMetadata().getName();
           Stream.ofNullable(schedule.getStatus().restorable())
               .flatMap(List::stream)
-              .map(range -> Stream.of(name, range.from(), Objects.toString(range.to(), "now")))
-              .forEach(row -> table.addRow(row.map(Cell::of).toList()));
+              .forEach(
+                  range -> table.addRow(name, range.from(), Objects.toString(range.to(), "now")));
           Stream.ofNullable(schedule.getStatus().conditions())
               .flatMap(List::stream)
               .filter(condition -> Reason.LOG_GAP.text().equals(condition.reason()))

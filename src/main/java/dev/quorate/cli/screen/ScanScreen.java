@@ -1,6 +1,5 @@
 package dev.quorate.cli.screen;
 
-import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.ColorMode;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.Table;
@@ -23,8 +22,7 @@ public final class ScanScreen {
             ? new Table("SESSION", "CLIENT", "POD", "MEMBER", "PATH")
             : new Table("ZNODES", "BYTES", "CHILDREN", "PATH");
     for (var znode : report.znodes()) {
-      var row = showsOwners ? ownerRow(znode) : sizeRow(znode);
-      table.addRow(row.map(text -> Cell.of(Objects.toString(text, "-"))).toList());
+      table.addRow((showsOwners ? ownerRow(znode) : sizeRow(znode)).toList());
     }
     return table.lines(colorMode);
   }

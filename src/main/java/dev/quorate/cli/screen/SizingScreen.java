@@ -17,16 +17,14 @@ public final class SizingScreen {
     var table = new Table("FIELD", "CURRENT", "RECOMMENDED");
     for (var row : report.recommendations()) {
       table.addRow(
-          List.of(
-              Cell.of(row.field()),
-              Cell.of(row.current()),
-              row.recommended() == null
-                  ? Cell.of(Tone.GOOD, "enough")
-                  : Cell.of(Tone.WARNING, row.recommended())));
+          row.field(),
+          row.current(),
+          row.recommended() == null
+              ? Cell.of(Tone.GOOD, "enough")
+              : Cell.of(Tone.WARNING, row.recommended()));
     }
     return new TextPage(colorMode)
         .paragraph(
-            "",
             String.format(
                 Locale.ROOT,
                 "%s in %s holds %,d znodes with %s of data, and %,d watches. They occupy about %s"
@@ -41,7 +39,7 @@ public final class SizingScreen {
                 HumanFormat.bytes((double) report.commitLogHeapBytes()),
                 HumanFormat.bytes((double) report.largestCommitLogHeapBytes())))
         .blankLine()
-        .lines(table.lines(colorMode))
+        .table(table)
         .toLines();
   }
 }

@@ -6,7 +6,6 @@ import dev.quorate.cli.cluster.ApplicationSummary;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.LiveMember;
 import dev.quorate.cli.cluster.PodSummary;
-import dev.quorate.cli.cluster.VolumeSizes;
 import dev.quorate.ensemble.state.Probed;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,57 +64,29 @@ public record StatusReport(
   }
 
   private static MemberReport memberReport(ClusterFacts facts, String name) {
-    return switch (facts.live().get(name)) {
-      case null -> unreachableMember(facts, name, null);
-      case Probed.Unknown<LiveMember>(String reason) -> unreachableMember(facts, name, reason);
-      case Probed.Known<LiveMember>(LiveMember live) -> reachableMember(facts, name, live);
-    };
-  }
-
-  private static String podState(ClusterFacts facts, String name) {
-    return facts.pod(name).map(PodSummary::describe).orElse(null);
-  }
-
-  private static MemberReport unreachableMember(ClusterFacts facts, String name, String reason) {
-    var pending = facts.pendingAction(name).orElse(null);
+    var live = facts.liveMember(name);
+    var disk = DiskUsage.of(facts, name);
+    var behind =
+        live.flatMap(member ->
+            facts
+                .leader()
+                .filter(l -> l.epoch() == member.epoch())
+                .map(member::transactionsBehind));
     return new MemberReport(
         name,
-        podState(facts, name),
-        pending,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        reason);
-  }
-
-  private static MemberReport reachableMember(ClusterFacts facts, String name, LiveMember live) {
-    var sizes = facts.volumes().getOrDefault(name, VolumeSizes.UNKNOWN);
-    var disk = DiskUsage.of(live, sizes);
-    return new MemberReport(
-        name,
-        podState(facts, name),
+        facts.pod(name).map(PodSummary::describe).orElse(null),
         facts.pendingAction(name).orElse(null),
-        live.mode().name(),
-        Long.toHexString(live.zxid()),
-        facts
-            .leader()
-            .filter(l -> l.epoch() == live.epoch())
-            .map(live::transactionsBehind)
-            .orElse(null),
-        live.latency().average(),
-        live.latency().max(),
-        live.connections(),
-        live.outstanding(),
+        live.map(member -> member.mode().name()).orElse(null),
+        live.map(member -> Long.toHexString(member.zxid())).orElse(null),
+        behind.orElse(null),
+        live.map(member -> member.latency().average()).orElse(null),
+        live.map(member -> member.latency().max()).orElse(null),
+        live.map(LiveMember::connections).orElse(null),
+        live.map(LiveMember::outstanding).orElse(null),
         disk.map(usage -> (long) usage.used()).orElse(null),
         disk.filter(usage -> usage.size().isPresent())
             .map(usage -> (long) usage.size().getAsDouble())
             .orElse(null),
-        null);
+        facts.live().get(name) instanceof Probed.Unknown<?>(String reason) ? reason : null);
   }
 }

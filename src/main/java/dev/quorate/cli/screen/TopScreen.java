@@ -26,8 +26,8 @@ public final class TopScreen {
             "ZNODES",
             "OUTSTANDING");
     report.members().forEach(member -> members.addRow(memberRow(member)));
-    var textPage = new TextPage(colorMode).lines(members.lines(colorMode));
-    report.unknown().forEach(message -> textPage.paragraph("", message));
+    var textPage = new TextPage(colorMode).table(members);
+    report.unknown().forEach(textPage::paragraph);
     if (!report.clients().isEmpty()) {
       var clients =
           new Table(
@@ -40,7 +40,7 @@ public final class TopScreen {
               "LATENCY AVG/MAX",
               "LAST OP");
       report.clients().forEach(client -> clients.addRow(clientRow(client)));
-      textPage.blankLine().lines(clients.lines(colorMode));
+      textPage.blankLine().table(clients);
     } else if (report.unknown().isEmpty() && !report.truncated()) {
       textPage.blankLine().line("No connected clients found.");
     }

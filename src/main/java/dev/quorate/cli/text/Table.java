@@ -3,6 +3,7 @@ package dev.quorate.cli.text;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /** A text table whose columns are as wide as their content, like those of kubectl. */
 public final class Table {
@@ -14,9 +15,19 @@ public final class Table {
     rows.add(Arrays.stream(header).map(text -> Cell.of(Tone.STRONG, text)).toList());
   }
 
-  public Table addRow(List<Cell> cells) {
-    rows.add(List.copyOf(cells));
+  /**
+   * Adds a row. A value is a {@link Cell}, null for a dash, or anything else for its plain text.
+   */
+  public Table addRow(Object... values) {
+    rows.add(
+        Arrays.stream(values)
+            .map(value -> value instanceof Cell cell ? cell : Cell.of(Objects.toString(value, "-")))
+            .toList());
     return this;
+  }
+
+  public Table addRow(List<?> values) {
+    return addRow(values.toArray());
   }
 
   /** Returns all rows, starting with the header. */

@@ -59,6 +59,10 @@ public final class TextPage {
     return paragraph(indent, indent, text);
   }
 
+  public TextPage paragraph(String text) {
+    return paragraph("", text);
+  }
+
   /**
    * Adds a paragraph with a different indent after the first line. Text in backquotes is not
    * wrapped because it may be a command, and neither is a command without them.
@@ -81,5 +85,17 @@ public final class TextPage {
 
   public List<String> toLines() {
     return List.copyOf(lines);
+  }
+
+  public TextPage table(Table table) {
+    return lines(table.lines(colorMode));
+  }
+
+  public String bold(String text) {
+    return colorMode.bold(text);
+  }
+
+  public String style(Tone tone, String text) {
+    return colorMode.style(tone, text);
   }
 }

@@ -108,7 +108,7 @@ public final class BackupCommand extends ClusterCommand {
             .filter(problem -> "DataDivergence".equals(problem.rule()))
             .map(ProblemStatus::member)
             .toList();
-    var leader = facts.status().map(s -> s.quorum()).map(q -> q.leader()).orElse("");
+    var leader = facts.reportedLeader().orElse("");
     return facts.requirePods().stream()
         .filter(PodSummary::ready)
         .map(PodSummary::name)

@@ -7,7 +7,6 @@ import dev.quorate.cli.command.ClusterCommand;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.OutputOption;
 import dev.quorate.cli.command.TimeoutOption;
-import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.Table;
@@ -16,7 +15,6 @@ import dev.quorate.model.job.ChangeReport;
 import dev.quorate.model.job.TaskJson;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -93,16 +91,13 @@ public final class ChangesCommand extends ClusterCommand {
     var table = new Table("FROM", "TO", "SESSION", "OPERATION", "COUNT", "SIZE", "PATH");
     for (var group : report.changes()) {
       table.addRow(
-          Stream.of(
-                  group.from(),
-                  group.to(),
-                  group.session(),
-                  group.operation(),
-                  Integer.toString(group.count()),
-                  HumanFormat.bytes((double) group.bytes()),
-                  group.path())
-              .map(Cell::of)
-              .toList());
+          group.from(),
+          group.to(),
+          group.session(),
+          group.operation(),
+          group.count(),
+          HumanFormat.bytes((double) group.bytes()),
+          group.path());
     }
     var lines = new ArrayList<>(table.lines(colorMode()));
     if (report.omitted() > 0) {

@@ -96,7 +96,7 @@ record EphemeralRecovery(
   /** Returns what the command waits for; empty if the member has already restarted. */
   private Optional<String> restart(String pod) {
     try {
-      var target = new MemberScript.Target(apiConnection.client(), apiConnection.namespace(), pod);
+      var target = MemberDatabase.target(apiConnection, pod);
       return Optional.of(pod + " restarts as soon as it has the new membership list")
           .filter(_ -> !RESTART_FOR_HISTORY.readText(target, request).equals("done"));
     } catch (CommandException e) {

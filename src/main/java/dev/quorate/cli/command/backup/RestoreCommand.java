@@ -217,7 +217,7 @@ public final class RestoreCommand extends ClusterCommand {
     int exitCode = waiter.get().await(limit.minusNanos(System.nanoTime() - start));
     if (exitCode == ExitCode.OK) {
       readCluster()
-          .condition(ConditionType.RESTORED.text())
+          .condition(ConditionType.RESTORED)
           .ifPresent(
               restored -> context.out().println("The operator %s.".formatted(restored.message())));
     }

@@ -17,6 +17,7 @@ import dev.quorate.cli.text.ProgressPrinter;
 import dev.quorate.ensemble.request.Request;
 import dev.quorate.ensemble.validation.rule.RecoveryRules;
 import dev.quorate.model.CancelCommands;
+import dev.quorate.model.ConditionType;
 import dev.quorate.model.Labels;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
@@ -259,7 +260,7 @@ final class RestoreRequest {
 
   private static Optional<String> readyMessage(ClusterFacts facts, Reason reason) {
     return facts
-        .condition("Ready")
+        .condition(ConditionType.READY)
         .filter(condition -> reason.text().equals(condition.reason()))
         .map(Condition::message);
   }

@@ -13,6 +13,7 @@ import dev.quorate.model.job.MemberLimits;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Objects;
@@ -72,10 +73,7 @@ public record RestoreTarget(ApiConnection apiConnection, ZookeeperCluster cluste
     var name = cluster.getMetadata().getName();
     var voters = new ResourceNames(apiConnection.namespace(), name, "").votersStatefulSet();
     return apiConnection
-        .client()
-        .apps()
-        .statefulSets()
-        .inNamespace(apiConnection.namespace())
+        .resources(StatefulSet.class)
         .withLabels(Labels.clusterSelector(name))
         .list()
         .getItems()

@@ -6,7 +6,6 @@ import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.command.backup.RecoverCommand.DataSummary;
-import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.Table;
 import dev.quorate.ensemble.state.health.DataLossCheck;
 import dev.quorate.ensemble.validation.rule.RecoveryRules;
@@ -184,22 +183,13 @@ final class VolumeSurvey {
 
   Table toTable() {
     var table = new Table("MEMBER", "EPOCH", "LAST ZXID", "ZNODES");
-    findings.forEach((database, finding) ->
-        table.addRow(
-            finding
-                .data()
-                .map(data ->
-                    List.of(
-                        Cell.of(database.toString()),
-                        Cell.of(Long.toString(data.epoch())),
-                        Cell.of("0x" + Long.toHexString(data.zxid())),
-                        Cell.of(Integer.toString(data.znodeCount()))))
-                .orElseGet(() ->
-                    List.of(
-                        Cell.of(database.toString()),
-                        Cell.of(finding.wasInspected() ? "none" : "unknown"),
-                        Cell.of(finding.error()),
-                        Cell.of("")))));
+    findings.forEach((database, finding) -> {
+      if (finding.data().orElse(null) instanceof DataSummary(long epoch, long zxid, int znodes)) {
+        table.addRow(database, epoch, "0x" + Long.toHexString(zxid), znodes);
+      } else {
+        table.addRow(database, finding.wasInspected() ? "none" : "unknown", finding.error(), "");
+      }
+    });
     return table;
   }
 }

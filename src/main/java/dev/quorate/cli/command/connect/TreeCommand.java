@@ -134,7 +134,7 @@ public final class TreeCommand extends ClusterCommand {
   /** Prefers ready members, and for a scan spares the leader, on which all writes depend. */
   private List<PodSummary> podsToQuery(ClusterFacts facts) {
     var chosen = member.map(new MemberResolver(facts)::resolvePod);
-    var leader = facts.status().map(status -> status.quorum()).map(q -> q.leader()).orElse("");
+    var leader = facts.reportedLeader().orElse("");
     return facts.requirePods().stream()
         .filter(pod -> chosen.isEmpty() || chosen.get().equals(pod.name()))
         .sorted(

@@ -5,7 +5,6 @@ import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.KubernetesCommand;
 import dev.quorate.cli.screen.ManualFormatter;
-import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.Table;
 import dev.quorate.ensemble.diagnosis.DiagnosticRules;
 import dev.quorate.ensemble.diagnosis.rule.DiagnosticRule;
@@ -101,11 +100,7 @@ public final class ExplainCommand extends KubernetesCommand {
   private static Table ruleTable() {
     var table = new Table("RULE", "SEVERITY", "AREA");
     for (DiagnosticRule rule : DiagnosticRules.all()) {
-      table.addRow(
-          List.of(
-              Cell.of(rule.name()),
-              Cell.of(rule.severity().text()),
-              Cell.of(rule.problemArea().text())));
+      table.addRow(rule.name(), rule.severity().text(), rule.problemArea().text());
     }
     return table;
   }

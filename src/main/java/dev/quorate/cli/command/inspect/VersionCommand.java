@@ -38,8 +38,9 @@ public final class VersionCommand extends KubernetesCommand {
   @Override
   protected int run() {
     context.out().println("Plugin: " + spec.version()[0]);
+    var deployments = api().client().apps().deployments().inNamespace(namespace);
     var operators =
-        api().client().apps().deployments().inNamespace(namespace).list().getItems().stream()
+        deployments.list().getItems().stream()
             .flatMap(deployment -> describe(deployment).stream())
             .toList();
     if (operators.isEmpty()) {
