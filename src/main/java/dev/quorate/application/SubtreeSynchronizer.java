@@ -232,7 +232,12 @@ record SubtreeSynchronizer(
     }
     var atRoot =
         state.isProvisioned() ? provisioner.findUngrantedEntries(desired) : UngrantedEntries.NONE;
-    return switch (provisioner.provision(desired, state.rootOrigin())) {
+    var saved = state.rootOrigin();
+    var result =
+        saved.isEmpty()
+            ? provisioner.provision(desired)
+            : provisioner.maintain(desired, saved.get());
+    return switch (result) {
       case SubtreeProvisioner.Result.Rejected(ConditionValue condition) -> reject(state, condition);
       case SubtreeProvisioner.Result.Provisioned(var tree, var changed, var origin) -> {
         if (changed) {

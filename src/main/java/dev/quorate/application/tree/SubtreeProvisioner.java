@@ -114,12 +114,18 @@ public record SubtreeProvisioner(
     }
   }
 
-  /**
-   * Provisions or maintains a subtree.
-   *
-   * @param knownOrigin the saved origin of the root znode; empty for a new subtree
-   */
-  public Result provision(DesiredSubtree tree, Optional<RootZnodeOrigin> knownOrigin)
+  /** Provisions a new subtree. */
+  public Result provision(DesiredSubtree tree) throws RequestFailedException {
+    return provision(tree, Optional.empty());
+  }
+
+  /** Maintains a subtree, given the saved origin of its root znode. */
+  public Result maintain(DesiredSubtree tree, RootZnodeOrigin origin)
+      throws RequestFailedException {
+    return provision(tree, Optional.of(origin));
+  }
+
+  private Result provision(DesiredSubtree tree, Optional<RootZnodeOrigin> knownOrigin)
       throws RequestFailedException {
     if (tree.isCrossNamespace() && hasUnmanagedRoot(session, tree.path())) {
       return rejected(

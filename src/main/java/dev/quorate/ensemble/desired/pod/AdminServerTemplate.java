@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.desired.pod;
 
+import dev.quorate.ensemble.desired.object.PodParts;
 import dev.quorate.model.AdminServerAddress;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ServerPort;

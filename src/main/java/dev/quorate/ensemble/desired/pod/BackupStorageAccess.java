@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.desired.pod;
 
+import dev.quorate.ensemble.desired.object.PodParts;
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.S3SecretKey;
 import dev.quorate.model.job.BackupEnvVar;

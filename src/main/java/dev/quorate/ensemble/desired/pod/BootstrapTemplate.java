@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.desired.pod;
 
+import dev.quorate.ensemble.desired.object.PodParts;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import io.fabric8.kubernetes.api.model.Container;

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.desired.pod;
 
+import dev.quorate.ensemble.desired.object.PodParts;
 import dev.quorate.model.Adoption;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;

@@ -1,7 +1,8 @@
 package dev.quorate.ensemble.desired.pod;
 
-import static dev.quorate.ensemble.desired.pod.PodParts.envVar;
+import static dev.quorate.ensemble.desired.object.PodParts.envVar;
 
+import dev.quorate.ensemble.desired.object.PodParts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceKeys;

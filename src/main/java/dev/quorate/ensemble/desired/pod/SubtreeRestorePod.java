@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.ensemble.desired.config.ZooCfg;
+import dev.quorate.ensemble.desired.object.PodParts;
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;

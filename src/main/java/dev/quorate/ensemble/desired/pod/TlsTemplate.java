@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.ensemble.desired.config.TlsConfig;
+import dev.quorate.ensemble.desired.object.PodParts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;

@@ -1,4 +1,4 @@
-package dev.quorate.ensemble.desired.pod;
+package dev.quorate.ensemble.desired.object;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.KeyToPathBuilder;
@@ -11,10 +11,10 @@ import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.List;
 
 /** Builds the variables, Secret volumes and mounts of pods. */
-final class PodParts {
+public final class PodParts {
   private PodParts() {}
 
-  static EnvVar envVar(String name, String value) {
+  public static EnvVar envVar(String name, String value) {
     return new EnvVar(name, value, null);
   }
 
@@ -22,20 +22,20 @@ final class PodParts {
    * Server-side apply owns a field reference as a whole, so a default API version that the API
    * server adds would look like drift.
    */
-  static ObjectFieldSelector fieldRef(String path) {
+  public static ObjectFieldSelector fieldRef(String path) {
     return new ObjectFieldSelector("v1", path);
   }
 
-  static VolumeMount mount(String volume, String path) {
+  public static VolumeMount mount(String volume, String path) {
     return new VolumeMountBuilder().withName(volume).withMountPath(path).build();
   }
 
-  static VolumeMount readOnlyMount(String volume, String path) {
+  public static VolumeMount readOnlyMount(String volume, String path) {
     return mount(volume, path).edit().withReadOnly(true).build();
   }
 
   /** Returns a volume with one file for each key. An empty list selects all keys. */
-  static Volume secretVolume(String name, String secret, List<String> keys) {
+  public static Volume secretVolume(String name, String secret, List<String> keys) {
     var items =
         keys.stream()
             .map(key -> new KeyToPathBuilder().withKey(key).withPath(key).build())
@@ -45,7 +45,7 @@ final class PodParts {
   }
 
   /** Like {@link #secretVolume}, but the pod also starts without the Secret or one of the keys. */
-  static Volume optionalSecretVolume(String name, String secret, List<String> keys) {
+  public static Volume optionalSecretVolume(String name, String secret, List<String> keys) {
     var volume = secretVolume(name, secret, keys);
     volume.getSecret().setOptional(true);
     return volume;
