@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -155,6 +156,7 @@ class PravegaApiServerIT {
 
   @Test
   @Order(3)
+  @Tag("apiserver")
   @SuppressWarnings("try")
   void runningEnsembleIsTakenOverOnceItsOperatorHasStoppedAndItsAclsAreConfirmed()
       throws Exception {

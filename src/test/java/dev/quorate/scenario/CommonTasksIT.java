@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs every answer in the table of docs/how-to/README.md exactly as written and checks the result.
  * All changes that restart members are requested together, so that members restart only once.
  */
+@Tag("cli")
 class CommonTasksIT extends EnsembleTestBase {
   /** A release that the build provides, and that is older than the one in the table. */
   private static final String INITIAL_VERSION = "3.9.5";
