@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.security.sasl.SaslException;
 import org.apache.jute.Record;
+import org.apache.zookeeper.common.X509Util;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
@@ -143,6 +144,7 @@ final class GapDetectingPeer extends QuorumPeer {
     } else if (!isBroadcasting && isConnected) {
       lastContact = Optional.of(clock.instant());
       zxidAtDisconnect = lastReceivedZxid();
+      reloadCertificates();
     }
     isConnected = isBroadcasting;
     super.setZabState(state);
@@ -150,6 +152,20 @@ final class GapDetectingPeer extends QuorumPeer {
 
   ObservedDatabase database() {
     return (ObservedDatabase) getZkDb();
+  }
+
+  /**
+   * Makes the next connection read the certificate files again. ZooKeeper's own file watcher does
+   * not notice when the kubelet updates a mounted Secret.
+   */
+  void reloadCertificates() {
+    try {
+      var getter = QuorumPeer.class.getDeclaredMethod("getX509Util");
+      getter.setAccessible(true);
+      ((X509Util) getter.invoke(this)).close();
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot reset ZooKeeper's TLS context", e);
+    }
   }
 
   int znodeCount() {

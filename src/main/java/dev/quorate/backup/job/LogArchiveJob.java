@@ -231,6 +231,7 @@ public record LogArchiveJob(
     var committed = peer.lastCommittedZxid();
     // The peer detects a gap before it applies the data that the leader sends instead.
     if (committed.isEmpty() || peer.hasGap()) {
+      peer.reloadCertificates();
       var received = peer.lastReceivedZxid();
       if (received.isPresent()) {
         // The members may never come back, so the last transactions must not wait for a leader.
