@@ -22,6 +22,7 @@ class TreeWalkTest {
   private final List<String> created = new ArrayList<>();
 
   @Test
+  @SuppressWarnings("try")
   void revokedClientKeepsNoZnodeThatItCreatesDuringTheWalk() throws Exception {
     var tree = NewZnodeAclUpdaterTest.target().tree();
     var revoked = UserIdentity.revoked(OWNER);
