@@ -116,13 +116,16 @@ record CredentialRevoker(
       saslLogins.revoke(user, cached);
     }
     saslLogins.endRevoked(user, cached, revocations);
-    if (endsSecret && canChangeAcls(cached)) {
-      secret.ifPresent(existing -> removeCredentials(user, existing, entry));
+    if (endsSecret) {
+      secret.ifPresent(existing -> removeIfAclsCanChange(user, existing, entry, cached));
     }
   }
 
-  private static boolean canChangeAcls(CachedEnsemble cached) {
-    return !cached.ensemble().paused() && !cached.ensemble().requests().stopped();
+  private void removeIfAclsCanChange(
+      ZookeeperUser user, Secret secret, Revocation entry, CachedEnsemble cached) {
+    if (!cached.ensemble().paused() && !cached.ensemble().requests().stopped()) {
+      removeCredentials(user, secret, entry);
+    }
   }
 
   private static boolean isRequested(ZookeeperUser user, Optional<Secret> secret, Revocation last) {

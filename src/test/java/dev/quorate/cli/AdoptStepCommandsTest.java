@@ -42,44 +42,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class AdoptStepCommandsTest {
-  private static final String OBJECTS =
-      """
-      apiVersion: zookeeper.quorate.dev/v1alpha1
-      kind: ZookeeperCluster
-      metadata: {name: zk}
-      spec:
-        storage: {data: {size: 1Gi}}
-        firstServerId: 11
-        migrateFrom:
-          servers:
-            - server.1=old-0.old-headless.default:2888:3888
-            - server.2=old-1.old-headless.default:2888:3888
-            - server.3=old-2.old-headless.default:2888:3888
-      ---
-      apiVersion: apps/v1
-      kind: StatefulSet
-      metadata: {name: old, annotations: {argocd.argoproj.io/tracking-id: app}}
-      spec:
-        replicas: 3
-        serviceName: old-headless
-        selector: {matchLabels: {app: old}}
-        volumeClaimTemplates:
-          - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
-        template: {metadata: {labels: {app: old}}, spec: {containers: [{name: zookeeper, image: zookeeper}]}}
-      ---
-      apiVersion: v1
-      kind: Service
-      metadata: {name: old, labels: {app.kubernetes.io/managed-by: Helm}, annotations: {meta.helm.sh/release-name: app}}
-      spec: {selector: {app: old}, ports: [{port: 2182, targetPort: client}]}
-      ---
-      apiVersion: v1
-      kind: Service
-      metadata: {name: old-headless}
-      spec: {clusterIP: None, selector: {app: old}, ports: [{port: 2888}]}
-      """;
+  private static final Path OBJECTS = Path.of("src/test/resources/cli/migration-from-old.yaml");
 
   @AutoClose private ApiServerFixture served;
   private KubernetesClient client;
+  private String objects;
   private FakeServers servers;
   private CliRunner cli;
 
@@ -87,7 +54,8 @@ class AdoptStepCommandsTest {
   void createObjects(@TempDir Path folder) throws IOException {
     served = new ApiServerFixture().withCrds();
     client = served.client();
-    client.resourceList(OBJECTS).inNamespace("default").create();
+    objects = Files.readString(OBJECTS);
+    client.resourceList(objects).inNamespace("default").create();
     servers = new FakeServers(served);
     cli = CliRunner.using(served.kubeconfig(folder), Clock.systemUTC(), servers);
   }
@@ -348,8 +316,8 @@ class AdoptStepCommandsTest {
     client.resource(cluster()).delete();
     client
         .resource(
-            OBJECTS
-                .substring(0, OBJECTS.indexOf("---"))
+            objects
+                .substring(0, objects.indexOf("---"))
                 .replace(".default:", ".default.svc.cluster.local.:"))
         .inNamespace("default")
         .create();

@@ -286,9 +286,12 @@ public record AclPolicy(
           : entry.permissions();
     }
     var name = findUserName(entry, userIdentities).orElse("");
-    if (mustBeRemoved(entry, name, userIdentities)) {
-      return NONE;
-    }
+    return mustBeRemoved(entry, name, userIdentities)
+        ? NONE
+        : permissionsOfUser(entry, name, appliesGrants);
+  }
+
+  private Set<Permission> permissionsOfUser(AclEntry entry, String name, boolean appliesGrants) {
     if (appliesGrants && access.containsKey(name)) {
       return access.get(name);
     }

@@ -151,18 +151,21 @@ public final class Cutover {
       return hasLeft ? DONE : Takeover.waitingFor(ready);
     }
     // A server that restarts at the wrong moment is removed without a request to stop it.
+    String pod = podName(source, replicas(source) - 1);
+    boolean isDue = hasLeft || request.filter(wanted -> wanted.is(Action.STOP, pod)).isPresent();
+    return isDue ? decideOnStop(source, keepLast, hasLeft) : Takeover.waitingFor(ready);
+  }
+
+  private NextStep decideOnStop(StatefulSet source, boolean keepLast, boolean hasLeft) {
     int last = replicas(source) - 1;
-    String pod = podName(source, last);
-    if (!hasLeft && request.filter(wanted -> wanted.is(Action.STOP, pod)).isEmpty()) {
-      return Takeover.waitingFor(ready);
-    }
     if (keepLast && last == 0) {
       return DONE;
     }
     if (checkSafeToStop(source, last, hasLeft) instanceof Progress.Waiting unsafe) {
       return unsafe;
     }
-    return new NextStep.Change(() -> stop(source, last), waiting(pod + " is stopping"));
+    return new NextStep.Change(
+        () -> stop(source, last), waiting(podName(source, last) + " is stopping"));
   }
 
   private Progress checkSafeToStop(StatefulSet source, int ordinal, boolean hasLeft) {
