@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the requested data, or fail and name the file.
  */
 @RequiresPosix
+@Tag("slow")
 class DamagedStorageTest {
   private static final Instant NIGHT = Instant.parse("2026-01-20T01:00:00Z");
   private static final int RANDOM_FLIPS = 6;

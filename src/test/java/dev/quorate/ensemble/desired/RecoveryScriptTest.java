@@ -13,11 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a recovery keeps old data until its replacement serves, and can use it again. */
+@Tag("slow")
 class RecoveryScriptTest extends MemberScriptTestBase {
   private static final String SNAPSHOT = "version-2/snapshot.100000002";
   private static final String SET_ASIDE = "set-aside-20260101T235959Z";

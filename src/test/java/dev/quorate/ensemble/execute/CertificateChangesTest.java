@@ -36,6 +36,7 @@ import java.util.concurrent.Executors;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Changes certificates and CAs, and makes TLS handshakes with the files that the operator writes.
  */
 @RequiresLinux
+@Tag("slow")
 class CertificateChangesTest extends ApiServerTestBase {
   private static final String HOST = "zk.example.com";
   private static final String END = "-----END CERTIFICATE-----\n";

@@ -32,12 +32,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Observes, plans and writes real certificates over months, so that a write happens only if the
  * planner notices that it is needed.
  */
+@Tag("slow")
 class CertificateLifecycleTest extends ApiServerTestBase {
   private static final int MAX_RECONCILIATIONS = 6;
 
