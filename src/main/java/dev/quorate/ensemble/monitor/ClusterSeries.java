@@ -82,7 +82,7 @@ final class ClusterSeries {
         .map(CertificateFacts::expiresAt)
         .min(Comparator.naturalOrder())
         .map(expiresAt ->
-            SeriesValue.of(Metric.CLUSTER_CERTIFICATE_END, expiresAt.getEpochSecond()));
+            SeriesValue.of(Metric.CLUSTER_CERTIFICATE_END, (double) expiresAt.getEpochSecond()));
   }
 
   /**

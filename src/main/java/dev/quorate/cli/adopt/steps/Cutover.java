@@ -1,6 +1,6 @@
 package dev.quorate.cli.adopt.steps;
 
-import static dev.quorate.cli.adopt.steps.Progress.DONE;
+import static dev.quorate.cli.adopt.steps.Progress.Done.DONE;
 import static dev.quorate.cli.adopt.steps.Progress.waiting;
 import static dev.quorate.cli.adopt.steps.SourceServers.podName;
 import static dev.quorate.cli.adopt.steps.SourceServers.replicas;
@@ -205,7 +205,7 @@ public final class Cutover {
         ShellLine.format(
             "kubectl -n %s scale statefulset %s --replicas=0",
             namespace, source.getMetadata().getName());
-    var progress = DONE;
+    Progress progress = DONE;
     for (int n = 0; n < replicas(source); n++) {
       String pod = podName(source, n);
       var leads =

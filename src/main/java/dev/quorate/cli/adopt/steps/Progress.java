@@ -4,10 +4,10 @@ import java.util.function.Supplier;
 
 /** The result of checking a condition that a command waits for. */
 sealed interface Progress extends NextStep {
-  Progress DONE = new Done();
-
   /** The condition holds. */
-  record Done() implements Progress {}
+  enum Done implements Progress {
+    DONE
+  }
 
   /** The condition does not hold yet. The command prints the reason. */
   record Waiting(String reason) implements Progress {}

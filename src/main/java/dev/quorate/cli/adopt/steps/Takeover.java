@@ -1,6 +1,6 @@
 package dev.quorate.cli.adopt.steps;
 
-import static dev.quorate.cli.adopt.steps.Progress.DONE;
+import static dev.quorate.cli.adopt.steps.Progress.Done.DONE;
 import static dev.quorate.cli.adopt.steps.Progress.waiting;
 
 import dev.quorate.api.Condition;

@@ -132,7 +132,7 @@ public record ClientTracker(Map<String, Client> clients, Instant lastInterruptio
     var timeout = sample.maxSessionTimeout();
     return (sample.allConnected() && sample.sessions() < client.ensembleSessions())
         || sample.at().isAfter(lastInterruption.plus(timeout).plus(REPORTING_DELAY))
-        || sample.at().isAfter(client.lastCompleteAt().plus(timeout.multipliedBy(10)));
+        || sample.at().isAfter(client.lastCompleteAt().plus(timeout.multipliedBy(MAX_TIMEOUTS)));
   }
 
   /**
