@@ -42,7 +42,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class AdoptStepCommandsTest {
-  private static final Path OBJECTS = Path.of("src/test/resources/cli/migration-from-old.yaml");
+  private static final Path OBJECTS =
+      Path.of("src/test/resources/migration/source-and-cluster.yaml");
 
   @AutoClose private ApiServerFixture served;
   private KubernetesClient client;
