@@ -76,6 +76,8 @@
     <zookeeper.homes>${project.build.directory}/zookeeper</zookeeper.homes>
     <!-- The profile "lint" replaces this argument with Error Prone. -->
     <javac.check>-g</javac.check>
+    <!-- The profile "lint" also runs Checkstyle. -->
+    <checkstyle.skip>true</checkstyle.skip>
     <maven.compiler.proc>none</maven.compiler.proc>
     <javac.exports>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</javac.exports>
     <!-- -Dquorate.refresh=true lets the artifact tests rewrite the generated files instead of comparing them. -->
@@ -591,7 +593,7 @@
         </configuration>
         <executions>
           <execution>
-            <phase>process-test-classes</phase>
+            <phase>validate</phase>
             <goals><goal>check</goal></goals>
           </execution>
         </executions>
@@ -860,7 +862,6 @@
       <properties>
         <compile.directory>${project.build.directory}/quick</compile.directory>
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
-        <checkstyle.skip>true</checkstyle.skip>
         <enforcer.skip>true</enforcer.skip>
         <unit.tags/>
       </properties>
@@ -872,7 +873,7 @@
       <properties>
         <javac.check>-Xplugin:ErrorProne -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF -Xep:JdkObsolete:OFF</javac.check>
         <maven.compiler.proc>full</maven.compiler.proc>
-        <checkstyle.skip>true</checkstyle.skip>
+        <checkstyle.skip>false</checkstyle.skip>
         <enforcer.skip>true</enforcer.skip>
       </properties>
       <build>
@@ -887,7 +888,6 @@
         <unit.tags>slow</unit.tags>
         <unit.reports>${project.build.directory}/slow-reports</unit.reports>
         <layer.includes>**/*IT.java</layer.includes>
-        <checkstyle.skip>true</checkstyle.skip>
       </properties>
     </profile>
     <!-- Runs one test at a time, because some tests rewrite files that other tests read. -->
@@ -924,7 +924,6 @@
         <layer.setup.phase>pre-integration-test</layer.setup.phase>
         <quorate.apiserver>true</quorate.apiserver>
         <unit.skip>true</unit.skip>
-        <checkstyle.skip>true</checkstyle.skip>
         <linux.check.skip>false</linux.check.skip>
       </properties>
     </profile>
@@ -938,7 +937,6 @@
         <layer.setup>prometheus</layer.setup>
         <layer.setup.phase>pre-integration-test</layer.setup.phase>
         <unit.skip>true</unit.skip>
-        <checkstyle.skip>true</checkstyle.skip>
         <linux.check.skip>false</linux.check.skip>
       </properties>
     </profile>
@@ -949,7 +947,6 @@
       <properties>
         <linux.check.skip>false</linux.check.skip>
         <compile.directory>${project.build.directory}/local-build</compile.directory>
-        <checkstyle.skip>true</checkstyle.skip>
         <enforcer.skip>true</enforcer.skip>
       </properties>
       <build>
@@ -1024,7 +1021,6 @@
         <bench.java>${java.home}</bench.java>
         <compile.directory>${project.build.directory}/quick</compile.directory>
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
-        <checkstyle.skip>true</checkstyle.skip>
         <enforcer.skip>true</enforcer.skip>
       </properties>
       <build>
@@ -1116,7 +1112,6 @@
         <image.root>${project.build.directory}/image</image.root>
         <compile.test.directory>${project.build.directory}/image-builder</compile.test.directory>
         <skipTests>true</skipTests>
-        <checkstyle.skip>true</checkstyle.skip>
       </properties>
       <build>
         <defaultGoal>package</defaultGoal>
@@ -1279,7 +1274,6 @@
         <layer.reports>${project.build.directory}/image-reports</layer.reports>
         <it.parallel>false</it.parallel>
         <unit.skip>true</unit.skip>
-        <checkstyle.skip>true</checkstyle.skip>
         <linux.check.skip>false</linux.check.skip>
       </properties>
     </profile>
@@ -1292,7 +1286,6 @@
         <layer.reports>${project.build.directory}/e2e-reports</layer.reports>
         <it.parallel>false</it.parallel>
         <unit.skip>true</unit.skip>
-        <checkstyle.skip>true</checkstyle.skip>
       </properties>
     </profile>
   </profiles>

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * Maven plugin, because the formatter parses with the JVM that it runs on, and Maven may run on an
  * older JVM.
  */
+@Tag("slow")
 class FormatTest {
   private static final String REFRESH =
       "./mvnw -q test -Dtest=FormatTest -Dquorate.refresh=true -Dcheckstyle.skip";
