@@ -343,4 +343,15 @@ class RollingRestartTest {
     var reason = steps.planWithActualRevisions(paused, outdatedExcept(paused, 1)).stage().reason();
     assertThat(reason).isEqualTo(Reason.RESTARTING_MEMBERS);
   }
+
+  /** Clients that list only the voters cannot use the address of an observer. */
+  @Test
+  void observerDoesNotEndTheWaitForDnsCaches() {
+    var states = ObserversTest.threeVotersAndTwoObservers().restartRequested(2);
+    List.of(2, 101, 102)
+        .forEach(id -> withLoad(states, id, ObservedStates.NOW.minusSeconds(99), 0));
+    List.of(1, 3).forEach(id -> withLoad(states, id, ObservedStates.NOW.minusSeconds(20), 0));
+    assertThat(steps.nextSteps(Ensembles.of(3).observers(2).build(), states))
+        .containsExactly("wait for ClientsSettling");
+  }
 }

@@ -15,7 +15,8 @@ import java.util.Optional;
 /**
  * Delays a restart until clients can reach at least one other member despite their DNS cache. A JVM
  * caches an address for 30 s. If all other pods are younger than that, a client may find no server
- * and lose its session. The operator cannot see which names clients use.
+ * and lose its session. The operator cannot see which names clients use, and they may list only
+ * voters or only observers.
  */
 public final class DnsCacheGuard {
   private DnsCacheGuard() {}
@@ -23,6 +24,7 @@ public final class DnsCacheGuard {
   public static Optional<Blocker> findBlocker(PlanInput input, MemberId next) {
     var others =
         input.state().members().values().stream()
+            .filter(member -> member.id().role() == next.role())
             .filter(member -> !member.id().equals(next) && input.isServing(member.id()))
             .toList();
     // If the number of sessions is unknown, assume that there are clients (invariant I2).
