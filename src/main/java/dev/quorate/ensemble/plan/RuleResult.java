@@ -38,7 +38,7 @@ public sealed interface RuleResult {
       return new Held(
           new Stage(
               blocker.reason(),
-              "%s; next: %s".formatted(blocker.message(), disruption.stage().message())),
+              "%s; next: %s".formatted(blocker.fullMessage(), disruption.stage().message())),
           List.of(blocker),
           disruptionBlocker.until());
     }

@@ -144,8 +144,8 @@ final class DecisionOrder {
   static final PlanPreview PREVIEW = new PlanPreview(RULES);
 
   /**
-   * Step 4: equal data, credentials, timeouts, approval, maintenance window, pod admission,
-   * concurrency limit.
+   * Step 4: equal data, credentials, timeouts, approval, maintenance window, the restart gates for
+   * replacements, pod admission, concurrency limit.
    */
   static final DisruptionPolicy DISRUPTION_POLICY =
       new DisruptionPolicy(
@@ -156,6 +156,7 @@ final class DecisionOrder {
               TimeoutGate::findBlocker,
               exceptAfterRecovery(new ApprovalGate(PREVIEW)::findBlocker),
               exceptAfterRecovery(MaintenanceWindowGate::findBlocker),
+              new ReplacementGate(new RestartGate(RESTART_GATES)),
               PodAdmissionGate::findBlocker,
               ChangeSlotGate::findBlocker));
 

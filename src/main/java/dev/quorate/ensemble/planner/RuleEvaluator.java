@@ -34,7 +34,7 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
             .findBlocker(input, disruption)
             .map(policyHold ->
                 evaluateWhileHeld(input, policyHold, rules.subList(heldIndex, rules.size())))
-            .map(held -> allowsExpansion(held) ? withUrgentExpansion(input, held) : held)
+            .map(held -> held instanceof RuleResult.Held ? withUrgentExpansion(input, held) : held)
             .orElse(disruption);
       }
       if (!(result instanceof RuleResult.NotApplicable)) {
@@ -66,12 +66,6 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
         && PendingStep.targetMember(disruption.action())
             .filter(id -> id.role() == Role.VOTER)
             .isPresent();
-  }
-
-  /** Unlike the other holds, these do not apply to a volume expansion. */
-  private static boolean allowsExpansion(RuleResult result) {
-    return result instanceof RuleResult.Held held
-        && Set.of(Reason.TIMEOUT_TOO_SHORT, Reason.POD_REFUSED).contains(held.stage().reason());
   }
 
   /** A volume that is about to fill up is expanded even while a rule waits for something else. */

@@ -428,4 +428,10 @@ class CanaryCheckTest {
         .filter(Objects::nonNull)
         .toList();
   }
+
+  @Test
+  void replacementWaitsForTheCanary() {
+    var states = canary(1).change(3, m -> m.requests = new PodFacts.UserRequests(true, false));
+    assertThat(next(states)).containsExactly(SOAKING);
+  }
 }

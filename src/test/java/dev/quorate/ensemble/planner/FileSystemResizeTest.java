@@ -102,4 +102,10 @@ class FileSystemResizeTest {
     assertThat(plan.actions()).noneMatch(Action::isDisruptive);
     assertThat(plan.blockers().getFirst().message()).contains("spec.rollout.paused");
   }
+
+  @Test
+  void doesNotRestartWhileAnotherPodIsNotReady() {
+    assertThat(next(3, expanded(pods(3).sidecarNotReady(3), LONG_AGO).build()))
+        .containsExactly("wait for MembersNotReady zk-2");
+  }
 }

@@ -8,6 +8,7 @@ import dev.quorate.model.ResourceNames;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -99,5 +100,34 @@ public class ObserversTest {
     var paused = Ensembles.of(3).observers(1).rolloutPaused().build();
     var states = ObservedStates.healthy(3).observerReplicas(1).synced(101).restartRequested(1);
     assertThat(steps.nextSteps(paused, states).getFirst()).startsWith("join server.101=");
+  }
+
+  /** Returns an observer that has served, awaits a restart, and is looking for the leader. */
+  private static ObservedStates electingFor(int seconds) {
+    return threeVotersAndTwoObservers()
+        .electing(101)
+        .restartRequested(101)
+        .change(
+            101,
+            m -> {
+              m.served = true;
+              m.unreadySince = Optional.of(ObservedStates.NOW.minusSeconds(seconds));
+            });
+  }
+
+  @Test
+  void electionDoesNotLetAnObserverRestartWithoutApproval() {
+    var manual = Ensembles.of(3).observers(2).requireApproval().build();
+    assertThat(steps.nextSteps(manual, electingFor(2)))
+        .containsExactly("wait for WaitingForApproval");
+    assertThat(steps.nextSteps(manual, electingFor(61))).containsExactly("evict zk-observer-0");
+  }
+
+  @Test
+  void brokenObserverRestartsWhileTheRolloutIsPaused() {
+    var paused = Ensembles.of(3).observers(2).rolloutPaused().build();
+    assertThat(steps.nextSteps(paused, electingFor(2)))
+        .containsExactly("wait for RolloutPaused zk-observer-0");
+    assertThat(steps.nextSteps(paused, electingFor(61))).containsExactly("evict zk-observer-0");
   }
 }

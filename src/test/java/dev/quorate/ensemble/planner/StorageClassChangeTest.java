@@ -309,4 +309,14 @@ class StorageClassChangeTest {
         .endsWith("kubectl annotate pod zk-2 -n ns --overwrite zookeeper.quorate.dev/replace=true")
         .doesNotContain("back to 2");
   }
+
+  /** The new PVC would get the old class and size again. */
+  @Test
+  void servingMemberIsNotReplacedWhileTheSizeIsRejected() {
+    var marked =
+        ObservedStates.healthy(3)
+            .change(3, m -> m.requests = new PodFacts.UserRequests(true, false));
+    assertThat(next(ensemble(3, "5Gi", "fast"), standard(marked).build()))
+        .containsExactly("wait for VolumeChangeRefused");
+  }
 }

@@ -4,6 +4,7 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.planner.membership.MemberRemoval;
+import dev.quorate.ensemble.planner.restart.MemberAvailability;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
@@ -24,7 +25,8 @@ final class RejoinSteps {
 
   /**
    * Returns the step for the first member that has one, whose pod is not terminating and that the
-   * ensemble can do without. Divergent members are first, and the leader is last (invariant I6).
+   * ensemble can do without. Divergent members are first, then those without clients, and the
+   * leader is last (invariant I6).
    */
   static RuleResult findFirstStep(
       PlanInput input, Function<ObservedMember, Optional<RuleResult>> step) {
@@ -33,7 +35,9 @@ final class RejoinSteps {
     return input.state().members().values().stream()
         .sorted(
             Comparator.comparing((ObservedMember m) -> input.isLeader(m.id()))
-                .thenComparing(m -> !quarantine.isDivergent(m.id())))
+                .thenComparing(m -> !quarantine.isDivergent(m.id()))
+                .thenComparing(m -> input.isServing(m.id()))
+                .thenComparing(m -> !MemberAvailability.servesNoClients(input, m)))
         .filter(m -> input.ensemble().desiredIds(m.id().role()).contains(m.id()))
         .filter(m -> !input.quorum().external().contains(m.id()))
         .filter(m -> m.pod().filter(pod -> !pod.terminating()).isPresent())

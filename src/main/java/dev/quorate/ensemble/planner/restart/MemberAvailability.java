@@ -65,7 +65,7 @@ public final class MemberAvailability {
   }
 
   /** Such a member restarts first: its outdated pod template may be what keeps it unready. */
-  static boolean servesNoClients(PlanInput input, ObservedMember member) {
+  public static boolean servesNoClients(PlanInput input, ObservedMember member) {
     return member
             .pod()
             .filter(pod -> !pod.ready() && !pod.process().wasReadySinceStart())

@@ -25,7 +25,7 @@ public record RestartGate(List<Check> checks) {
   }
 
   /** An observer that is not synced serves no clients, so only the voters are checked for it. */
-  List<Blocker> blockers(PlanInput input, MemberId next) {
+  public List<Blocker> blockers(PlanInput input, MemberId next) {
     if (next.role() == Role.OBSERVER && !input.health().get(next).isSynced()) {
       return MemberAvailability.unsyncedVoter(input).or(() -> terminating(input, next)).stream()
           .toList();

@@ -13,6 +13,7 @@ import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
 import dev.quorate.model.ZooKeeperVersion;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,17 +26,19 @@ import java.util.Optional;
  * any point (invariant I9).
  */
 public record RollingRestartRule(RestartGate gate) implements PlanningRule {
+  private static final Duration MAX_RECONNECT_TIME = Duration.ofMinutes(1);
 
   @Override
   public RuleResult evaluate(PlanInput input) {
+    if (isMemberJoining(input) || toleratesNoFailure(input)) {
+      return RuleResult.notApplicable();
+    }
     var mismatches = findVersionMismatches(input);
     var outdated = outdatedMembersInOrder(input);
     if (outdated.isEmpty() || !mismatches.isEmpty()) {
       return RuleResult.waitIfBlocked(mismatches);
     }
-    return isMemberJoining(input) || toleratesNoFailure(input) || mustScaleUpFirst(input)
-        ? RuleResult.notApplicable()
-        : restartOrWait(input, outdated);
+    return mustScaleUpFirst(input) ? RuleResult.notApplicable() : restartOrWait(input, outdated);
   }
 
   /**
@@ -104,7 +107,7 @@ public record RollingRestartRule(RestartGate gate) implements PlanningRule {
                           ? "ephemeral storage"
                           : "a terminating PVC")));
     }
-    if (input.ensemble().rollout().paused()) {
+    if (input.ensemble().rollout().paused() && !isBroken(input, next)) {
       blockers.add(
           Blocker.of(
               Reason.ROLLOUT_PAUSED,
@@ -135,12 +138,22 @@ public record RollingRestartRule(RestartGate gate) implements PlanningRule {
                 pod.name(),
                 MemberAvailability.restartReason(input, member).orElseThrow().message());
     boolean outage = next.role() == Role.VOTER && input.committedConfig().voters().size() == 1;
-    return RuleResult.disruptIfServing(
-        input,
-        next,
-        new RuleResult.Act(
-            stage(input, outdated, description),
-            Action.EvictPod.of(next, pod, outage, description)));
+    var stage = stage(input, outdated, description);
+    var evict = Action.EvictPod.of(next, pod, outage, description);
+    return isBroken(input, next)
+        ? new RuleResult.Act(stage, evict)
+        : new RuleResult.Disrupt(stage, evict);
+  }
+
+  /**
+   * The restart of a broken member is a repair. A working one also stops serving in an election.
+   */
+  private static boolean isBroken(PlanInput input, MemberId id) {
+    var pod = input.pod(id).orElseThrow();
+    var limit = input.state().now().minus(MAX_RECONNECT_TIME);
+    return !input.isServing(id)
+        && (!pod.process().wasReadySinceStart()
+            || pod.serverUnreadySince().filter(limit::isAfter).isPresent());
   }
 
   private static Stage stage(PlanInput input, List<MemberId> outdated, String description) {
@@ -154,7 +167,7 @@ public record RollingRestartRule(RestartGate gate) implements PlanningRule {
    * Detects members that run the desired revision but a ZooKeeper version other than {@code
    * spec.version}, which means that the image does not match the spec.
    */
-  private static List<Blocker> findVersionMismatches(PlanInput input) {
+  public static List<Blocker> findVersionMismatches(PlanInput input) {
     return input.state().members().values().stream()
         .filter(member -> member.runsDesiredRevision(input.desired().revisions()))
         .flatMap(member -> findVersionMismatch(input, member).stream())

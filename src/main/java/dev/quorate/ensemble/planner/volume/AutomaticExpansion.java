@@ -30,8 +30,7 @@ public final class AutomaticExpansion {
    * smaller steps and then the other PVCs are tried.
    */
   public static Plan addTo(Plan plan, PlanInput input, RecentObservations recentObservations) {
-    var expansions =
-        PvcTemplates.all(input).map(templates -> new VolumeExpansion(input, templates)).toList();
+    var expansions = VolumeExpansion.all(input).toList();
     var candidates =
         expansions.stream()
             .flatMap(expansion -> candidateExpansions(expansion, recentObservations))

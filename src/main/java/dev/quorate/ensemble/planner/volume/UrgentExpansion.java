@@ -18,8 +18,7 @@ public final class UrgentExpansion {
 
   /** Expands the volume of an unsynced member instead of only waiting for that member. */
   public static Optional<RuleResult> expandForUnsyncedMember(PlanInput input, Stage stage) {
-    return PvcTemplates.all(input)
-        .map(templates -> new VolumeExpansion(input, templates))
+    return VolumeExpansion.all(input)
         .filter(expansion -> expansion.findViolations().isEmpty())
         .flatMap(expansion -> pendingExpansions(input, expansion))
         .findFirst()

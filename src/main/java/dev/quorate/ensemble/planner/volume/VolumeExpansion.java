@@ -18,6 +18,9 @@ import java.util.stream.Stream;
  * progress is waiting for.
  */
 record VolumeExpansion(PlanInput input, PvcTemplates templates) {
+  static Stream<VolumeExpansion> all(PlanInput input) {
+    return PvcTemplates.all(input).map(templates -> new VolumeExpansion(input, templates));
+  }
 
   /** Reports sizes in the spec that would shrink a volume. */
   List<String> findViolations() {

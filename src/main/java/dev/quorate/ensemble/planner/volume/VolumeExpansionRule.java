@@ -16,19 +16,21 @@ import java.util.Optional;
 public final class VolumeExpansionRule implements PlanningRule {
   @Override
   public RuleResult evaluate(PlanInput input) {
-    List<VolumeExpansion> expansions =
-        PvcTemplates.all(input).map(templates -> new VolumeExpansion(input, templates)).toList();
-    List<Blocker> violations =
-        expansions.stream()
-            .flatMap(expansion -> expansion.findViolations().stream())
-            .map(text -> Blocker.of(Reason.VOLUME_CHANGE_REFUSED, text))
-            .toList();
+    var violations = findViolations(input);
     return violations.isEmpty()
-        ? expansions.stream()
+        ? VolumeExpansion.all(input)
             .flatMap(expansion -> nextStep(expansion).stream())
             .findFirst()
             .orElse(RuleResult.notApplicable())
         : RuleResult.waitIfBlocked(violations);
+  }
+
+  /** Reports sizes that would shrink a volume. New PVCs get the previous settings meanwhile. */
+  public static List<Blocker> findViolations(PlanInput input) {
+    return VolumeExpansion.all(input)
+        .flatMap(expansion -> expansion.findViolations().stream())
+        .map(text -> Blocker.of(Reason.VOLUME_CHANGE_REFUSED, text))
+        .toList();
   }
 
   /**

@@ -1,0 +1,39 @@
+package dev.quorate.ensemble.planner;
+
+import dev.quorate.ensemble.plan.DisruptionBlocker;
+import dev.quorate.ensemble.plan.PendingStep;
+import dev.quorate.ensemble.plan.PlanInput;
+import dev.quorate.ensemble.plan.RuleResult;
+import dev.quorate.ensemble.planner.repair.DivergenceGate;
+import dev.quorate.ensemble.planner.restart.MemberAvailability;
+import dev.quorate.ensemble.planner.restart.RestartGate;
+import dev.quorate.ensemble.planner.restart.RollingRestartRule;
+import dev.quorate.ensemble.planner.volume.VolumeExpansionRule;
+import dev.quorate.model.Reason;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Holds a replacement or a file system resize wherever a rolling restart would wait, because both
+ * give one member after another a new pod. A member without clients loses none, and different data
+ * is settled only by a replacement, so neither waits.
+ */
+record ReplacementGate(RestartGate restartGate) implements DisruptionPolicy.Gate {
+  @Override
+  public Optional<DisruptionBlocker> findBlocker(PlanInput input, RuleResult.Disrupt disruption) {
+    var reason = disruption.stage().reason();
+    return PendingStep.targetMember(disruption.action()).stream()
+        .filter(_ -> reason == Reason.REPLACING_MEMBER || reason == Reason.GROWING_VOLUMES)
+        .filter(_ -> DivergenceGate.findBlocker(input).isEmpty())
+        .filter(id -> !MemberAvailability.servesNoClients(input, input.state().member(id)))
+        .flatMap(id ->
+            Stream.of(
+                VolumeExpansionRule.findViolations(input),
+                RollingRestartRule.findVersionMismatches(input),
+                restartGate.blockers(input, id)))
+        .flatMap(List::stream)
+        .findFirst()
+        .map(blocker -> new DisruptionBlocker(blocker, input.state().now()));
+  }
+}
