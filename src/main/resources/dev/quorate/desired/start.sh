@@ -287,9 +287,19 @@ choose_dynamic_config() {
   fi
 }
 
+# ZooKeeper purges old snapshots and logs when it starts, but on a full volume this script cannot write the files for that start.
+purge_if_full() {
+  local settings=$QUORATE_CONFIG_DIR/zoo.cfg kept
+  grep -q '^autopurge\.purgeInterval=[1-9]' "$settings" && (($(free_percent "$data") == 0)) || return 0
+  kept=$(sed -n 's/^autopurge\.snapRetainCount=//p' "$settings")
+  say "$data is full; purging all but the newest $kept snapshots and their transaction logs"
+  ZOOCFGDIR=$conf JVMFLAGS=-Xmx64m zkCleanup.sh -n "$kept" || say "the purge has failed"
+}
+
 restart_member() {
   set_aside_incomplete_configs
   prune_set_aside_folders
+  purge_if_full
   forget_marker
   rm -f "$conf/zoo.cfg.dynamic"
   write_record member

@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -205,6 +206,21 @@ class StartScriptFilesTest extends MemberScriptTestBase {
         .contains("the volume is empty");
     assertThat(member.dataDir().resolve("lost+found")).exists();
     assertThat(member.listFiles(member.dataDir(), "set-aside-*")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100%, 1, true", "99%, 1, false", "100%, 0, false"})
+  void fullVolumeIsPurgedUnlessAutopurgeIsOff(String used, int interval, boolean purged)
+      throws Exception {
+    MemberVolume.ofMember(member, "100000000", serverLines);
+    ensemble.writeZooCfg("autopurge.snapRetainCount=5\nautopurge.purgeInterval=" + interval);
+    member.withStubProgram("df", "echo " + used);
+    member.withStubProgram("zkCleanup.sh", "echo cleanup $*; exit 1");
+
+    var output = member.startAndAwaitExit().output();
+
+    assertThat(output.contains("cleanup -n 5")).isEqualTo(purged);
+    assertThat(output).contains("starting ZooKeeper");
   }
 
   private String dynamicConfigFileLine() throws Exception {
