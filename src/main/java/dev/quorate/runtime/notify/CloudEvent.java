@@ -1,7 +1,6 @@
 package dev.quorate.runtime.notify;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.quorate.model.Labels;
@@ -16,16 +15,6 @@ import java.util.Locale;
  * @param subject the pod name of the affected member, or otherwise the name of the resource
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-@JsonPropertyOrder({
-  "specversion",
-  "id",
-  "source",
-  "type",
-  "subject",
-  "time",
-  "datacontenttype",
-  "data"
-})
 record CloudEvent(
     String specversion,
     String id,
@@ -49,16 +38,6 @@ record CloudEvent(
    * @param kind the kind of the resource
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  @JsonPropertyOrder({
-    "reason",
-    "severity",
-    "message",
-    "remedy",
-    "namespace",
-    "cluster",
-    "member",
-    "kind"
-  })
   record Data(
       String reason,
       String severity,

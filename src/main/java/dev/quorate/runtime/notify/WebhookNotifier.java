@@ -8,7 +8,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -129,7 +128,7 @@ public final class WebhookNotifier implements Consumer<Notification>, AutoClosea
             hooks.outcomes().accept(NotificationOutcome.FAILED);
             return;
           }
-          pause(retryAfter.orElse(backoff.delayAfter(attempt)));
+          Thread.sleep(retryAfter.orElse(backoff.delayAfter(attempt)));
         }
       }
     }
@@ -140,14 +139,6 @@ public final class WebhookNotifier implements Consumer<Notification>, AutoClosea
   private boolean isTooOld(EventOccurrence eventOccurrence) {
     var age = Duration.between(eventOccurrence.at(), hooks.clock().instant());
     return age.compareTo(settings.maxAge()) > 0;
-  }
-
-  /** Waits for the whole duration unless the thread is interrupted at shutdown. */
-  private synchronized void pause(Duration wait) throws InterruptedException {
-    long end = System.nanoTime() + wait.toNanos();
-    for (long remaining = wait.toNanos(); remaining > 0; remaining = end - System.nanoTime()) {
-      TimeUnit.NANOSECONDS.timedWait(this, remaining);
-    }
   }
 
   private void recordDelivered() {
