@@ -215,7 +215,9 @@ public final class OperatorWiring {
           dependencies.meters().remove(namespace, name);
           performance.stop(namespace, name);
           ensembles.remove(namespace, name);
-        });
+        },
+        (id, state) ->
+            dependencies.meters().recordFailure(id.getNamespace().orElse(""), id.getName(), state));
   }
 
   private static OperatorDefaults defaults(SharedDependencies dependencies) {

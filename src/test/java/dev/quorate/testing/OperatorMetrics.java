@@ -67,6 +67,13 @@ public record OperatorMetrics(String host, int port) {
         .sum();
   }
 
+  /** Returns the reasons of all reported outages. */
+  public List<String> outageReasons() {
+    return samples("quorate_cluster_outage{")
+        .map(line -> line.replaceAll(".*reason=\"(\\w+)\".*", "$1"))
+        .toList();
+  }
+
   /** Whether any metric of the performance probe exists. */
   public boolean isProbing() {
     return samples("quorate_probe_").findAny().isPresent();

@@ -85,9 +85,15 @@ public final class ClusterMeters implements MultiCollector {
       return new ClusterValues(observed, problems, Map.copyOf(newAdvisories), counts, outage);
     }
 
-    ClusterValues withOutage(ReconcileSummary summary, StatusMetrics status) {
-      return new ClusterValues(
-          observed, problems, advisories, counts, outage.next(summary, status));
+    ClusterValues withOutage(Outage newOutage) {
+      return new ClusterValues(observed, problems, advisories, counts, newOutage);
+    }
+
+    /** Keeps the blockers, which only a plan can update. */
+    ClusterValues withPolled(List<SeriesValue> samples, ObservedState state) {
+      var blockers = observed.stream().filter(s -> s.metric() == Metric.CLUSTER_BLOCKED);
+      return withObserved(Stream.concat(samples.stream(), blockers).toList())
+          .withOutage(outage.afterFailure(state));
     }
 
     /**
@@ -154,6 +160,13 @@ public final class ClusterMeters implements MultiCollector {
     update(namespace, name, values -> values.withObserved(samples));
   }
 
+  /** Records the polled state after a failed reconciliation, so that no outage stays hidden. */
+  public void recordFailure(String namespace, String name, ObservedState state) {
+    var samples = ClusterSeries.ofUnplanned(resourceNames(namespace, name, state), state);
+    clusters.computeIfPresent(
+        new ClusterKey(namespace, name), (_, values) -> values.withPolled(samples, state));
+  }
+
   /** Contains only what is needed to compute pod names. */
   private static ResourceNames resourceNames(String namespace, String name, ObservedState state) {
     return new ResourceNames(
@@ -166,7 +179,7 @@ public final class ClusterMeters implements MultiCollector {
   /** Records whether the ensemble has a quorum, and if not, whether that is planned. */
   public void recordOutage(
       String namespace, String name, ReconcileSummary summary, StatusMetrics status) {
-    update(namespace, name, values -> values.withOutage(summary, status));
+    update(namespace, name, values -> values.withOutage(values.outage().next(summary, status)));
   }
 
   /** Counts the disruptive actions that were performed. */

@@ -46,6 +46,10 @@ final class ClusterSeries {
         .allMatch(pod -> PodReadiness.isStablyReady(pod, state.now()));
   }
 
+  static List<SeriesValue> ofUnplanned(ResourceNames resourceNames, ObservedState state) {
+    return of(resourceNames, state, false, Stream.empty());
+  }
+
   static List<SeriesValue> ofInvalidSpec(ResourceNames resourceNames, ObservedState state) {
     return of(resourceNames, state, false, Stream.of(Reason.INVALID_SPEC));
   }

@@ -40,6 +40,14 @@ record Outage(Optional<String> reason, boolean hasFormed, PlannedRestarts restar
         updated.restarts);
   }
 
+  /** A poll uses the pods of the last successful reconciliation, so it cannot prove an outage. */
+  Outage afterFailure(ObservedState polled) {
+    if (polled.quorum().canCommitWrites()) {
+      return new Outage(Optional.empty(), true, restarts);
+    }
+    return hasFormed ? new Outage(Optional.of(Reason.QUORUM_UNKNOWN.text()), true, restarts) : this;
+  }
+
   /** Whether {@code spec.stopped} is the cause. */
   boolean isStop() {
     return reason.filter(STOP_REASONS::contains).isPresent();

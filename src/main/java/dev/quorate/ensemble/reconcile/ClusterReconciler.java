@@ -47,7 +47,7 @@ import java.util.function.Supplier;
 public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
   private final ReconcilerComponents components;
   private final Settings settings;
-  private final Sleeper sleeper;
+  private final ProcessContext process;
   private final PerClusterState memory = new PerClusterState();
   private final SteadyStateCache idleClusters = new SteadyStateCache(memory);
   private final VolumeExpansionCheck expansionCheck = new VolumeExpansionCheck(memory);
@@ -80,18 +80,20 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
    * @param forceRelist called when the informer caches appear to be stale
    * @param onOwnedElsewhere receives the namespace and name of a resource that another installation
    *     manages
+   * @param onFailure receives the latest polled state of an ensemble whose reconciliation failed
    */
   public record ProcessContext(
       String installation,
       Sleeper sleeper,
       Runnable forceRelist,
-      BiConsumer<String, String> onOwnedElsewhere) {}
+      BiConsumer<String, String> onOwnedElsewhere,
+      BiConsumer<ResourceID, ObservedState> onFailure) {}
 
   public ClusterReconciler(
       ReconcilerComponents components, Settings settings, ProcessContext process) {
     this.components = components;
     this.settings = settings;
-    this.sleeper = process.sleeper();
+    this.process = process;
     this.requeueDelay = new RequeueDelay(settings.rejectedSpecInterval(), Math::random);
     this.slots = new ChangeSlots(settings.concurrentChanges(), System::nanoTime);
     this.repeatedActionTracker =
@@ -114,15 +116,21 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
   @Override
   public UpdateControl<ZookeeperCluster> reconcile(
       ZookeeperCluster cluster, Context<ZookeeperCluster> context) throws InterruptedException {
-    sleeper.sleep(timeLeftForElection(cluster, context));
-    return guard.run(
-        cluster,
-        context,
-        latest -> {
-          var diagnosis = components.sampler().diagnosisResult(ResourceID.fromResource(latest));
-          return quickCheck(latest, diagnosis, context)
-              .orElseGet(() -> runSteps(latest, diagnosis, context));
-        });
+    process.sleeper().sleep(timeLeftForElection(cluster, context));
+    var id = ResourceID.fromResource(cluster);
+    try {
+      return guard.run(
+          cluster,
+          context,
+          latest -> {
+            var diagnosis = components.sampler().diagnosisResult(id);
+            return quickCheck(latest, diagnosis, context)
+                .orElseGet(() -> runSteps(latest, diagnosis, context));
+          });
+    } catch (RuntimeException e) {
+      components.sampler().latestState(id).ifPresent(s -> process.onFailure().accept(id, s));
+      throw e;
+    }
   }
 
   /** The probes and writes of a reconciliation would slow the election down (decision 58). */

@@ -65,6 +65,18 @@ class OutageTest {
     assertThat(observe(state.at(LATER), Reason.QUORUM_LOST)).isEqualTo("QuorumLost");
   }
 
+  @Test
+  void failedReconciliationFollowsThePollsOnceTheEnsembleHasFormed() {
+    observe(ObservedStates.starting(3), Reason.FORMING);
+    assertThat(outage.afterFailure(ObservedStates.starting(3).build()).reason())
+        .contains("Forming");
+
+    var serving = outage.afterFailure(formed(3).build());
+    assertThat(serving.reason()).isEmpty();
+    assertThat(serving.afterFailure(formed(3).electing().build()).reason())
+        .contains("QuorumUnknown");
+  }
+
   private static ObservedStates formed(int voters) {
     return ObservedStates.healthy(voters).formedInStatus(true);
   }
