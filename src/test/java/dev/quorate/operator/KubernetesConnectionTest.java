@@ -11,28 +11,36 @@ import dev.quorate.local.api.ApiServer;
 import dev.quorate.local.api.rest.FaultInjector.Fault;
 import dev.quorate.runtime.client.ApiRequestInterceptor;
 import dev.quorate.runtime.client.KubernetesConnection;
+import dev.quorate.runtime.client.PingingClientFactory;
 import dev.quorate.runtime.client.WatchMonitor;
 import dev.quorate.runtime.client.WatchSettings;
 import dev.quorate.runtime.metrics.OperatorMeters;
+import dev.quorate.runtime.notify.FakeWebhookServer;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Tests how the operator's Kubernetes client handles unresponsive servers, lost events and a lost
  * Lease.
  */
 @Tag("slow")
+@Isolated
 class KubernetesConnectionTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -147,6 +155,42 @@ class KubernetesConnectionTest {
           .isThrownBy(() -> nonLeaderClient.resource(configMap("late")).create())
           .withMessageContaining("this replica does not hold the leader election Lease")
           .returns(409, KubernetesClientException::getCode);
+    }
+  }
+
+  /** The JVM's proxy settings are for the webhook. Such a proxy rarely reaches the API server. */
+  @Test
+  void requestsIgnoreTheDefaultProxyOfTheJvm() {
+    var previous = ProxySelector.getDefault();
+    try (var webhookProxy = FakeWebhookServer.start()) {
+      ProxySelector.setDefault(
+          ProxySelector.of(
+              new InetSocketAddress(InetAddress.getLoopbackAddress(), webhookProxy.port())));
+      try (var client = connect(Duration.ofHours(1))) {
+        assertThat(client.namespaces().list().getItems()).isNotEmpty();
+      }
+      assertThat(webhookProxy.requests()).isEmpty();
+    } finally {
+      ProxySelector.setDefault(previous);
+    }
+  }
+
+  @Test
+  void requestsUseTheProxyOfTheKubeconfig() {
+    try (var apiProxy = FakeWebhookServer.start();
+        var client =
+            new KubernetesClientBuilder()
+                .withConfig(
+                    new ConfigBuilder(server.config())
+                        .withNoProxy()
+                        .withHttpProxy("http://127.0.0.1:" + apiProxy.port())
+                        .build())
+                .withHttpClientFactory(
+                    new PingingClientFactory(
+                        new WatchMonitor(new WatchSettings(TIMEOUT, TIMEOUT, TIMEOUT), _ -> {})))
+                .build()) {
+      client.raw("/version");
+      assertThat(apiProxy.requests()).hasSize(1);
     }
   }
 }

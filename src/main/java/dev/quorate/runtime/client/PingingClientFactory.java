@@ -22,7 +22,8 @@ public final class PingingClientFactory extends JdkHttpClientFactory {
    */
   @Override
   protected HttpClient.Builder createNewHttpClientBuilder() {
-    var builder = super.createNewHttpClientBuilder();
+    // The JVM's proxy is for the webhook. Fabric8 sets the proxy of the API server afterward.
+    var builder = super.createNewHttpClientBuilder().proxy(HttpClient.Builder.NO_PROXY);
     return (HttpClient.Builder)
         Proxy.newProxyInstance(
             HttpClient.Builder.class.getClassLoader(),
