@@ -10,13 +10,20 @@ import java.util.regex.Pattern;
  */
 public final class SecretRedactor {
   private static final String MASK = "***";
+  private static final String SECRET_WORDS =
+      "password|passwd|passphrase|secret|digest|token|(?:api|access|license)[-_.]?key|_(?:pass|pwd)\\b";
 
   private static final List<Pattern> SECRET_PATTERNS =
       List.of(
           Pattern.compile(
               "(?s)(-----BEGIN [A-Z ]*PRIVATE KEY-----).*?(?=-----END [A-Z ]*PRIVATE KEY-----|\\z)"),
+          // A quoted value may have spaces. In JAAS, user_NAME="..." is a password.
           Pattern.compile(
-              "(?i)((?:password|passwd|secret|digest|token)\\w*\\\\?[\"']?[ \\t]*[=:][ \\t]*\\\\?[\"']?)"
+              "(?i)((?:\\buser_|" + SECRET_WORDS + ")[\\w.@-]* *= *\\\\?\")[^\"\\n]+?(?=\\\\?\")"),
+          Pattern.compile(
+              "(?i)((?:"
+                  + SECRET_WORDS
+                  + ")\\w*\\\\?[\"']?[ \\t]*[=:][ \\t]*\\\\?[\"']?)"
                   + "(?!\\*{3}|true\\b|false\\b|null\\b)[^\\s,;\"'\\\\]+"),
           Pattern.compile("(\\b\\w[\\w.@-]*:)[A-Za-z0-9+/]{27}="),
           Pattern.compile("(://[^\\s:/@]+:)[^\\s@/]+(?=@)"),
@@ -25,8 +32,7 @@ public final class SecretRedactor {
               "(?i)(\\bauthorization\\W{1,4}(?:basic|bearer)?[ \\t]*)(?!\\*{3})[^\\s,;\"']{6,}"));
 
   private static final Pattern SECRET_NAME =
-      Pattern.compile(
-          "(?i)(?!.*(?:name|path|file)$).*(?:password|passwd|secret|digest|token|credential).*");
+      Pattern.compile("(?i)(?!.*(?:name|path|file)$).*(?:credential|" + SECRET_WORDS + ").*");
 
   private SecretRedactor() {}
 

@@ -21,6 +21,10 @@ class SecretRedactorTest {
         "jdbc://joe:pw@db:1/x|jdbc://joe:***@db:1/x",
         "Authorization: Basic am9lOnB3|Authorization: Basic ***",
         "Bearer abcdefghijklmnopqrstuvw.x|Bearer ***",
+        "Server { user_kafka=\"pw\"; };|Server { user_kafka=\"***\"; };",
+        "password=\"two words;more\" port=1|password=\"***\" port=1",
+        "-Ddd.api-key=pw -Xmx1g|-Ddd.api-key=*** -Xmx1g",
+        "-Dnewrelic.config.license_key=pw|-Dnewrelic.config.license_key=***",
         "client_secret = pw|client_secret = ***",
       })
   void secretsAreMaskedAndMaskingIsIdempotent(String text, String redacted) {
@@ -45,6 +49,7 @@ class SecretRedactorTest {
         "automountServiceAccountToken: false",
         "server.1=zk-0.zk-members.ns.svc:2888:3888:participant;2181",
         "the password is wrong",
+        "topologyKey: kubernetes.io/hostname",
         "http://zk-0:8080/commands",
         "zxid 0x300000a17, basic authentication is off",
       })
@@ -58,5 +63,11 @@ class SecretRedactorTest {
     assertThat(SecretRedactor.redactValue("secretName", "zk-superuser")).isEqualTo("zk-superuser");
     assertThat(SecretRedactor.redactValue("JVMFLAGS", "-Dx.password=pw"))
         .isEqualTo("-Dx.password=***");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"DD_API_KEY", "NEW_RELIC_LICENSE_KEY", "KEYSTORE_PASS", "MYSQL_PWD"})
+  void commonVariablesOfSidecarsAreMasked(String name) {
+    assertThat(SecretRedactor.redactValue(name, "pw")).isEqualTo("***");
   }
 }
