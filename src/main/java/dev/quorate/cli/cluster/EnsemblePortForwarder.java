@@ -144,8 +144,11 @@ public final class EnsemblePortForwarder extends LoopbackServer {
 
   private static void send(InputStream fromClient, Socket member) {
     try (member) {
-      fromClient.transferTo(member.getOutputStream());
-    } catch (IOException _) {
+      if (fromClient.transferTo(member.getOutputStream()) > 0) {
+        // A client such as nc closes its sending side, and then waits for the response.
+        Thread.sleep(RESPONSE_BUDGET);
+      }
+    } catch (IOException | InterruptedException _) {
       // One side has closed the connection.
     }
   }
