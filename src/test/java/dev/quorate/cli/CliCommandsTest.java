@@ -53,7 +53,8 @@ class CliCommandsTest {
                 "zk",
                 ClusterFactsFixture.of("one-pod-missing").healthy().withZk2Missing())
             .withCluster("default", "asks", ClusterFactsFixture.of("waiting-for-approval"))
-            .withCluster("team-a", "alone", ClusterFactsFixture.of("ready-alone"));
+            .withCluster(
+                "team-a", "alone", ClusterFactsFixture.of("ready-alone").withPod("zk-0", 0));
     client = served.client();
     kubeconfig = served.kubeconfig(folder);
     cliRunner =

@@ -246,4 +246,14 @@ class ClusterCheckupTest {
         .as("an earlier operator does not report the revision")
         .isEmpty();
   }
+
+  /** The operator may be unable to write the status, and many users may not read its Lease. */
+  @Test
+  void readyStatusIsNotTrustedIfThePodsContradictIt() {
+    var cluster = ClusterFactsFixture.of("ready").healthy();
+    assertThat(doctor(cluster)).startsWith("zk in ns: no problems");
+    assertThat(doctor(cluster.withoutPod("zk-1")))
+        .startsWith("zk in ns: not ready")
+        .contains("zk-1 has no ready pod");
+  }
 }

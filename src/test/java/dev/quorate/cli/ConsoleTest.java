@@ -218,4 +218,9 @@ class ConsoleTest {
       }
     }
   }
+
+  @Test
+  void headlineDoesNotRepeatAReadyStatusThatThePodsContradict() throws Exception {
+    assertThat(get("alone").body()).contains("status out of date</span></h1>");
+  }
 }

@@ -161,10 +161,12 @@ final class SampleScreens {
 
   private static void doctor(Map<String, List<String>> screens) {
     var held = Probed.known(lease(Duration.ofSeconds(1)));
-    screens.put("doctor-clear", doctor(ClusterFactsFixture.of("ready"), held));
+    screens.put("doctor-clear", doctor(ClusterFactsFixture.of("ready").healthy(), held));
     screens.put(
         "doctor-known-defects",
-        doctor(ClusterFactsFixture.of("ready").withStatusField("advisories", ADVISORIES), held));
+        doctor(
+            ClusterFactsFixture.of("ready").healthy().withStatusField("advisories", ADVISORIES),
+            held));
     screens.put(
         "doctor-member-away",
         doctor(ClusterFactsFixture.of("one-pod-missing").withZk2Missing(), held));
@@ -175,11 +177,13 @@ final class SampleScreens {
                 .withGeneration(5)
                 .withSpecWrittenAt("2026-07-01T12:03:00Z"),
             Probed.known(lease(Duration.ofSeconds(15)))));
-    screens.put("doctor-not-examined", doctor(ClusterFactsFixture.withoutDiagnosis("ready"), held));
+    screens.put(
+        "doctor-not-examined",
+        doctor(ClusterFactsFixture.withoutDiagnosis("ready").healthy(), held));
     screens.put(
         "doctor-lease-unknown",
         doctor(
-            ClusterFactsFixture.of("ready"),
+            ClusterFactsFixture.of("ready").healthy(),
             Probed.unknown(
                 "Cannot check whether the operator is running: its Lease quorate in"
                     + " namespace quorate-system cannot be read (leases is forbidden).")));

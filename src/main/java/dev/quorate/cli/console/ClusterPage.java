@@ -103,7 +103,11 @@ record ClusterPage(
   }
 
   private Cell readyCell() {
-    return ConditionTone.readyCell(facts.conditions());
+    var reported = ConditionTone.readyCell(facts.conditions());
+    boolean isOutdated =
+        !examination.operator().problems().isEmpty()
+            || (reported.tone() == Tone.GOOD && examination.notReady().isPresent());
+    return isOutdated ? Cell.of(Tone.WARNING, "status out of date") : reported;
   }
 
   /** Unavailable quorum is more severe than a member that is down, so it determines the color. */

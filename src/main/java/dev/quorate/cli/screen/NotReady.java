@@ -41,12 +41,20 @@ public record NotReady(
         .status()
         .map(ZookeeperClusterStatus::observedGeneration)
         .filter(observed -> generation != null && observed < generation)
-        .map(_ ->
-            new NotReady(
-                "Reconciling",
-                "the operator has not reconciled the latest spec change yet",
-                null,
-                false,
-                null));
+        .map(_ -> "the operator has not reconciled the latest spec change yet")
+        .or(() -> findUnreportedFailure(facts))
+        .map(message -> new NotReady("Reconciling", message, null, false, null));
+  }
+
+  /** The status stays as it was while the operator is down, or cannot write it. */
+  private static Optional<String> findUnreportedFailure(ClusterFacts facts) {
+    return facts.members().stream()
+        .filter(member -> "Synced".equals(member.state()) && facts.pods().ifKnown().isPresent())
+        .map(member -> member.name())
+        .filter(name -> facts.pod(name).filter(pod -> pod.ready()).isEmpty())
+        .map(
+            "the status is out of date: %s has no ready pod. If this lasts, check the operator's log"
+                ::formatted)
+        .findFirst();
   }
 }

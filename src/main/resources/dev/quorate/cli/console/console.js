@@ -8,7 +8,8 @@ async function refresh() {
     try {
       const answer = await fetch(location.href);
       const page = new DOMParser().parseFromString(await answer.text(), "text/html");
-      document.querySelector("main").replaceWith(page.querySelector("main"));
+      // Throws if a new console on the same port has rejected the key.
+      document.querySelector("main").replaceChildren(...page.querySelector("main").childNodes);
       document.body.classList.remove("away");
       if (focused) {
         document.querySelector(`main a[href="${CSS.escape(focused)}"]`)?.focus();
