@@ -12,11 +12,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Evaluates dashboard queries with promtool while zk-0 is upgraded from ZooKeeper 3.9 to 3.10 and
- * zk-1 stays on 3.9. The two versions use different metric names.
- */
+/** Evaluates dashboard queries with promtool. */
 class DashboardsPrometheusIT {
+  private static final String ENSEMBLE = "{namespace=\"orders\",cluster=\"zk\"}";
   private static final String MEMBER = "{namespace=\"orders\",pod=\"%s\"}";
   private static final String OLD_HEAP = "{namespace=\"orders\",pod=\"%s\",pool=\"G1 Old Gen\"}";
 
@@ -27,6 +25,7 @@ class DashboardsPrometheusIT {
   private final ArrayNode series = test.put("interval", "15s").putArray("input_series");
   private final ArrayNode expressionTests = test.putArray("promql_expr_test");
 
+  /** zk-0 is upgraded from ZooKeeper 3.9 to 3.10, and zk-1 stays on 3.9. */
   @Test
   void panelsShowAllMembersWhileAnUpgradeRenamesMetrics(@TempDir Path folder) throws Exception {
     addRenamedMetric("commit_count", "commit_count_total", MEMBER, "0+60x%d");
@@ -35,7 +34,31 @@ class DashboardsPrometheusIT {
 
     expectValue("Ensemble, Committed writes", 1, MEMBER, 4);
     expectValue("Ensemble, Heap usage (old generation)", 0, OLD_HEAP, 0.25);
+    assertExpectations(folder);
+  }
 
+  @Test
+  void countsOfFailuresAreAbsentWhileTheOperatorIsDown(@TempDir Path folder) throws Exception {
+    addSeries("quorate_cluster_ready" + ENSEMBLE, "1x20 stale");
+    for (var panel :
+        List.of("Overview, Without quorum", "Overview, Not ready", "Ensemble, Problems")) {
+      expectSamples(panel, 0, "4m").addObject().put("labels", "{}").put("value", 0);
+      expectSamples(panel, 0, "8m");
+    }
+    assertExpectations(folder);
+  }
+
+  @Test
+  void failedScrapeDoesNotRepeatOldElections(@TempDir Path folder) throws Exception {
+    addSeries("quorate_cluster_elections_total" + ENSEMBLE, "7x19 stale 7x20");
+    expectSamples("Ensemble, Leader elections", 0, "6m")
+        .addObject()
+        .put("labels", "{}")
+        .put("value", 0);
+    assertExpectations(folder);
+  }
+
+  private void assertExpectations(Path folder) throws Exception {
     var json = JsonNodeFactory.instance.objectNode().put("evaluation_interval", "15s");
     json.put("fuzzy_compare", true);
     json.putArray("tests").add(test);
@@ -56,6 +79,16 @@ class DashboardsPrometheusIT {
 
   /** Expects the same value for both members at each evaluation time. */
   private void expectValue(String panel, int queryIndex, String labels, double value) {
+    for (String time : EVALUATION_TIMES) {
+      var samples = expectSamples(panel, queryIndex, time);
+      for (String pod : List.of("zk-0", "zk-1")) {
+        samples.addObject().put("labels", labels.formatted(pod)).put("value", value);
+      }
+    }
+  }
+
+  /** Expects no result, except for the samples that the caller adds. */
+  private ArrayNode expectSamples(String panel, int queryIndex, String time) {
     String expression =
         DashboardQueries.all("orders", "zk", "zk-0").stream()
             .filter(query -> query.name().equals(panel))
@@ -63,12 +96,10 @@ class DashboardsPrometheusIT {
             .orElseThrow()
             .expressions()
             .get(queryIndex);
-    for (String time : EVALUATION_TIMES) {
-      var query = expressionTests.addObject().put("expr", expression).put("eval_time", time);
-      var samples = query.putArray("exp_samples");
-      for (String pod : List.of("zk-0", "zk-1")) {
-        samples.addObject().put("labels", labels.formatted(pod)).put("value", value);
-      }
-    }
+    return expressionTests
+        .addObject()
+        .put("expr", expression)
+        .put("eval_time", time)
+        .putArray("exp_samples");
   }
 }

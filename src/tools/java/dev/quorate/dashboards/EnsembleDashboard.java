@@ -115,7 +115,11 @@ final class EnsembleDashboard {
             .withColorScheme(PanelColorScheme.ZERO_IS_CALM)
             .withSeries(
                 "problems",
-                "count(max by (rule) (quorate_cluster_problem" + SELECTOR + ") > 0) or vector(0)"));
+                "count(max by (rule) (quorate_cluster_problem"
+                    + SELECTOR
+                    + ") > 0) or 0 * count(quorate_cluster_ready"
+                    + SELECTOR
+                    + ")"));
   }
 
   private static Section problemsSection() {

@@ -31,8 +31,9 @@ final class OverviewDashboard {
             backupsSection()));
   }
 
+  /** Has no value while the operator reports nothing, because 0 would look healthy. */
   private static String count(String condition) {
-    return "count(" + condition + ") or vector(0)";
+    return "count(" + condition + ") or 0 * count(quorate_cluster_ready" + SELECTOR + ")";
   }
 
   private static String perEnsemble(String metric) {
@@ -48,7 +49,8 @@ final class OverviewDashboard {
                 "The number of ensembles that the operator manages.",
                 "if the number is lower than you expect. If it is 0, check that the operator is active and"
                     + " that Prometheus scrapes it.")
-            .withSeries("ensembles", count(perEnsemble("quorate_cluster_ready"))),
+            .withSeries(
+                "ensembles", "count(" + perEnsemble("quorate_cluster_ready") + ") or vector(0)"),
         Panel.stat(
                 "Not ready",
                 PanelUnit.COUNT,

@@ -12,10 +12,10 @@ record PanelQuery(String expression, String name, PanelUnit panelUnit) {
 
   /**
    * Returns the increase of a counter. A series that has just appeared counts with its whole value,
-   * because it was never scraped at 0.
+   * because it was never scraped at 0. One that returns after failed scrapes does not.
    */
   static String increase(String by, String counter, String window) {
-    return "sum by (%s) ((%s unless %s offset %s) or increase(%s[%s]))"
+    return "sum by (%s) ((%s unless last_over_time(%s[1d] offset %s)) or increase(%s[%s]))"
         .formatted(by, counter, counter, window, counter, window);
   }
 
