@@ -1059,8 +1059,7 @@ spec:
           \ the operator's log."
         runbook_url: "docs/runbooks/QuorateStranded.md"
         summary: "The Quorate operator has stopped reconciling a resource"
-      expr: "last_over_time(quorate_watchdog_stranded[2m]) > 0"
-      for: "5m"
+      expr: "max_over_time(quorate_watchdog_stranded[10m]) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperBlocked"

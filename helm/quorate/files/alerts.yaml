@@ -23,8 +23,8 @@
     summary: No replica of the Quorate operator is active
     description: Ensembles keep serving clients, but the operator does not repair or change them and reports no problems. Check the operator's pods and its leader election Lease.
 - alert: QuorateStranded
-  expr: last_over_time(quorate_watchdog_stranded[2m]) > 0
-  for: 5m
+  # The liveness probe restarts the operator within 30 seconds, which resets the metric.
+  expr: max_over_time(quorate_watchdog_stranded[10m]) > 0
   labels:
     severity: warning
   annotations:

@@ -35,12 +35,12 @@ tests:
       - {eval_time: 9m, alertname: QuorateDown, exp_alerts: []}
       - {eval_time: 30m, alertname: QuorateDown, exp_alerts: []}
 
-  - name: a cluster is stranded from the third minute to the twelfth
+  - name: a cluster is stranded for one scrape, until the liveness probe restarts the operator
     interval: 1m
     input_series:
-      - {series: 'quorate_watchdog_stranded{namespace="quorate-system",pod="quorate-0"}', values: "0x2 1x8 0x20"}
+      - {series: 'quorate_watchdog_stranded{namespace="quorate-system",pod="quorate-0"}', values: "0x2 1 stale 0x20"}
     alert_rule_test:
-      - {eval_time: 7m, alertname: QuorateStranded, exp_alerts: []}
+      - {eval_time: 2m, alertname: QuorateStranded, exp_alerts: []}
       - eval_time: 8m
         alertname: QuorateStranded
         exp_alerts:
@@ -49,7 +49,7 @@ tests:
               runbook_url: https://runbooks.example.com/QuorateStranded.md
               summary: The Quorate operator has stopped reconciling a resource
               description: The liveness probe (/livez) fails, so Kubernetes restarts the operator pod. If this alert fires again, find the affected resource in the operator's log.
-      - {eval_time: 12m, alertname: QuorateStranded, exp_alerts: []}
+      - {eval_time: 14m, alertname: QuorateStranded, exp_alerts: []}
 
   - name: a change waits for an hour for one reason across a failover, another for two reasons in turn, and a third waits for an approval
     interval: 1m

@@ -1067,8 +1067,7 @@ spec:
           \ the operator's log."
         runbook_url: "https://git.example.com/quorate/docs/runbooks/QuorateStranded.md"
         summary: "The Quorate operator has stopped reconciling a resource"
-      expr: "last_over_time(quorate_watchdog_stranded[2m]) > 0"
-      for: "5m"
+      expr: "max_over_time(quorate_watchdog_stranded[10m]) > 0"
       labels:
         severity: "warning"
     - alert: "ZookeeperCertificateExpiring"
