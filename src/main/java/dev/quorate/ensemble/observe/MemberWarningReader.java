@@ -33,6 +33,8 @@ record MemberWarningReader(
    */
   static final Duration NORMAL_START_TIME = Duration.ofSeconds(10);
 
+  private static final Duration NORMAL_PVC_DELETION_TIME = Duration.ofMinutes(1);
+
   Probed<Optional<WarningEvent>> read(
       MemberId id, Optional<PodFacts> pod, Map<Role, StatefulSetFacts> sets) {
     if (pod.isPresent()) {
@@ -62,7 +64,15 @@ record MemberWarningReader(
     String subject =
         "Pod %s in StatefulSet %s "
             .formatted(resourceNames.pod(id), resourceNames.statefulSet(id.role()));
-    return event -> NullSafe.text(event.getMessage()).contains(subject);
+    return event ->
+        NullSafe.text(event.getMessage()).contains(subject) && !isNormalPvcDeletion(event);
+  }
+
+  /** In every replacement, the StatefulSet tries to create the pod before the old PVC is gone. */
+  private boolean isNormalPvcDeletion(Event event) {
+    return event.getMessage().endsWith(" is being deleted")
+        && event.getFirstTimestamp() != null
+        && Instant.parse(event.getFirstTimestamp()).plus(NORMAL_PVC_DELETION_TIME).isAfter(now);
   }
 
   private Probed<Optional<WarningEvent>> newestWarning(String uid, Predicate<Event> filter) {

@@ -203,4 +203,19 @@ class MemberWarningReaderTest {
             Probed.unknown(
                 "the cause is unknown because the operator has no RBAC permission to list events"));
   }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 61})
+  void deletionOfAReplacedPvcIsReportedOnlyIfItLasts(int seconds) {
+    var cause = "pvc data-zk-1 is being deleted";
+    addEvent(
+        STATEFUL_SET_UID,
+        Yaml.parse(
+            Event.class,
+            "{type: Warning, reason: FailedCreate, message: '%s', firstTimestamp: '%s'}",
+            "create Pod zk-1 in StatefulSet zk failed error: " + cause,
+            secondsBeforeNow(seconds)));
+    assertThat(readForMissingPod(PREVIOUSLY_MISSING))
+        .isEqualTo(seconds < 60 ? noWarning() : warning("FailedCreate", cause));
+  }
 }
