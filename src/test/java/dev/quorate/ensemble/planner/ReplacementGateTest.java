@@ -53,4 +53,14 @@ class ReplacementGateTest {
     var states = ObservedStates.healthy(3).committed(1, 2).replicas(3).version(1, "3.9.4");
     assertThat(next(states).getFirst()).startsWith("join server.3=");
   }
+
+  /** Otherwise each correction that fails would cost the clients one more member. */
+  @Test
+  void correctedSpecIsFirstTriedOnTheMemberThatIsNotReady() {
+    var states = ObservedStates.healthy(3).revision("previous").sidecarNotReady(1);
+    assertThat(steps.nextStepsWithActualRevisions(Ensembles.three(), replace(states, 2, 3)))
+        .singleElement()
+        .asString()
+        .contains("zk-0");
+  }
 }

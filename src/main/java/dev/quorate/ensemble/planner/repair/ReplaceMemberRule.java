@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.planner.membership.ContactPoints;
+import dev.quorate.ensemble.planner.restart.MemberAvailability;
 import dev.quorate.ensemble.state.DataTimes;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
@@ -75,9 +76,19 @@ public final class ReplaceMemberRule implements PlanningRule {
     boolean anotherJoins =
         MembershipDiff.of(member.id().role(), input.committedConfig(), input.ensemble())
             .isJoinInProgress(input.state());
-    return anotherJoins || (areAllSynced(input) && waitsForLongerInitLimit(input))
+    boolean restartGoesFirst = waitsForLongerInitLimit(input) || waitsForCorrection(input, member);
+    return anotherJoins || (areAllSynced(input) && restartGoesFirst)
         ? Optional.empty()
         : leave(input, member);
+  }
+
+  /** A corrected spec is first tried on the member that the previous spec has left unready. */
+  private static boolean waitsForCorrection(PlanInput input, ObservedMember member) {
+    return !MemberAvailability.servesNoClients(input, member)
+        && DivergenceGate.findBlocker(input).isEmpty()
+        && input.state().members().values().stream()
+            .filter(other -> MemberAvailability.servesNoClients(input, other))
+            .anyMatch(other -> MemberAvailability.restartReason(input, other).isPresent());
   }
 
   /** Otherwise no rolling restart can start, and the replacement may be what repairs the member. */

@@ -74,7 +74,7 @@ public final class MemberAvailability {
   }
 
   /** Returns why the member needs a restart, or empty if its pod is up to date. */
-  static Optional<RestartReason> restartReason(PlanInput input, ObservedMember member) {
+  public static Optional<RestartReason> restartReason(PlanInput input, ObservedMember member) {
     return RestartReason.of(
         member, input.desired().revisions(), input.ensemble(), input.state().superuser());
   }
