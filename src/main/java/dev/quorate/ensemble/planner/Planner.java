@@ -49,14 +49,8 @@ public final class Planner {
    */
   public Planner(
       BiFunction<Ensemble, Topology, DesiredResources> render, ReconcileIntervals intervals) {
-    this(render, intervals, DecisionOrder.DISRUPTION_POLICY);
-  }
-
-  Planner(
-      BiFunction<Ensemble, Topology, DesiredResources> render,
-      ReconcileIntervals intervals,
-      DisruptionPolicy disruptionPolicy) {
-    this(render, intervals, new RuleEvaluator(DecisionOrder.RULES, disruptionPolicy));
+    this(
+        render, intervals, new RuleEvaluator(DecisionOrder.RULES, DecisionOrder.DISRUPTION_POLICY));
   }
 
   Planner(
@@ -70,21 +64,13 @@ public final class Planner {
 
   /** Plans for an ensemble that does not compete with others for a change slot. */
   public Plan plan(Ensemble ensemble, ObservedState state) {
-    return plan(ensemble, state, ChangeSlot.granted());
-  }
-
-  /**
-   * Plans without observations from earlier reconciliations.
-   *
-   * @param slot whether the limit on concurrent changes lets this ensemble change now
-   */
-  public Plan plan(Ensemble ensemble, ObservedState state, ChangeSlot slot) {
-    return plan(ensemble, state, slot, RecentObservations.NONE);
+    return plan(ensemble, state, ChangeSlot.granted(), RecentObservations.NONE);
   }
 
   /**
    * Plans the next step.
    *
+   * @param slot whether the limit on concurrent changes lets this ensemble change now
    * @param recent what earlier reconciliations and samples have shown, such as a recent election
    */
   public Plan plan(

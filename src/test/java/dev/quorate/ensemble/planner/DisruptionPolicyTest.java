@@ -9,6 +9,7 @@ import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.ChangeSlot;
 import dev.quorate.ensemble.plan.DisruptionBlocker;
 import dev.quorate.ensemble.plan.Plan;
+import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.planner.repair.DataDamageCheck;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.Exit;
@@ -286,7 +287,7 @@ class DisruptionPolicyTest {
   private static Plan planWithAllGates(ChangeSlot slot, Instant now, String... given) {
     var window = new MaintenanceWindow("0 2 * * 6", Duration.ofHours(4), ZoneId.of("UTC"));
     var ensemble = Ensembles.of(3).windows(window).requireApproval(given).build();
-    return planner().plan(ensemble, outdated().at(now).build(), slot);
+    return planner().plan(ensemble, outdated().at(now).build(), slot, RecentObservations.NONE);
   }
 
   @Test
@@ -310,7 +311,7 @@ class DisruptionPolicyTest {
   // Change slots
 
   private static Plan planWithSlot(ChangeSlot slot) {
-    return planner().plan(THREE, outdated().build(), slot);
+    return planner().plan(THREE, outdated().build(), slot, RecentObservations.NONE);
   }
 
   private static Planner planner() {

@@ -42,7 +42,7 @@ public final class PlannerFixture {
               return DesiredResources.of(ensemble, topology, SCRIPTS);
             },
             new ReconcileIntervals(Duration.ofSeconds(10), Duration.ofSeconds(1)),
-            disruptionPolicy);
+            new RuleEvaluator(DecisionOrder.RULES, disruptionPolicy));
   }
 
   public static Revisions revisions(Ensemble ensemble) {

@@ -7,6 +7,7 @@ import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.plan.ChangeSlot;
 import dev.quorate.ensemble.plan.ExecutionResult;
+import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.planner.Planner;
 import dev.quorate.ensemble.planner.ReconcileIntervals;
 import dev.quorate.ensemble.status.ReconcileSummary;
@@ -37,7 +38,7 @@ class ChangeSlotPolicyTest {
     return new ReconcileSummary.Planned(
         new ValidationResult.Valid(ensemble, List.of()),
         state,
-        planner.plan(ensemble, state, ChangeSlot.granted()),
+        planner.plan(ensemble, state, ChangeSlot.granted(), RecentObservations.NONE),
         ExecutionResult.none());
   }
 

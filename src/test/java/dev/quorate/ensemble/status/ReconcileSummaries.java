@@ -7,6 +7,7 @@ import dev.quorate.ensemble.plan.ChangeSlot;
 import dev.quorate.ensemble.plan.ExecutionResult;
 import dev.quorate.ensemble.plan.ExecutionResult.Failure;
 import dev.quorate.ensemble.plan.Plan;
+import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.planner.Planner;
 import dev.quorate.ensemble.planner.ReconcileIntervals;
 import dev.quorate.ensemble.state.ObservedState;
@@ -53,7 +54,7 @@ final class ReconcileSummaries {
     return new ReconcileSummary.Planned(
         new ValidationResult.Valid(ensemble, List.of()),
         state,
-        PLANNER.plan(ensemble, state, slot),
+        PLANNER.plan(ensemble, state, slot, RecentObservations.NONE),
         ExecutionResult.none());
   }
 

@@ -22,28 +22,19 @@ public record ApprovalGate(PlanPreview planPreview) {
     if (!input.ensemble().approval().required()) {
       return Optional.empty();
     }
-    return switch (planPreview.pendingSteps(input)) {
-      case Probed.Known<Optional<PendingSteps>>(Optional<PendingSteps> pendingSteps) ->
-          findBlocker(input, disruption, pendingSteps);
-      case Probed.Unknown<Optional<PendingSteps>>(String message) -> findBlocker(message);
-    };
-  }
-
-  /** The disruption must be the next step of exactly the plan that was shown to the user. */
-  private static Optional<DisruptionBlocker> findBlocker(
-      PlanInput input, RuleResult.Disrupt disruption, Optional<PendingSteps> pendingSteps) {
-    boolean isFirstPendingStep =
-        pendingSteps
-            .map(a -> a.steps().getFirst())
-            .filter(pendingStep -> pendingStep.isStartedBy(input, disruption))
-            .isPresent();
-    if (!isFirstPendingStep) {
+    var preview = planPreview.pendingSteps(input);
+    if (preview instanceof Probed.Unknown<?>(String message)) {
+      return findBlocker(message);
+    }
+    var plan = preview.ifKnown().orElseThrow();
+    // The disruption must be the next step of exactly the plan that was shown to the user.
+    if (plan.isEmpty() || !plan.get().steps().getFirst().isStartedBy(input, disruption)) {
       return findBlocker(
           "the operator cannot compute a plan for approval yet; " + disruption.stage().message());
     }
-    return pendingSteps
-        .filter(a -> a.approval() != PendingSteps.Approval.APPROVED)
-        .flatMap(a -> findBlocker(message(input, a)));
+    return plan.get().approval() == PendingSteps.Approval.APPROVED
+        ? Optional.empty()
+        : findBlocker(message(input, plan.get()));
   }
 
   private static Optional<DisruptionBlocker> findBlocker(String message) {

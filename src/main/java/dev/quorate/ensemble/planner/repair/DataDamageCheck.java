@@ -11,9 +11,8 @@ import dev.quorate.ensemble.state.health.MemberExitCode;
 import dev.quorate.model.Role;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Detects that a member will never sync again with its current data. Only failures that the data
@@ -76,19 +75,14 @@ public final class DataDamageCheck {
     boolean isElecting =
         pod.container() instanceof ContainerState.Running
             && member.server() instanceof Probed.Known<ServerFacts>(ServerFacts.NotServing _);
-    return isElecting && member.id().role() == Role.OBSERVER
-        ? latest(List.of(pod.serverUnreadySince(), pod.process().runningSince(), leaderSince))
-            .filter(since -> since.plus(timeout).isBefore(now))
-            .map(since ->
-                "its server is running but has not joined the existing leader for %d s"
-                    .formatted(Duration.between(since, now).toSeconds()))
-        : Optional.empty();
-  }
-
-  /** Returns empty if any of the times is unknown (invariant I2). */
-  private static Optional<Instant> latest(List<Optional<Instant>> times) {
-    return times.stream().allMatch(Optional::isPresent)
-        ? times.stream().flatMap(Optional::stream).max(Comparator.naturalOrder())
+    // An unknown time is not overdue (invariant I2).
+    boolean isOverdue =
+        Stream.of(pod.serverUnreadySince(), pod.process().runningSince(), leaderSince)
+            .allMatch(time -> time.filter(since -> since.plus(timeout).isBefore(now)).isPresent());
+    return isElecting && isOverdue && member.id().role() == Role.OBSERVER
+        ? Optional.of(
+            "its server is running but has not joined the existing leader for %d s"
+                .formatted(timeout.toSeconds()))
         : Optional.empty();
   }
 }

@@ -38,14 +38,16 @@ public record RollingRestartRule(RestartGate gate) implements PlanningRule {
     if (outdated.isEmpty() || !mismatches.isEmpty()) {
       return RuleResult.waitIfBlocked(mismatches);
     }
-    return mustScaleUpFirst(input) ? RuleResult.notApplicable() : restartOrWait(input, outdated);
+    // New members copy the data, after which the first one can restart without losing it.
+    return restartWouldLoseData(input) && input.ensemble().voters() > 1
+        ? RuleResult.notApplicable()
+        : restartOrWait(input, outdated);
   }
 
   /**
    * Returns the members that need a restart. Within a role, those that serve no clients come first.
    */
   private static List<MemberId> outdatedMembersInOrder(PlanInput input) {
-
     return input.state().members().values().stream()
         .filter(member -> input.committedConfig().server(member.id()).isPresent())
         .filter(member -> MemberAvailability.restartReason(input, member).isPresent())
@@ -77,11 +79,6 @@ public record RollingRestartRule(RestartGate gate) implements PlanningRule {
     return input.committedConfig().voters().size() > 1
         && input.quorum().areAllVotersSynced()
         && input.quorum().tolerableFailures() == 0;
-  }
-
-  /** The new members copy the data, after which the first one can restart without losing it. */
-  private static boolean mustScaleUpFirst(PlanInput input) {
-    return restartWouldLoseData(input) && input.ensemble().voters() > 1;
   }
 
   private static boolean restartWouldLoseData(PlanInput input) {

@@ -44,7 +44,8 @@ public final class PvcRecords {
       return List.of();
     }
     SortedMap<String, Action> records = new TreeMap<>();
-    pvcsWithChangedRequests(input).forEach(pvc -> records.put(pvc.name(), keepRecord(pvc)));
+    pvcsWithChangedRequests(input)
+        .forEach(pvc -> records.put(pvc.name(), keepRecord(pvc, pvc.repair())));
     departureRecords(input, config.get()).forEach(record -> records.put(record.pvc(), record));
     SortedSet<MemberId> voters = votersNowOrNext(input, config.get());
     quorum.synced().stream()
@@ -175,10 +176,6 @@ public final class PvcRecords {
   /** Adds the repair mark to the existing record. */
   public static Action withRepairMark(DataPvcFacts pvc, RepairMark mark) {
     return keepRecord(pvc, Optional.of(mark));
-  }
-
-  private static Action keepRecord(DataPvcFacts pvc) {
-    return keepRecord(pvc, pvc.repair());
   }
 
   private static Action keepRecord(DataPvcFacts pvc, Optional<RepairMark> mark) {

@@ -29,12 +29,9 @@ public record PvcTemplates(
 
   /** Returns the comparison for every role that has both a live and a desired StatefulSet. */
   public static Stream<PvcTemplates> all(PlanInput input) {
-    return Stream.of(Role.VOTER, Role.OBSERVER).flatMap(role -> of(role, input).stream());
-  }
-
-  /** Returns empty if the role has no live or no desired StatefulSet. */
-  static Optional<PvcTemplates> of(Role role, PlanInput input) {
-    return input.desired().statefulSet(role).flatMap(set -> of(role, set, input.state()));
+    return Stream.of(Role.VOTER, Role.OBSERVER)
+        .map(role -> input.desired().statefulSet(role).flatMap(set -> of(role, set, input.state())))
+        .flatMap(Optional::stream);
   }
 
   private static Optional<PvcTemplates> of(Role role, StatefulSet desired, ObservedState state) {
@@ -123,7 +120,8 @@ public record PvcTemplates(
                 .allMatch(v -> isLess(size(p.desired()), v.requested())))
         .map(p ->
             "%s.size: is %s, but the PVCs have %s and cannot shrink; set it to %s or more"
-                .formatted(specField(p.live()), size(p.desired()), size(p.live()), size(p.live())))
+                .formatted(
+                    specField(name(p.live())), size(p.desired()), size(p.live()), size(p.live())))
         .toList();
   }
 
@@ -163,10 +161,6 @@ public record PvcTemplates(
 
   private String specField() {
     return role == Role.VOTER ? "spec.storage" : "spec.observers.storage";
-  }
-
-  private String specField(PersistentVolumeClaim template) {
-    return specField(name(template));
   }
 
   private static Optional<PersistentVolumeClaim> find(

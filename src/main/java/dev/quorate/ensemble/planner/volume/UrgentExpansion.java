@@ -4,7 +4,6 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
-import dev.quorate.ensemble.state.VolumeFacts;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -50,13 +49,8 @@ public final class UrgentExpansion {
 
   private static Stream<Action> pendingExpansions(PlanInput input, VolumeExpansion expansion) {
     return expansion.volumes().stream()
-        .filter(volume -> isMemberUnsynced(input, volume))
+        .filter(v -> input.health().containsKey(v.member()) && !input.isServing(v.member()))
         .filter(expansion::needsNewRequest)
         .map(expansion::expand);
-  }
-
-  private static boolean isMemberUnsynced(PlanInput input, VolumeFacts volume) {
-    var health = input.health().get(volume.member());
-    return health != null && !health.isSynced();
   }
 }
