@@ -171,4 +171,23 @@ class EphemeralDataLossTest {
     assertThat(asksToConfirm(planner.plan(Ensembles.three(), afterReplacementOfAllPods())))
         .isFalse();
   }
+
+  /** Deleting such pods again has no effect, and forcing it can leave two ensembles. */
+  @Test
+  void recoveryExplainsHowToRemoveThePodsOfLostNodes() {
+    var states = withSurvivor(afterReplacementOfAllPods()).terminating(2).terminating(3);
+
+    var plan = planner.plan(RECOVERING, states);
+
+    assertNothingIsGivenUp(plan);
+    assertThat(plan.stage().message()).contains("power the machine off");
+  }
+
+  /** Its data ends with the pod, so the other pods have the only copy. */
+  @Test
+  void recoveryFromATerminatingPodDoesNotAdviseDeletingPods() {
+    var plan = planner.plan(RECOVERING, killed(confirmedBy(3), 2).terminating(1));
+
+    assertThat(plan.stage().message()).contains("Keep all pods").doesNotContain("delete the pods");
+  }
 }

@@ -93,4 +93,9 @@ class LeaderlessRestartTest {
     IntStream.rangeClosed(1, 3).forEach(id -> states.change(id, m -> m.hasPvc = false));
     assertWaits(next(states));
   }
+
+  @Test
+  void memberWithATerminatingPvcKeepsItsPod() {
+    assertThat(next(electing(61).pvcTerminating(3))).containsExactly("delete zk-1");
+  }
 }

@@ -173,4 +173,45 @@ class RecoveryTest {
     assertThat(steps.nextSteps(ensemble, state, RecentObservations.NONE.withRecovering(true)))
         .containsExactly("make 2 pods");
   }
+
+  /** Kubernetes would delete the last copy of the data as soon as the pod has stopped. */
+  @Test
+  void survivorWithATerminatingPvcIsNotStopped() {
+    var plan = steps.plan(RECOVERY_REQUESTED, lost().pvcTerminating(2));
+
+    assertThat(plan.actions()).noneMatch(Action::isDisruptive);
+    assertThat(plan.blockers())
+        .singleElement()
+        .asString()
+        .contains("RecoveryRefused", "kubectl zk backup", "--from zk-1");
+  }
+
+  @Test
+  void terminatingPvcOfALostMemberDoesNotDelayTheRecovery() {
+    var states = ObservedStates.healthy(3).electing().terminating(1).pvcTerminating(1);
+
+    assertThat(steps.nextSteps(RECOVERY_REQUESTED, states)).containsExactly("stop zk");
+  }
+
+  @Test
+  void correctedSpecDoesNotDeleteATerminatingPvcWithoutAQuorum() {
+    var states = lost().crashLooping(2, 1, 9).at(ObservedStates.NOW.plusSeconds(600));
+    assertThat(steps.nextStepsWithActualRevisions(NO_REQUEST, states))
+        .containsExactly("delete zk-1");
+
+    var plan = steps.planWithActualRevisions(NO_REQUEST, states.pvcTerminating(2));
+
+    assertThat(plan.actions()).noneMatch(Action::isDisruptive);
+    assertThat(plan.stage().message()).contains("(zk-1)", "terminating PVC");
+  }
+
+  /** Voters on nodes that are only cut off keep serving after their pod objects are deleted. */
+  @Test
+  void adviceForAStuckPodIsToPowerItsNodeOffFirst() {
+    var states = ObservedStates.healthy(3).electing().terminating(1).replicas(0);
+
+    assertThat(steps.plan(RECOVERY_REQUESTED, states).stage().message())
+        .contains("power the machine off")
+        .doesNotContain("delete the Node");
+  }
 }

@@ -35,7 +35,7 @@ public final class BrokenPods {
         .findFirst();
   }
 
-  /** Explains why a corrected spec does not reach voters with ephemeral storage, if it does not. */
+  /** Explains why a corrected spec does not reach voters whose data would end with their pods. */
   public static Optional<String> describeKeptPods(PlanInput input) {
     var kept =
         input.state().members().values().stream()
@@ -44,7 +44,7 @@ public final class BrokenPods {
             .map(m -> input.podName(m.id()))
             .toList();
     return Optional.of(
-            "without a quorum, the operator does not replace outdated pods (%s), because they would lose their ephemeral data"
+            "without a quorum, the operator does not replace outdated pods (%s), because they would lose their ephemeral data or a terminating PVC"
                 .formatted(String.join(", ", kept)))
         .filter(_ -> !kept.isEmpty());
   }
@@ -74,11 +74,12 @@ public final class BrokenPods {
   }
 
   /**
-   * Ephemeral data outlives a container restart, but not the pod. A voter that starts empty cannot
-   * vote until a leader has sent it the data, so without a quorum only the old pod can help.
+   * Ephemeral data or a terminating PVC outlives a container restart, but not the pod. A voter that
+   * starts empty cannot vote until a leader has sent it the data, so without a quorum only the old
+   * pod can help.
    */
   private static boolean wouldLoseNeededData(PlanInput input, MemberId id) {
-    return input.ensemble().hasEphemeralStorage()
+    return (input.ensemble().hasEphemeralStorage() || input.state().member(id).losesPvcWithPod())
         && id.role() == Role.VOTER
         && input.formationState().isFormed()
         && !input.quorum().isAvailable();

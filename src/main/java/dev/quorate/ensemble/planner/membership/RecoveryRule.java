@@ -33,6 +33,9 @@ import java.util.stream.Collectors;
  * second leader. Then one member starts alone, and the others sync from it.
  */
 public final class RecoveryRule implements PlanningRule {
+  private static final String LOST_NODE_ADVICE =
+      "If a pod stays Terminating on a lost node, power the machine off, and then taint the node; see docs/runbooks/MemberMissing.md";
+
   @Override
   public RuleResult evaluate(PlanInput input) {
     var ephemeralRecovery =
@@ -88,6 +91,9 @@ public final class RecoveryRule implements PlanningRule {
 
   private static RuleResult nextStep(PlanInput input, NewHistoryRequest request) {
     String member = input.podName(request.member());
+    if (request.backup().isEmpty() && input.state().member(request.member()).losesPvcWithPod()) {
+      return refuseForTerminatingPvc(input, member);
+    }
     for (Role role : List.of(Role.OBSERVER, Role.VOTER)) {
       if (input.state().replicas(role) > 0) {
         String message =
@@ -102,12 +108,23 @@ public final class RecoveryRule implements PlanningRule {
     var pods = input.state().pods().map(PodFacts::name).collect(Collectors.joining(", "));
     if (!pods.isEmpty()) {
       String message =
-          ("%s starts as the only member after all pods have terminated; waiting for: %s. If a pod"
-                  + " is stuck on a node that is permanently lost, delete the Node object")
-              .formatted(member, pods);
-      return new RuleResult.Wait(stage(message), List.of(Blocker.of(Reason.RECOVERING, message)));
+          "%s starts as the only member after all pods have terminated; waiting for: %s. %s"
+              .formatted(member, pods, LOST_NODE_ADVICE);
+      return RuleResult.waitFor(Reason.RECOVERING, message);
     }
     return beginHistory(input, request, input.state().numbering().ordinal(request.member()) + 1);
+  }
+
+  private static RuleResult refuseForTerminatingPvc(PlanInput input, String member) {
+    var names = input.names();
+    return RuleResult.waitFor(
+        Reason.RECOVERY_REFUSED,
+        "stopping %s would delete the data on its terminating PVC. Keep the pod, and download the data for a new ensemble (docs/how-to/disaster-recovery.md): %s"
+            .formatted(
+                member,
+                ShellLine.format(
+                    "kubectl zk backup %s -n %s --from %s",
+                    names.cluster(), names.namespace(), member)));
   }
 
   /**
@@ -129,7 +146,7 @@ public final class RecoveryRule implements PlanningRule {
                   member,
                   ShellLine.format(
                       "kubectl zk recover %s -n %s --yes", names.cluster(), names.namespace()));
-      return new RuleResult.Wait(stage(message), List.of(Blocker.of(Reason.RECOVERING, message)));
+      return RuleResult.waitFor(Reason.RECOVERING, message);
     }
     var voters = voters(input);
     var withData =
@@ -148,12 +165,17 @@ public final class RecoveryRule implements PlanningRule {
     if (unfinished.isPresent()) {
       return finishEarlierRecoveryFirst(input, unfinished.get());
     }
-    if (!EphemeralData.mayHaveData(input.state().member(request.member()))
+    if (!canKeepData(input, request.member())
         || withData.size() > voters.size() / 2
         || !isNoVoterServing(input)) {
       return refuseInRunningPods(input, request, withData.size(), voters.size());
     }
     return beginHistory(input, request, input.state().replicas(Role.VOTER));
+  }
+
+  private static boolean canKeepData(PlanInput input, MemberId id) {
+    return EphemeralData.mayHaveData(input.state().member(id))
+        && input.pod(id).filter(PodFacts::terminating).isEmpty();
   }
 
   /** Whether the action brings back a voter to the only one that a recovery or restore has left. */
@@ -169,17 +191,17 @@ public final class RecoveryRule implements PlanningRule {
     var names = input.names();
     String member = input.podName(request.member());
     String cause =
-        EphemeralData.mayHaveData(input.state().member(request.member()))
+        canKeepData(input, request.member())
             ? ("a recovery with ephemeral storage requires that %s has data, and that most voters"
                     + " have none, but %d of %d may have data. If that member has the newest data, delete"
-                    + " the pods of the other voters")
-                .formatted(member, withData, voters)
-            : member + " has no data. Keep all pods, and recover from a different member";
+                    + " the pods of the other voters. %s")
+                .formatted(member, withData, voters, LOST_NODE_ADVICE)
+            : member
+                + " has no data, or is terminating. Keep all pods, and recover from a different member";
     String compare =
         ShellLine.format("kubectl zk recover %s -n %s", names.cluster(), names.namespace());
-    return RuleResult.waitIfBlocked(
-        List.of(
-            Blocker.of(Reason.RECOVERY_REFUSED, cause + ". To compare the members: " + compare)));
+    return RuleResult.waitFor(
+        Reason.RECOVERY_REFUSED, cause + ". To compare the members: " + compare);
   }
 
   /** Whether too many voters may have data now, but not once the empty ones have confirmed. */

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  *       I2).
  *   <li>Every member with the new template is running, so a template that does not start costs only
  *       one member.
- *   <li>A member without a PVC keeps its pod, because it would lose its data.
+ *   <li>A member with no PVC or a terminating one keeps its pod, because it would lose its data.
  * </ul>
  */
 final class LeaderlessRestart {
@@ -47,7 +47,7 @@ final class LeaderlessRestart {
     return mayAnyRestart(input, voters)
         ? voters.reversed().stream()
             .filter(member -> !runsDesiredRevision(input, member) && isElecting(member))
-            .filter(member -> member.pvc().isPresent())
+            .filter(member -> member.pvc().isPresent() && !member.losesPvcWithPod())
             .findFirst()
             .map(member -> restart(input, member))
         : Optional.empty();
