@@ -133,7 +133,6 @@ public final class RecoveryRule implements PlanningRule {
    * history when its container restarts, which the operator has no permission to cause.
    */
   private static RuleResult nextStepInRunningPods(PlanInput input, NewHistoryRequest request) {
-    var names = input.names();
     String member = input.podName(request.member());
     if (NewHistoryProgress.hasStarted(request, input.state())) {
       if (EphemeralData.isEmpty(input.state().member(request.member()))) {
@@ -142,10 +141,7 @@ public final class RecoveryRule implements PlanningRule {
       }
       String message =
           "%s starts as the only member when its container restarts. Do not delete the pod; run: %s"
-              .formatted(
-                  member,
-                  ShellLine.format(
-                      "kubectl zk recover %s -n %s --yes", names.cluster(), names.namespace()));
+              .formatted(member, recoverCommand(input, "--yes"));
       return RuleResult.waitFor(Reason.RECOVERING, message);
     }
     var voters = voters(input);
@@ -188,7 +184,6 @@ public final class RecoveryRule implements PlanningRule {
 
   private static RuleResult refuseInRunningPods(
       PlanInput input, NewHistoryRequest request, int withData, int voters) {
-    var names = input.names();
     String member = input.podName(request.member());
     String cause =
         canKeepData(input, request.member())
@@ -198,10 +193,8 @@ public final class RecoveryRule implements PlanningRule {
                 .formatted(member, withData, voters, LOST_NODE_ADVICE)
             : member
                 + " has no data, or is terminating. Keep all pods, and recover from a different member";
-    String compare =
-        ShellLine.format("kubectl zk recover %s -n %s", names.cluster(), names.namespace());
     return RuleResult.waitFor(
-        Reason.RECOVERY_REFUSED, cause + ". To compare the members: " + compare);
+        Reason.RECOVERY_REFUSED, cause + ". To compare the members: " + recoverCommand(input));
   }
 
   /** Whether too many voters may have data now, but not once the empty ones have confirmed. */
@@ -228,8 +221,7 @@ public final class RecoveryRule implements PlanningRule {
                 ShellLine.format(
                     "kubectl annotate zkc %s -n %s --overwrite %s=%s",
                     names.cluster(), names.namespace(), Labels.RECOVER_FROM, marker),
-                ShellLine.format(
-                    "kubectl zk recover %s -n %s --yes", names.cluster(), names.namespace()));
+                recoverCommand(input, "--yes"));
     return RuleResult.waitIfBlocked(List.of(Blocker.of(Reason.RECOVERY_REFUSED, message)));
   }
 
@@ -266,6 +258,12 @@ public final class RecoveryRule implements PlanningRule {
             ResourceKeys.SERVERS, new QuorumConfig(0, List.of(serverLine)).renderForJoiners())
         .addToData(ResourceKeys.HISTORY, request.marker())
         .build();
+  }
+
+  private static String recoverCommand(PlanInput input, String... options) {
+    var names = input.names();
+    return ShellLine.format(
+        "kubectl zk recover %s -n %s %s", names.cluster(), names.namespace(), List.of(options));
   }
 
   private static Stage stage(String message) {
