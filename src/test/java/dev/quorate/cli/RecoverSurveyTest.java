@@ -2,6 +2,7 @@ package dev.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.local.api.subresource.PodRuntime;
 import dev.quorate.testing.RequiresLinux;
 import dev.quorate.testing.Yaml;
@@ -89,6 +90,43 @@ class RecoverSurveyTest implements PodRuntime {
 
     assertThat(cli.run("recover", "zk").out()).contains("from the data of zk-0", "quarantined");
     assertThat(cli.run("recover", "zk", "--from", "zk-1").out()).contains("from the data of zk-1");
+  }
+
+  /** If the chosen member cannot start, the user has to choose a different one. */
+  @Test
+  void previewComparesTheMembersDuringARecovery() throws IOException {
+    writeSnapshot("zk-1", 7);
+    reportCondition("Ready", "False", "Recovering");
+
+    assertThat(cli.run("recover", "zk").out())
+        .contains("already running")
+        .containsPattern("zk-1 +7 ");
+  }
+
+  /** The operator may have been on one of the lost nodes. */
+  @Test
+  void quorumInTheStatusIsNotPresentedAsCertain() {
+    reportCondition("QuorumAvailable", "True", "QuorumAvailable");
+
+    assertThat(cli.run("recover", "zk").err())
+        .contains("the operator may be down", "kubectl zk doctor zk");
+  }
+
+  private void reportCondition(String type, String status, String reason) {
+    var cluster =
+        Yaml.parse(
+            ZookeeperCluster.class,
+            """
+            metadata: {name: zk, namespace: default, annotations: {zookeeper.quorate.dev/recover-from: zk-0}}
+            spec: {storage: {type: Ephemeral, acknowledgeDataLoss: true}}
+            status:
+              conditions: [{type: %s, status: '%s', reason: %s, message: '', lastTransitionTime: '2026-01-01T00:00:00Z'}]
+            """,
+            type,
+            status,
+            reason);
+    cluster.setMetadata(served.client().resource(cluster).update().getMetadata());
+    served.client().resource(cluster).updateStatus();
   }
 
   private void createPod(String name, String role, int id) throws IOException {

@@ -93,6 +93,9 @@ public final class RecoverCommand extends ClusterCommand {
   protected int run() throws InterruptedException {
     var facts = readCluster();
     if (isAlreadyRunning(facts)) {
+      if (!yes) {
+        printSurvey(VolumeSurvey.of(api(), facts));
+      }
       context
           .out()
           .println(
@@ -102,13 +105,11 @@ public final class RecoverCommand extends ClusterCommand {
     }
     if (facts.hasQuorum()) {
       throw new CommandException(
-          "%s has a quorum, so there is nothing to recover.%s"
-              .formatted(name, describeSetAsideData(facts)));
+          "%s has a quorum, so there is nothing to recover.%s%nIf clients cannot connect, the operator may be down and its status stale. To check: %s"
+              .formatted(name, describeSetAsideData(facts), hints().doctor()));
     }
     var survey = VolumeSurvey.of(api(), facts);
-    if (!survey.isEmpty()) {
-      print(survey.toTable().lines(colorMode()));
-    }
+    printSurvey(survey);
     var chosen = from == null ? chooseNewest(facts, survey) : chooseRequested(survey);
     if (chosen.isSetAside() && facts.hasEphemeralStorage() && survey.readable().contains(chosen)) {
       REQUIRE_SET_ASIDE_SUPPORT.readText(MemberDatabase.target(api(), chosen.pod()));
@@ -122,6 +123,12 @@ public final class RecoverCommand extends ClusterCommand {
     return send(facts, request);
   }
 
+  private void printSurvey(VolumeSurvey survey) {
+    if (!survey.isEmpty()) {
+      print(survey.toTable().lines(colorMode()));
+    }
+  }
+
   /** With persistent storage, the operator does the rest on its own. */
   private int finish(ClusterFacts facts, String request) throws InterruptedException {
     if (yes && facts.hasEphemeralStorage()) {
@@ -130,7 +137,7 @@ public final class RecoverCommand extends ClusterCommand {
     return ExitCode.OK;
   }
 
-  /** The members are stopped then, so their data cannot be compared again. */
+  /** The members may be stopped then, so the command must not choose one again. */
   private boolean isAlreadyRunning(ClusterFacts facts) {
     return facts.isRecovering()
         && facts
