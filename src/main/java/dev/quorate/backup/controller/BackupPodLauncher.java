@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Creates, deletes and inspects the pods that take the backup requested by a ZookeeperBackup
@@ -111,11 +112,24 @@ record BackupPodLauncher(
 
   /** Whether the task of the pod has retention limits. */
   static boolean appliesRetention(Pod pod) {
+    return tasksOf(pod).anyMatch(task -> task.hasNonNull("keep"));
+  }
+
+  /** Whether the pod would label the current data with an earlier ensemble or history. */
+  static boolean isOutdated(Pod pod, CachedEnsemble cached) {
+    var uid = cached.ensemble().owner().uid();
+    var history = cached.topology().data().history().orElse("");
+    return tasksOf(pod)
+        .anyMatch(task ->
+            !task.path("uid").asText().equals(uid)
+                || !task.path("history").asText().equals(history));
+  }
+
+  private static Stream<JsonNode> tasksOf(Pod pod) {
     return pod.getSpec().getContainers().stream()
         .flatMap(container -> container.getEnv().stream())
         .filter(variable -> variable.getName().equals(BackupEnvVar.TASK.variableName()))
-        .anyMatch(
-            task -> Serialization.unmarshal(task.getValue(), JsonNode.class).hasNonNull("keep"));
+        .map(task -> Serialization.unmarshal(task.getValue(), JsonNode.class));
   }
 
   ConditionValue create(ZookeeperBackup backup, CachedEnsemble cached, OwnedPods pods) {

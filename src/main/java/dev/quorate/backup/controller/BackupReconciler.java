@@ -11,6 +11,7 @@ import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Labels;
+import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
 import dev.quorate.model.job.BackupStep;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
@@ -68,7 +69,7 @@ record BackupReconciler(
       }
       return UpdateControl.noUpdate();
     }
-    stopPodsIfDataDiffers(backup, ownedPods);
+    stopUnsafePods(backup, ownedPods);
     var condition =
         BackupSpecValidator.validate(backup.getSpec().unreadable(), backup.getSpec().storage())
             .or(() -> checkRunningPods(ownedPods));
@@ -82,15 +83,26 @@ record BackupReconciler(
         .orElseGet(() -> start(backup, ownedPods, context));
   }
 
-  /** A pod may have started before the difference was found. A new pod takes its place later. */
-  private void stopPodsIfDataDiffers(ZookeeperBackup backup, OwnedPods ownedPods) {
+  /** A pod may predate a divergence or a restore. A new pod takes its place later. */
+  private void stopUnsafePods(ZookeeperBackup backup, OwnedPods ownedPods) {
     var verdict = ensembles.dataVerdict(backup, backup.getSpec().clusterRef());
+    var cached = ensembles.ensembles().findCached(backup, backup.getSpec().clusterRef());
+    boolean keepsAll =
+        verdict == Verdict.MEMBER_DIVERGED || cached.filter(this::awaitsRestore).isPresent();
     ownedPods.unfinished().stream()
         .filter(pod -> !pod.isMarkedForDeletion())
         .filter(pod ->
             verdict.distrustsLeader()
-                || (verdict == Verdict.MEMBER_DIVERGED && BackupPodLauncher.appliesRetention(pod)))
+                || cached.filter(now -> BackupPodLauncher.isOutdated(pod, now)).isPresent()
+                || (keepsAll && BackupPodLauncher.appliesRetention(pod)))
         .forEach(pods::delete);
+  }
+
+  /** If its backup expired after the trial, a restore would stop the members and then fail. */
+  private boolean awaitsRestore(CachedEnsemble cached) {
+    var data = cached.topology().data();
+    var requested = cached.ensemble().requests().newHistory().map(NewHistoryRequest::marker);
+    return data.restoring() || (requested.isPresent() && !requested.equals(data.history()));
   }
 
   private ConditionValue createPodUnlessBlocked(
@@ -104,7 +116,8 @@ record BackupReconciler(
     }
     boolean isConsistent =
         ensembles.dataVerdict(backup, backup.getSpec().clusterRef()) == Verdict.CONSISTENT;
-    return (isConsistent ? pods : pods.withoutRetention()).create(backup, ensemble, ownedPods);
+    var launcher = isConsistent && !awaitsRestore(ensemble) ? pods : pods.withoutRetention();
+    return launcher.create(backup, ensemble, ownedPods);
   }
 
   /** Deletes pods on unreachable nodes, and returns the progress of a pod that has not finished. */
