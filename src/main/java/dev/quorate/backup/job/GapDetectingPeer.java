@@ -10,9 +10,12 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.security.sasl.SaslException;
 import org.apache.jute.Record;
@@ -47,7 +50,9 @@ final class GapDetectingPeer extends QuorumPeer {
   /** When the peer last had contact with a leader of its history; empty while it has no data. */
   private volatile Optional<Instant> lastContact;
 
-  private volatile long connectedAtNanos;
+  /** Recent times at which this process was running and connected to its current leader. */
+  private final NavigableSet<Instant> connectedTimes = new ConcurrentSkipListSet<>();
+
   private volatile boolean isConnected;
 
   /** Why the sync with a leader has left a gap; null if it has not. */
@@ -139,7 +144,7 @@ final class GapDetectingPeer extends QuorumPeer {
   public void setZabState(ZabState state) {
     boolean isBroadcasting = state == ZabState.BROADCAST;
     if (isBroadcasting && !isConnected) {
-      connectedAtNanos = System.nanoTime();
+      connectedTimes.clear();
       unfinishedSyncs.set(0);
     } else if (!isBroadcasting && isConnected) {
       lastContact = Optional.of(clock.instant());
@@ -182,9 +187,21 @@ final class GapDetectingPeer extends QuorumPeer {
     return Optional.ofNullable(syncGap).or(epochChanges::findGap);
   }
 
-  /** Returns how long the peer has followed the same leader without interruption. */
-  Duration connectionAge() {
-    return isConnected ? Duration.ofNanos(System.nanoTime() - connectedAtNanos) : Duration.ZERO;
+  /**
+   * Returns the time of the latest call since which the peer has followed the same leader for the
+   * margin; the epoch if there is none. Other times prove nothing, because a process that was
+   * paused notices only afterward that it has lost its leader.
+   */
+  Instant confirmConnection(Duration margin) {
+    if (!isConnected) {
+      return Instant.EPOCH;
+    }
+    var now = clock.instant();
+    connectedTimes.add(now);
+    var confirmed =
+        Objects.requireNonNullElse(connectedTimes.floor(now.minus(margin)), Instant.EPOCH);
+    connectedTimes.headSet(confirmed).clear();
+    return confirmed;
   }
 
   /**

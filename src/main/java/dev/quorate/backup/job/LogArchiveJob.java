@@ -180,9 +180,10 @@ public record LogArchiveJob(
         && observer.peer().filter(GapDetectingPeer::hasGap).isEmpty()) {
       var elapsed = Duration.ofNanos(System.nanoTime() - lastUploadNanos);
       var peer = observer.peer();
+      var until = peer.map(one -> one.confirmConnection(safetyMargin())).orElse(Instant.EPOCH);
       if (peer.isPresent()
           && isUploadDue(elapsed, !uploader.hasUploaded(peer.get().requestedZxid()))) {
-        uploadNewTransactions(peer.get(), uploader, run.store());
+        uploadNewTransactions(peer.get(), until, uploader, run.store());
         lastUploadNanos = System.nanoTime();
       }
       hasEnded = observer.awaitTermination(POLL_INTERVAL);
@@ -224,10 +225,8 @@ public record LogArchiveJob(
   }
 
   private void uploadNewTransactions(
-      GapDetectingPeer peer, LogSegmentUploader uploader, BackupStorageBackend store)
+      GapDetectingPeer peer, Instant until, LogSegmentUploader uploader, BackupStorageBackend store)
       throws MissingTransactionsException {
-    var until =
-        peer.connectionAge().compareTo(safetyMargin()) >= 0 ? safeCompleteTime() : Instant.EPOCH;
     var committed = peer.lastCommittedZxid();
     // The peer detects a gap before it applies the data that the leader sends instead.
     if (committed.isEmpty() || peer.hasGap()) {
@@ -260,10 +259,6 @@ public record LogArchiveJob(
       LOG.warn("cannot upload transactions, will retry: {}", e.getMessage());
       return Optional.empty();
     }
-  }
-
-  private Instant safeCompleteTime() {
-    return progress.clock().instant().minus(safetyMargin());
   }
 
   /**

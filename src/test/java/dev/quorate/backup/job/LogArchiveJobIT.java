@@ -45,6 +45,9 @@ class LogArchiveJobIT {
   private static final Duration NEVER = Duration.ofDays(1);
   private static final int WRITES = 200;
 
+  /** Creating this file advances the clock of the pod by an hour, as a pause of its node does. */
+  private static final String PAUSE_FILE = "paused";
+
   @TempDir Path folder;
   private BareEnsemble ensemble;
   private CuratorFramework client;
@@ -58,6 +61,10 @@ class LogArchiveJobIT {
       var hosts = List.of(args[0].split(",", -1));
       var folder = Path.of(args[1]);
       Directories.deleteRecursively(folder.resolve("work"));
+      InstantSource clock =
+          () ->
+              Instant.now()
+                  .plus(Duration.ofHours(Files.exists(folder.resolve(PAUSE_FILE)) ? 1 : 0));
       new LogArchiveJob(
               task(hosts, folder),
               hosts.getFirst().replaceFirst("\\d+$", "253"),
@@ -65,7 +72,7 @@ class LogArchiveJobIT {
               Files.createDirectory(folder.resolve("work")),
               Duration.ofMinutes(1),
               Duration.parse(args[2]),
-              new LogArchiveProgress(InstantSource.system()))
+              new LogArchiveProgress(clock))
           .runUntilTerminated();
     }
   }
@@ -202,6 +209,29 @@ class LogArchiveJobIT {
     }
 
     Eventually.holds("the request is stored", () -> lastArchivedZxid() > last);
+  }
+
+  /** After a pause, the connection looks intact until the observer's next read fails. */
+  @Test
+  void doesNotMarkThePeriodOfAPauseAsArchived() throws Exception {
+    followWrites(Duration.ofMillis(200));
+    Eventually.holds("the archive has a time", () -> completeUntil().isAfter(Instant.EPOCH));
+
+    ensemble.server(1).signal("STOP");
+    Files.createFile(folder.resolve(PAUSE_FILE));
+    Eventually.holds(
+        "the observer has lost its leader",
+        () -> Files.readString(folder.resolve("pod.log")).contains("SocketTimeoutException"));
+    ensemble.server(1).kill();
+
+    assertThat(completeUntil()).isBefore(Instant.now());
+  }
+
+  private Instant completeUntil() throws IOException {
+    try (var store = BackupStorageFactory.open(storageLocation(folder))) {
+      var log = new TransactionLogArchive(store, "uid", Optional.empty(), folder);
+      return PointInTimeReplayer.completeUntil(log.listSegments(), TransactionLogArchive.MAX_ZXID);
+    }
   }
 
   /** The leader forgets its last 500 transactions in less time than a base backup takes. */
