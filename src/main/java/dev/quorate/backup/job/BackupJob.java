@@ -42,6 +42,7 @@ public record BackupJob(
       var backupRepository = new BackupRepository(store, key, work);
       var existing = backupRepository.find(task.name(), task.uid());
       if (existing.isPresent()) {
+        backupRepository.verify(existing.get());
         var backupManifest = existing.get().backupManifest();
         LOG.info(
             "backup {} already exists in the backup storage; it was taken at {}",

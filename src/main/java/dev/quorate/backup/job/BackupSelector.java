@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -61,18 +62,19 @@ public final class BackupSelector {
   }
 
   /**
-   * Returns the newest backup of the ensemble that the name identifies, and then the older ones
-   * from which the log archive leads to its data.
+   * Returns the backups that lead to the data of the named ensemble's newest backup, those with the
+   * furthest known end first. The newest may name a wrong archive, if its pod predates a restore.
    */
   List<StoredBackup> selectNewestOfEnsemble() throws IOException {
     var candidates = candidates(Instant.MAX);
-    var chosen = new ArrayList<StoredBackup>();
+    var byEnd = new TreeMap<Long, List<StoredBackup>>(Comparator.reverseOrder());
     for (var backup : candidates) {
-      if (Long.compareUnsigned(lastReachableZxid(backup), candidates.getFirst().zxid()) >= 0) {
-        chosen.add(backup);
+      long end = lastReachableZxid(backup);
+      if (Long.compareUnsigned(end, candidates.getFirst().zxid()) >= 0) {
+        byEnd.computeIfAbsent(end, _ -> new ArrayList<>()).add(backup);
       }
     }
-    return chosen;
+    return byEnd.values().stream().flatMap(List::stream).toList();
   }
 
   /**

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.backup.OfflineDatabase;
 import dev.quorate.backup.TxnLogFiles;
 import dev.quorate.backup.storage.BackupKey;
@@ -12,6 +14,7 @@ import dev.quorate.backup.storage.DirectoryStorage;
 import dev.quorate.backup.storage.StoredBackup;
 import dev.quorate.backup.storage.TransactionLogArchive;
 import dev.quorate.model.RestoreSource;
+import dev.quorate.model.job.BackupTask;
 import dev.quorate.model.job.RestoreCheckResult;
 import dev.quorate.model.job.RestoreParameters;
 import dev.quorate.model.job.StorageLocation;
@@ -216,6 +219,34 @@ class DamagedStorageTest {
     assertThatIOException()
         .isThrownBy(() -> restore(new Request(null, null, "")))
         .withMessageContaining("newer.team.json");
+  }
+
+  /** A pod that was created before a restore, but ran after it, has written such a manifest. */
+  @Test
+  void backupThatNamesAnEarlierHistoryDoesNotHideTheArchive() throws IOException {
+    fillStorage();
+    var file = store.resolve("newer.team.json").toFile();
+    var json = new ObjectMapper();
+    json.writeValue(
+        file, json.readValue(file, ObjectNode.class).put("history", "earlier").without("checksum"));
+
+    assertThat(restore(new Request(null, RestoreSource.LATEST, ""))).isEqualTo("01245");
+  }
+
+  @Test
+  void existingBackupIsReportedOnlyIfItsDataIsIntact() throws Exception {
+    fillStorage();
+    var place = parameters(null, null).place();
+    var task =
+        new BackupTask(
+            "newer", "team/zk", "team", null, null, List.of(), Map.of(), place, null, NIGHT);
+    var job =
+        new BackupJob(task, "", key, newDirectory(), Duration.ZERO, InstantSource.fixed(NIGHT));
+    assertThat(job.run().found()).isTrue();
+
+    Files.delete(store.resolve("newer.team.snapshot.gz"));
+
+    assertThat(job.run().failure()).contains("newer.team.snapshot.gz is missing");
   }
 
   @Test
