@@ -30,13 +30,14 @@ public final class BackupLocations {
             .equals(other.bucket().map(BackupStorage.Bucket::name));
   }
 
-  /** Ignores the credentials and the identity, because a restore may need different ones. */
-  static boolean readsSameFiles(BackupStorage one, BackupStorage other) {
-    return isSameLocation(one, other)
-        && one.keySecret().equals(other.keySecret())
-        && one.bucket()
+  /** A restore may need other credentials, another identity, and the keys of later segments. */
+  static boolean readsSameFiles(BackupStorage backup, BackupStorage restore) {
+    return isSameLocation(backup, restore)
+        && (backup.keySecret().isEmpty() || restore.keySecret().isPresent())
+        && backup
+            .bucket()
             .flatMap(BackupStorage.Bucket::endpoint)
-            .equals(other.bucket().flatMap(BackupStorage.Bucket::endpoint));
+            .equals(restore.bucket().flatMap(BackupStorage.Bucket::endpoint));
   }
 
   static BackupStorage storageOf(ZookeeperBackup backup) {

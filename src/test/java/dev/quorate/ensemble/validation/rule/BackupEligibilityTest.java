@@ -30,10 +30,23 @@ class BackupEligibilityTest {
         "false | s3: {bucket: others}",
         "false | s3: {bucket: backups, endpoint: 'https://minio'}",
         "false | s3: {bucket: backups}, path: other",
-        "false | s3: {bucket: backups}, keySecretName: key"
+        "true  | s3: {bucket: backups}, keySecretName: key"
       })
-  void onlyTheLocationAndTheKeyMustMatch(boolean isEligible, String storage) {
-    var backup = Serialization.unmarshal(BACKUP, ZookeeperBackup.class);
+  void onlyTheLocationMustMatch(boolean isEligible, String storage) {
+    assertEligibility(isEligible, BACKUP, storage);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, key", "true, all-keys", "false, null"})
+  void encryptedBackupNeedsAKeyFromAnySecret(boolean isEligible, String secret) {
+    assertEligibility(
+        isEligible,
+        BACKUP.replace("pod:", "keySecretName: key, pod:"),
+        "s3: {bucket: backups}, keySecretName: " + secret);
+  }
+
+  private static void assertEligibility(boolean isEligible, String backupYaml, String storage) {
+    var backup = Serialization.unmarshal(backupYaml, ZookeeperBackup.class);
     var yaml =
         """
         apiVersion: zookeeper.quorate.dev/v1alpha1
