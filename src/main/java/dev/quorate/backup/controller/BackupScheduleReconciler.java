@@ -89,7 +89,7 @@ record BackupScheduleReconciler(
       return requeueAfter(ResourceRequeueDelays.STEADY_STATE);
     }
     var health = new ScheduleHealth(state, findArchiveStatus(schedule, ownedPods, archiveBlocker));
-    recordMetrics(schedule, state.lastSuccessTime(), state.isOverdue(now), health.archiveStatus());
+    recordMetrics(schedule, state.isOverdue(now), health.archiveStatus());
     var blocker =
         logArchivePods
             .findBackupBlocker(schedule)
@@ -131,8 +131,7 @@ record BackupScheduleReconciler(
     if (logArchivePods.findSuspensionReason(schedule).isPresent()) {
       meters.remove(schedule.getMetadata().getNamespace(), schedule.getMetadata().getName());
     } else {
-      var lastSuccess = ScheduledBackups.lastSuccessTime(schedule, backupsOf(schedule));
-      recordMetrics(schedule, lastSuccess, true, archiveStatus);
+      recordMetrics(schedule, true, archiveStatus);
     }
     report(schedule, new ScheduleHealth(null, archiveStatus), cause, context);
     return requeueAfter(ResourceRequeueDelays.STEADY_STATE);
@@ -147,14 +146,13 @@ record BackupScheduleReconciler(
 
   private void recordMetrics(
       ZookeeperBackupSchedule schedule,
-      Instant newest,
       boolean isOverdue,
       Optional<LogArchiveStatus> archiveStatus) {
     meters.record(
         schedule.getMetadata().getNamespace(),
         schedule.getMetadata().getName(),
         new BackupMeters.ScheduleValues(
-            newest,
+            ScheduledBackups.lastSuccessTime(schedule, backupsOf(schedule)),
             isOverdue,
             archiveStatus.map(LogArchiveStatus::isArchiving),
             archiveStatus.filter(state -> !state.isArchiving()).map(LogArchiveStatus::since)));

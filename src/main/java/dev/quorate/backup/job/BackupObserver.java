@@ -1,6 +1,7 @@
 package dev.quorate.backup.job;
 
 import dev.quorate.backup.DataSummary;
+import dev.quorate.backup.ObservedDatabase;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
@@ -175,7 +176,7 @@ final class BackupObserver implements AutoCloseable {
 
   /** Returns the number of znodes that the observer has now. */
   int znodeCount() {
-    return peer().map(GapDetectingPeer::znodeCount).orElse(0);
+    return peer().map(GapDetectingPeer::database).map(ObservedDatabase::getNodeCount).orElse(0);
   }
 
   /** Returns empty while the server starts. */

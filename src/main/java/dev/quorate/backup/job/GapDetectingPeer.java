@@ -173,10 +173,6 @@ final class GapDetectingPeer extends QuorumPeer {
     }
   }
 
-  int znodeCount() {
-    return getZkDb() == null ? 0 : getZkDb().getNodeCount();
-  }
-
   /** Returns whether the peer has missed transactions, or cannot rule that out. */
   boolean hasGap() {
     return findGap().isPresent();

@@ -47,9 +47,7 @@ record LogArchiveBootstrap(EnsembleCopier copier, TransactionLogArchive log) {
    * @param dataDir an empty data directory for the observer
    */
   Optional<StartPosition> resume(Path dataDir) throws IOException {
-    // Segments of earlier releases do not record where they end.
-    var segments =
-        log.listSegments().stream().filter(segment -> segment.completeUntil() != null).toList();
+    var segments = ArchiveScanner.list(log);
     var lastSegment =
         segments.stream()
             .max(

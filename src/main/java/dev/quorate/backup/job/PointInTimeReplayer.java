@@ -109,7 +109,7 @@ public final class PointInTimeReplayer {
         scan.add(TxnLogFiles.scan(directory.get(), scan.lastZxid, until));
         pending.add(directory.get());
       }
-      scan.add(segment);
+      scan.segments.add(segment);
       if (!scan.hasPassedTarget()) {
         // Replay immediately. Only the segments near the target time have to be scanned first and
         // replayed later.
@@ -167,19 +167,12 @@ public final class PointInTimeReplayer {
     private long lastZxid;
     private long targetZxid;
     private Instant latestTime = Instant.EPOCH;
-    private Instant completeUntil = Instant.EPOCH;
+    private final List<Segment> segments = new ArrayList<>();
 
     ScanState(long lastZxid, Instant until) {
       this.lastZxid = lastZxid;
       this.targetZxid = lastZxid;
       this.until = until;
-    }
-
-    void add(Segment segment) {
-      if (segment.completeUntil() != null
-          && segment.completeUntil().minus(MAX_CLOCK_SKEW).isAfter(completeUntil)) {
-        completeUntil = segment.completeUntil().minus(MAX_CLOCK_SKEW);
-      }
     }
 
     void add(TxnLogFiles.TimeScan segmentScan) {
@@ -199,10 +192,11 @@ public final class PointInTimeReplayer {
 
     /** A later transaction shows that the leader's own clock had passed the target time. */
     boolean coversTarget() {
-      return hasPassedTarget() || !completeUntil.isBefore(until);
+      return hasPassedTarget() || !completeUntil(segments, lastZxid).isBefore(until);
     }
 
     Instant coveredUntil() {
+      var completeUntil = completeUntil(segments, lastZxid);
       return completeUntil.isAfter(latestTime) ? completeUntil : latestTime;
     }
   }
