@@ -179,6 +179,29 @@ class CertificateLifecycleTest extends ApiServerTestBase {
     assertThat(CertificateReader.read(presented()).dnsNames()).contains("zk.example.com");
   }
 
+  @Test
+  void noticeOfANewCaNamesWhatARestartDoesNotFix() throws Exception {
+    provide(issue(company));
+    passDays(1);
+    var sameName = new ExternalCa("EC");
+    provide(issue(sameName));
+    assertThat(blockers()).contains("ca.p12").doesNotContain("zk-client,");
+    hosts.remove("zk-client");
+    provide(issue(sameName));
+    assertThat(blockers()).contains("not valid for zk-client,");
+  }
+
+  @Test
+  void renewalThatWaitsForApplicationsIsNotReportedAsMissing() throws Exception {
+    provide(issue(company));
+    passDays(70);
+    assertThat(blockers()).contains("store a renewed certificate");
+    provide(issue(new ExternalCa("EC")));
+    assertThat(blockers())
+        .contains("CertificateExpiring", "its replacement has a new CA")
+        .doesNotContain("store a renewed certificate");
+  }
+
   private Map<String, String> issue(ExternalCa ca) throws Exception {
     return ca.issueSecret(hosts, KeyFormat.PKCS8, now, KeyPurposeId.id_kp_serverAuth);
   }

@@ -9,7 +9,6 @@ import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.state.CertificateFacts;
 import dev.quorate.ensemble.state.ExternalCertificate;
 import dev.quorate.ensemble.state.TlsFacts;
-import dev.quorate.model.CertificateSource;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ShellLine;
@@ -180,11 +179,12 @@ public final class CertificateRule implements PlanningRule {
                 Reason.CHANGING_AUTHORITIES,
                 ("the certificate in Secret %s has a new CA, and members serve it from %s. Before"
                         + " then, restart applications that started before %s, because they do not trust the"
-                        + " new CA. To serve the certificate now: %s")
+                        + " new CA.%s To serve the certificate now: %s")
                     .formatted(
                         secret,
                         due.truncatedTo(ChronoUnit.SECONDS),
                         publishedAt,
+                        describeClientChanges(certificates, offered.certificate()),
                         ShellLine.format(
                             "kubectl annotate --overwrite zkc %s -n %s %s=%s %s",
                             names.cluster(),
@@ -193,6 +193,16 @@ public final class CertificateRule implements PlanningRule {
                             earliestSwitchTime,
                             Labels.FLUX_FIELD_MANAGER_OPTION))))
         : Optional.empty();
+  }
+
+  /** Returns what applications need in addition to a restart. */
+  private static String describeClientChanges(
+      CertificateState certificates, CertificateFacts next) {
+    var service = certificates.names().clientService();
+    var trustStore = " Java clients must use ca.p12 instead of ca.pem.";
+    var address = " The certificate is not valid for " + service + ", so use the full name.";
+    return (next.matchesHost(service) ? "" : address)
+        + (certificates.tls().clientSecret().hasTrustStore() ? trustStore : "");
   }
 
   private static Optional<Blocker> checkRootCa(String secret, ExternalCertificate.Usable offered) {
@@ -237,15 +247,20 @@ public final class CertificateRule implements PlanningRule {
       return Optional.empty();
     }
     var server = certificates.tls().detailedServerCertificate().orElseThrow();
-    var remedy = remedy(certificates.source().orElseThrow(), certificates.names().namespace());
     return reportIf(
         !certificates.now().isBefore(server.renewalTime()),
         Reason.CERTIFICATE_EXPIRING,
         "the server certificate for clients expires at %s; %s"
-            .formatted(server.expiresAt(), remedy));
+            .formatted(server.expiresAt(), remedy(certificates)));
   }
 
-  private static String remedy(CertificateSource source, String namespace) {
+  private static String remedy(CertificateState certificates) {
+    var source = certificates.source().orElseThrow();
+    var namespace = certificates.names().namespace();
+    var offered = certificates.findUsableCertificate();
+    if (offered.flatMap(next -> checkNewCa(certificates, source.secret(), next)).isPresent()) {
+      return "its replacement has a new CA, so follow the message of ChangingAuthorities";
+    }
     return source.issuer().isPresent()
         ? "if its CA expires at that time, renew the CA and then the Certificate (cmctl renew)."
             + " Otherwise, cert-manager has failed to renew it: "
