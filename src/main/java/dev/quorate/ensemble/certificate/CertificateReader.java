@@ -1,7 +1,6 @@
 package dev.quorate.ensemble.certificate;
 
 import dev.quorate.ensemble.state.CertificateFacts;
-import dev.quorate.model.HostName;
 import dev.quorate.model.ResourceKeys;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -11,16 +10,21 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.bouncycastle.asn1.x509.GeneralName;
 
 /**
  * Extracts subjects, host names, validity and fingerprints from PEM certificates. Invalid input
  * gives an empty or unreadable result instead of an exception.
  */
 public final class CertificateReader {
+  private static final List<Object> HOST_NAME_TYPES =
+      List.of(GeneralName.dNSName, GeneralName.iPAddress);
+
   private CertificateReader() {}
 
   /** Reads the first certificate and its chain. The text may also contain a private key. */
@@ -87,8 +91,10 @@ public final class CertificateReader {
     SortedSet<String> names = new TreeSet<>();
     var alternatives = certificate.getSubjectAlternativeNames();
     if (alternatives != null) {
-      alternatives.forEach(
-          name -> HostName.normalize(name.get(1).toString()).ifPresent(names::add));
+      // Names are not validated: zk-client.1st is no valid input, but 1st is a valid namespace.
+      alternatives.stream()
+          .filter(name -> HOST_NAME_TYPES.contains(name.getFirst()))
+          .forEach(name -> names.add(name.get(1).toString().toLowerCase(Locale.ROOT)));
     }
     var validityPeriod = ValidityPeriod.of(certificate);
     for (var each : path) {
