@@ -47,15 +47,17 @@ public record Topology(
    * @param usesTrustStore whether clients read trusted CAs from a PKCS12 trust store instead of a
    *     PEM file
    * @param adminOnLoopback whether the AdminServer binds to loopback unless the spec overrides it
+   * @param hasTlsOnlyMember whether an existing pod rejects plaintext clients
    */
   public record Security(
       TlsStage tls,
       AuthStage auth,
       boolean hasServerCertificate,
       boolean usesTrustStore,
-      boolean adminOnLoopback) {
+      boolean adminOnLoopback,
+      boolean hasTlsOnlyMember) {
     public static final Security NONE =
-        new Security(TlsStage.PLAIN, AuthStage.NONE, false, false, false);
+        new Security(TlsStage.PLAIN, AuthStage.NONE, false, false, false, false);
   }
 
   /**

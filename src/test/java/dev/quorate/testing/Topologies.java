@@ -47,6 +47,7 @@ public final class Topologies {
             saslStage(ensemble),
             ensemble.tls().flatMap(TlsSettings::certificate).isPresent(),
             false,
+            false,
             false),
         Topology.StoredData.UNKNOWN,
         PodDnsMode.POD_ADDRESS);
@@ -79,7 +80,8 @@ public final class Topologies {
             topology.auth(),
             topology.security().hasServerCertificate(),
             topology.security().usesTrustStore(),
-            topology.security().adminOnLoopback()),
+            topology.security().adminOnLoopback(),
+            topology.security().hasTlsOnlyMember()),
         topology.data(),
         PodDnsMode.POD_ADDRESS);
   }

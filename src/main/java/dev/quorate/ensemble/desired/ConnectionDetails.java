@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.desired;
 
+import dev.quorate.ensemble.desired.config.TlsConfig;
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
 import dev.quorate.ensemble.desired.object.PropertiesText;
 import dev.quorate.model.AuthSettings;
@@ -7,7 +8,6 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ServerLine;
-import dev.quorate.model.TlsSettings;
 import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -73,20 +73,24 @@ public final class ConnectionDetails {
    */
   public static SortedMap<String, String> entries(
       Ensemble ensemble, Topology topology, String chroot) {
-    var plain = entries(ensemble, topology, chroot, false);
+    return withTlsEntries(ensemble, topology, chroot, topology.security().hasTlsOnlyMember());
+  }
+
+  private static SortedMap<String, String> withTlsEntries(
+      Ensemble ensemble, Topology topology, String chroot, boolean tlsByDefault) {
+    var entries = entries(ensemble, topology, chroot, tlsByDefault);
     // The stage advances beyond ACCEPTING only after every member accepts TLS from clients.
     if (topology.tls().compareTo(TlsStage.DIALLING) < 0) {
-      return plain;
+      return entries;
     }
     var encrypted = tlsEntries(ensemble, topology, chroot);
-    if (topology.tls() == TlsStage.REQUIRED
-        && ensemble.tls().filter(TlsSettings::required).isPresent()) {
+    if (TlsConfig.rejectsPlaintext(ensemble, topology.tls())) {
       return encrypted;
     }
     Stream.of(CLIENT_PROPERTIES, CONNECT_STRING, ENDPOINT, EXTERNAL_HOSTS)
         .filter(encrypted::containsKey)
-        .forEach(key -> plain.put(TLS_KEY_PREFIX + key, encrypted.get(key)));
-    return plain;
+        .forEach(key -> entries.put(TLS_KEY_PREFIX + key, encrypted.get(key)));
+    return entries;
   }
 
   /**
@@ -95,7 +99,7 @@ public final class ConnectionDetails {
    */
   public static SortedMap<String, String> entriesWithoutCertificate(
       Ensemble ensemble, Topology topology, String chroot) {
-    var entries = entries(ensemble, topology, chroot);
+    var entries = withTlsEntries(ensemble, topology, chroot, false);
     entries.computeIfPresent(
         TLS_KEY_PREFIX + CLIENT_PROPERTIES,
         (_, properties) -> properties.replaceAll("(?m)^" + Pattern.quote(KEY_STORE) + "=.*\n", ""));

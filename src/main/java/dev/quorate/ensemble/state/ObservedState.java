@@ -228,6 +228,11 @@ public record ObservedState(
     return members.values().stream().map(ObservedMember::pod).flatMap(Optional::stream);
   }
 
+  /** Whether a pod rejects plaintext clients, whatever the spec now requests. */
+  public boolean hasTlsOnlyMember() {
+    return pods().anyMatch(pod -> pod.has(PodFacts.Flag.REJECTS_PLAINTEXT));
+  }
+
   /** The members that the StatefulSets should run, whether or not their pods currently exist. */
   public Stream<ObservedMember> expectedMembers() {
     return statefulSets.entrySet().stream()

@@ -24,6 +24,11 @@ final class EncryptedCondition {
   private EncryptedCondition() {}
 
   static Optional<ConditionValue> evaluate(ConditionInput input) {
+    return evaluateStages(input)
+        .map(value -> value.withMessage(value.message() + caRotationNotice(input)));
+  }
+
+  private static Optional<ConditionValue> evaluateStages(ConditionInput input) {
     var stages = memberStages(input);
     var target = input.ensemble().map(Ensemble::tlsStage);
     if (target.filter(TlsStage::servesTls).isEmpty()
@@ -74,8 +79,10 @@ final class EncryptedCondition {
     if (!isTlsRequired(input)) {
       return ConditionValue.ofTrue(
           Reason.AS_EXPECTED,
-          "traffic between members uses TLS only; clients can use TLS or plaintext"
-              + caRotationNotice(input));
+          "traffic between members uses TLS only; "
+              + (input.state().hasTlsOnlyMember()
+                  ? "members reject plaintext clients until they have restarted"
+                  : "clients can use TLS or plaintext"));
     }
     long acceptingPlaintext =
         input.state().members().values().stream()
@@ -90,8 +97,7 @@ final class EncryptedCondition {
                 .formatted(acceptingPlaintext, members))
         : ConditionValue.ofTrue(
             Reason.AS_EXPECTED,
-            "traffic between members uses TLS only; clients must use TLS with a client certificate (mTLS)"
-                + caRotationNotice(input));
+            "traffic between members uses TLS only; clients must use TLS with a client certificate (mTLS)");
   }
 
   /** Describes the next step of a CA rotation and what applications must do before it. */
@@ -167,7 +173,8 @@ final class EncryptedCondition {
   static String endpoint(ConditionInput input) {
     var stages = memberStages(input);
     var endpoint = input.resourceNames().endpoint();
-    return isTlsRequired(input) && !stages.isEmpty() && Collections.min(stages) == TlsStage.REQUIRED
+    boolean isEncrypted = !stages.isEmpty() && Collections.min(stages) == TlsStage.REQUIRED;
+    return (isEncrypted && isTlsRequired(input)) || input.state().hasTlsOnlyMember()
         ? ResourceNames.toTlsEndpoint(endpoint)
         : endpoint;
   }

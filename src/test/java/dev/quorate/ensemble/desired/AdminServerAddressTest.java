@@ -42,7 +42,8 @@ class AdminServerAddressTest {
                 AuthStage.NONE,
                 formed.security().hasServerCertificate(),
                 formed.security().usesTrustStore(),
-                loopbackByDefault),
+                loopbackByDefault,
+                false),
             formed.data(),
             PodDnsMode.POD_ADDRESS),
         DesiredResourcesCase.SCRIPTS);

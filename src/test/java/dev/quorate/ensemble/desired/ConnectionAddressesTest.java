@@ -53,7 +53,8 @@ class ConnectionAddressesTest {
             AuthStage.NONE,
             topology.security().hasServerCertificate(),
             topology.security().usesTrustStore(),
-            topology.security().adminOnLoopback()),
+            topology.security().adminOnLoopback(),
+            topology.security().hasTlsOnlyMember()),
         new Topology.StoredData(
             Optional.empty(),
             false,

@@ -138,7 +138,8 @@ public record DesiredResourcesCase(Path folder) {
             AuthStage.NONE,
             ensemble().tls().flatMap(TlsSettings::certificate).isPresent(),
             formed.security().usesTrustStore(),
-            Optional.ofNullable(read.adminOnLoopback()).orElse(false)),
+            Optional.ofNullable(read.adminOnLoopback()).orElse(false),
+            false),
         new Topology.StoredData(
             Optional.empty(), false, formed.data().lastRunningVersion(), false, MemberRecords.NONE),
         PodDnsMode.POD_ADDRESS);

@@ -2,12 +2,16 @@ package dev.quorate.ensemble.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.ensemble.certificate.CertificateReader;
+import dev.quorate.ensemble.certificate.EnsembleCas;
 import dev.quorate.ensemble.desired.CertificateHostNames;
+import dev.quorate.ensemble.desired.ConnectionDetails;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.TlsStage;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
@@ -105,6 +109,38 @@ class TlsChangeTest {
         members(TlsStage.DIALLING).templateTls(TlsStage.DIALLING).podCreatedAt(3, longAgo());
     assertThat(nextStage(PLAIN, states.terminating(3).podFailed(3, "evicted").unreachable(3)))
         .isEqualTo(TlsStage.DIALLING);
+  }
+
+  @Test
+  void certificateIsNotReissuedInANamespaceThatStartsWithADigit() {
+    var ensemble = Ensembles.of(3).tls(true).inNamespace("1st-team").build();
+    var hosts = CertificateHostNames.all(ensemble);
+    var issued = EnsembleCas.create(ObservedStates.NOW).issueForMembers(hosts, ObservedStates.NOW);
+    var member = CertificateReader.read(issued.get(ResourceKeys.MEMBER_PEM));
+    var states =
+        members(TlsStage.REQUIRED, "zk-ca", "zk-tls", "zk-client-tls")
+            .certificates(certificate(member.dnsNames(), Duration.ofDays(1)));
+    assertThat(issuesCertificates(steps.plan(ensemble, states))).isFalse();
+  }
+
+  /** The rolling restart can wait for days, for an approval or a maintenance window. */
+  @Test
+  void connectionDetailsKeepTlsWhileAMemberRejectsPlaintext() {
+    for (var ensemble : List.of(Ensembles.of(3).tls(false).build(), PLAIN)) {
+      var states = members(TlsStage.REQUIRED);
+      states.change(3, member -> member.rejectsPlaintext = true);
+      steps.planWithActualRevisions(ensemble, states);
+      var entries = ConnectionDetails.entries(ensemble, steps.lastTopology(), "");
+      assertThat(entries.get("endpoint")).endsWith(":2281").isEqualTo(entries.get("tls.endpoint"));
+      assertThat(
+              ConnectionDetails.entriesWithoutCertificate(ensemble, steps.lastTopology(), "")
+                  .values())
+          .noneMatch(value -> value.contains("keyStore"));
+
+      steps.planWithActualRevisions(ensemble, states.rejectingPlaintext(false));
+      assertThat(ConnectionDetails.entries(ensemble, steps.lastTopology(), "").get("endpoint"))
+          .endsWith(":2181");
+    }
   }
 
   private static Instant longAgo() {

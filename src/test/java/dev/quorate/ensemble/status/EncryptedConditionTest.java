@@ -3,7 +3,9 @@ package dev.quorate.ensemble.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.Condition;
+import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.desired.CertificateHostNames;
+import dev.quorate.ensemble.state.CaFacts.RotationStep;
 import dev.quorate.ensemble.state.ExternalCertificate;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.Violation;
@@ -109,6 +111,34 @@ class EncryptedConditionTest {
     assertThat(conditionsOfInvalidSpec(accepting, false)).contains("Encrypted=True AsExpected");
     assertThat(conditionsOfInvalidSpec(accepting.rejectingPlaintext(true), true))
         .contains("Encrypted=True AsExpected");
+  }
+
+  @Test
+  void statusOffersNoPlaintextWhileMembersRejectIt() {
+    var accepted = Ensembles.of(3).tls(false).build();
+    var states = ObservedStates.healthy(3).tls(TlsStage.REQUIRED).rejectingPlaintext(true);
+    var status = status(accepted, TlsSecrets.addTo(states, accepted));
+    assertThat(status.endpoint()).endsWith(":2281");
+    assertThat(status.conditions()).noneMatch(c -> c.message().contains("TLS or plaintext"));
+  }
+
+  /** A user who sees no rotation repeats the request, which starts the next step. */
+  @Test
+  void caRotationIsReportedDuringATlsSwitch() {
+    for (var stage : List.of(TlsStage.DIALLING, TlsStage.REQUIRED)) {
+      var states =
+          TlsSecrets.addTo(ObservedStates.healthy(3).tls(stage), ENCRYPTED)
+              .certificates(TlsFactsBuilder.of(ENCRYPTED).caFacts(RotationStep.INTRODUCED).build());
+      states.revision("without");
+      assertThat(status(ENCRYPTED, states).conditions())
+          .filteredOn(c -> text(c).equals("Encrypted=False SwitchingTls"))
+          .anyMatch(c -> c.message().contains("CA rotation"));
+    }
+  }
+
+  private static ZookeeperClusterStatus status(Ensemble ensemble, ObservedStates states) {
+    return new StatusComputer()
+        .compute(null, 1, ReconcileSummaries.planned(ensemble, states), ObservedStates.NOW);
   }
 
   private static List<String> conditionsOfInvalidSpec(ObservedStates states, boolean tlsOnly) {

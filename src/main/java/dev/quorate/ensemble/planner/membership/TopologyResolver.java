@@ -81,7 +81,8 @@ public final class TopologyResolver {
             NextAuthStage.of(ensemble, state),
             hasServerCertificate(ensemble, state),
             state.tls().clientSecret().hasTrustStore(),
-            AdminAddressDefault.isLoopback(state)),
+            AdminAddressDefault.isLoopback(state),
+            state.hasTlsOnlyMember()),
         new Topology.StoredData(
             // A member that bootstraps records no history, and would discard its data at its next
             // start.
