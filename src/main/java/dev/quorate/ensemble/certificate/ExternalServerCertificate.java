@@ -44,7 +44,7 @@ public record ExternalServerCertificate(String pem, String caPem, CertificateFac
     var leaf = chain.getFirst();
     checkChainOrder(chain);
     if (!keyMatches(key, leaf)) {
-      throw rejection(
+      throw new GeneralSecurityException(
           "the private key in %s does not match the certificate; store the matching key"
               .formatted(ResourceKeys.TLS_KEY));
     }
@@ -57,7 +57,7 @@ public record ExternalServerCertificate(String pem, String caPem, CertificateFac
     var presented = belowRoot.size() > chain.size() ? belowRoot : chain;
     var facts = CertificateReader.toFacts(presented, path);
     if (!facts.isUsableAt(now)) {
-      throw rejection(
+      throw new GeneralSecurityException(
           "the certificate expires at %s, too soon for the members to load it; renew it"
               .formatted(facts.expiresAt()));
     }
@@ -92,7 +92,7 @@ public record ExternalServerCertificate(String pem, String caPem, CertificateFac
       return Pem.parseCertificates(require(secretData, key));
     } catch (GeneralSecurityException e) {
       var reason = String.valueOf(e.getMessage());
-      throw rejection(
+      throw new GeneralSecurityException(
           "%s: %s".formatted(key, reason.contains("Empty issuer") ? EMPTY_ISSUER_MESSAGE : reason));
     }
   }
@@ -102,7 +102,7 @@ public record ExternalServerCertificate(String pem, String caPem, CertificateFac
     try {
       return Pem.parseKey(require(secretData, ResourceKeys.TLS_KEY));
     } catch (GeneralSecurityException e) {
-      throw rejection("%s: %s".formatted(ResourceKeys.TLS_KEY, e.getMessage()));
+      throw new GeneralSecurityException("%s: %s".formatted(ResourceKeys.TLS_KEY, e.getMessage()));
     }
   }
 
@@ -139,11 +139,11 @@ public record ExternalServerCertificate(String pem, String caPem, CertificateFac
   private static void checkValidity(ValidityPeriod validityPeriod, Instant now)
       throws GeneralSecurityException {
     if (now.isBefore(validityPeriod.notBefore())) {
-      throw rejection(
+      throw new GeneralSecurityException(
           "the certificate is not valid before %s".formatted(validityPeriod.notBefore()));
     }
     if (now.isAfter(validityPeriod.notAfter())) {
-      throw rejection(
+      throw new GeneralSecurityException(
           "the certificate expired at %s; renew it".formatted(validityPeriod.notAfter()));
     }
   }
@@ -151,13 +151,13 @@ public record ExternalServerCertificate(String pem, String caPem, CertificateFac
   private static void checkKeyUsage(X509Certificate certificate) throws GeneralSecurityException {
     boolean[] allowed = certificate.getKeyUsage();
     if (allowed != null && !allowed[DIGITAL_SIGNATURE]) {
-      throw rejection(
+      throw new GeneralSecurityException(
           "the certificate lacks the key usage digitalSignature, which"
               + " TLS requires; reissue it with that usage");
     }
     var uses = certificate.getExtendedKeyUsage();
     if (uses != null && !uses.contains(KeyPurposeId.id_kp_serverAuth.getId())) {
-      throw rejection(
+      throw new GeneralSecurityException(
           "the certificate lacks the extended key usage serverAuth; reissue it as a server certificate");
     }
   }
@@ -165,7 +165,7 @@ public record ExternalServerCertificate(String pem, String caPem, CertificateFac
   private static void checkChainOrder(List<X509Certificate> chain) throws GeneralSecurityException {
     for (int i = 1; i < chain.size(); i++) {
       if (!CertificateChain.isSignedBy(chain.get(i - 1), chain.get(i))) {
-        throw rejection(
+        throw new GeneralSecurityException(
             ("%s: certificate %d is not signed by the next certificate; order the"
                     + " chain from the server certificate to the root CA")
                 .formatted(ResourceKeys.TLS_CERTIFICATE, i));
@@ -180,7 +180,7 @@ public record ExternalServerCertificate(String pem, String caPem, CertificateFac
     // Templates produce an empty ca.crt when there is no CA.
     if (secretData.getOrDefault(ResourceKeys.TLS_CA, "").isBlank()) {
       if (chain.size() == 1 && !CertificateChain.isRoot(last)) {
-        throw rejection(
+        throw new GeneralSecurityException(
             "%s is missing, and %s contains no certificate chain; add the CA certificate"
                 .formatted(ResourceKeys.TLS_CA, ResourceKeys.TLS_CERTIFICATE));
       }
@@ -188,15 +188,11 @@ public record ExternalServerCertificate(String pem, String caPem, CertificateFac
     }
     var cas = readCertificates(secretData, ResourceKeys.TLS_CA);
     if (!cas.contains(last) && cas.stream().noneMatch(a -> CertificateChain.isSignedBy(last, a))) {
-      throw rejection(
+      throw new GeneralSecurityException(
           "no CA certificate in %s has signed the last certificate in %s; add the issuing CA"
               .formatted(ResourceKeys.TLS_CA, ResourceKeys.TLS_CERTIFICATE));
     }
     return cas;
-  }
-
-  private static GeneralSecurityException rejection(String reason) {
-    return new GeneralSecurityException(reason);
   }
 
   /** Omits the private key. */

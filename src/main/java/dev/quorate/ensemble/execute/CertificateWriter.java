@@ -88,9 +88,9 @@ record CertificateWriter(
     // Skip an unchanged Secret. Otherwise an operator that crashes after every write would never
     // reach the next one.
     if (!clientSecret.getData().equals(current)) {
-      apply(clientSecret);
+      new ObjectWriter(client).apply(clientSecret);
     }
-    apply(CertificateSecrets.membersSecret(ensemble, memberEntries));
+    new ObjectWriter(client).apply(CertificateSecrets.membersSecret(ensemble, memberEntries));
   }
 
   private Secret clientSecret(Map<String, String> texts, Map<String, String> current)
@@ -137,7 +137,7 @@ record CertificateWriter(
         CertificateSecrets.caSecret(
             ensemble, EnsembleCas.read(decodedData(cached)).advanceRotation(now).toSecretData());
     next.getMetadata().setResourceVersion(cached.orElseThrow().getMetadata().getResourceVersion());
-    apply(next);
+    new ObjectWriter(client).apply(next);
   }
 
   /**
@@ -177,10 +177,6 @@ record CertificateWriter(
     } catch (GeneralSecurityException _) {
       return Optional.empty();
     }
-  }
-
-  private void apply(Secret secret) {
-    new ObjectWriter(client).apply(secret);
   }
 
   private Map<String, String> cachedData(String secret) {

@@ -173,26 +173,24 @@ public final class CertificateRule implements PlanningRule {
     // A fixed time makes the command safe to repeat. A second, later time would start a rotation of
     // the operator's CA.
     var earliestSwitchTime = publishedAt.plusSeconds(1);
-    return due.isAfter(now) && !certificates.isServedToClients(offered.certificate())
-        ? Optional.of(
-            Blocker.of(
-                Reason.CHANGING_AUTHORITIES,
-                ("the certificate in Secret %s has a new CA, and members serve it from %s. Before"
-                        + " then, restart applications that started before %s, because they do not trust the"
-                        + " new CA.%s To serve the certificate now: %s")
-                    .formatted(
-                        secret,
-                        due.truncatedTo(ChronoUnit.SECONDS),
-                        publishedAt,
-                        describeClientChanges(certificates, offered.certificate()),
-                        ShellLine.format(
-                            "kubectl annotate --overwrite zkc %s -n %s %s=%s %s",
-                            names.cluster(),
-                            names.namespace(),
-                            Labels.RENEW_CAS,
-                            earliestSwitchTime,
-                            Labels.FLUX_FIELD_MANAGER_OPTION))))
-        : Optional.empty();
+    return reportIf(
+        due.isAfter(now) && !certificates.isServedToClients(offered.certificate()),
+        Reason.CHANGING_AUTHORITIES,
+        ("the certificate in Secret %s has a new CA, and members serve it from %s. Before"
+                + " then, restart applications that started before %s, because they do not trust the"
+                + " new CA.%s To serve the certificate now: %s")
+            .formatted(
+                secret,
+                due.truncatedTo(ChronoUnit.SECONDS),
+                publishedAt,
+                describeClientChanges(certificates, offered.certificate()),
+                ShellLine.format(
+                    "kubectl annotate --overwrite zkc %s -n %s %s=%s %s",
+                    names.cluster(),
+                    names.namespace(),
+                    Labels.RENEW_CAS,
+                    earliestSwitchTime,
+                    Labels.FLUX_FIELD_MANAGER_OPTION)));
   }
 
   /** Returns what applications need in addition to a restart. */
