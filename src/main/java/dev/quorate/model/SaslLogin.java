@@ -103,6 +103,10 @@ public record SaslLogin(
     return with(new Lifecycle(lifecycle.ownerUid(), State.REVOKED, revocationId, revoked));
   }
 
+  public SaslLogin withRotationId(String id) {
+    return new SaslLogin(name, owner, revision, id, password, previous, lifecycle);
+  }
+
   private SaslLogin with(Lifecycle next) {
     var login = new SaslLogin(name, owner, revision, rotationId, password, previous, next);
     return login.isValid()

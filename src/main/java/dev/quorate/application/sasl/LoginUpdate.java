@@ -52,6 +52,11 @@ record LoginUpdate(
     return SaslLogin.requestId(OwnedObjectMetadata.annotation(user, annotation));
   }
 
+  /** Returns a pseudo-login which shows that the record has the principals of this revocation. */
+  static String recordMarker(ZookeeperUser user) {
+    return "principals:" + ownerOf(user) + ":" + requestId(user, Labels.REVOKE_AT);
+  }
+
   boolean isTenant() {
     return !user.getMetadata().getNamespace().equals(ensemble.names().namespace());
   }
@@ -127,13 +132,17 @@ record LoginUpdate(
     return isForeign ? Optional.empty() : Optional.ofNullable(entry);
   }
 
-  /** A revoked principal stays revoked if its entry was lost, for example with the ensemble. */
+  /** A revoked principal stays revoked if its entry was lost, or a rule has renamed it. */
   private SaslLogin newEntry(Map<String, SaslLogin> logins) {
     var revocationId = requestId(user, Labels.REVOKE_AT);
-    boolean isRevoked =
+    boolean mayBeUnrecorded =
         !revocationId.isEmpty()
-            && !published().containsKey(SaslCredentials.JAAS_KEY)
+            && !revocations.isRevoked(recordMarker(user))
             && logins.values().stream().noneMatch(login -> login.owner().equals(ownerOf(user)));
+    var lastLogin = SecretData.decode(published(), ResourceKeys.USERNAME).orElse("");
+    boolean isRevoked =
+        !published().containsKey(SaslCredentials.JAAS_KEY)
+            && (mayBeUnrecorded || lastLogin.equals(spec.login()));
     return new SaslLogin(
         spec.aclName(),
         ownerOf(user),

@@ -215,7 +215,13 @@ public record SaslLogins(
   public void revoke(ZookeeperUser user, CachedEnsemble ensemble) {
     var id = LoginUpdate.requestId(user, Labels.REVOKE_AT);
     Predicate<SaslLogin> isDue = login -> !login.lifecycle().revocationId().equals(id);
-    change(ensemble, ownedBy(user).and(isDue), login -> login.revoke(id));
+    change(ensemble, ownedBy(user).and(isDue), login -> end(login.revoke(id), user));
+  }
+
+  /** Only a rotation that is requested later may make a revoked principal usable again. */
+  private static SaslLogin end(SaslLogin login, ZookeeperUser user) {
+    var rotationId = LoginUpdate.requestId(user, Labels.ROTATE_AT);
+    return login.withState(State.REVOKED).withRotationId(rotationId);
   }
 
   /**
@@ -232,7 +238,7 @@ public record SaslLogins(
             isRequested && !login.lifecycle().revocationId().equals(id) ? login.revoke(id) : login)
         .flatMap(login ->
             isKerberos && login.lifecycle().state() == State.REVOKED
-                ? Stream.of(UserIdentity.saslLogin(login.name()))
+                ? Stream.of(UserIdentity.saslLogin(login.name()), LoginUpdate.recordMarker(user))
                 : login.lifecycle().revoked().stream()
                     .map(digest -> Revocations.saslPassword(login.name(), digest)))
         .toList();
@@ -245,7 +251,8 @@ public record SaslLogins(
             revocations.isRevoked(UserIdentity.saslLogin(login.name()))
                 || Stream.concat(login.password().stream(), login.previous().keySet().stream())
                     .anyMatch(password -> revocations.isPasswordRevoked(login.name(), password));
-    change(ensemble, ownedBy(user).and(isRevoked), login -> login.withState(State.REVOKED));
+    Predicate<SaslLogin> isDue = login -> login.lifecycle().state() != State.REVOKED;
+    change(ensemble, ownedBy(user).and(isRevoked).and(isDue), login -> end(login, user));
   }
 
   /**

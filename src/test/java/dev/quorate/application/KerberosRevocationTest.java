@@ -1,0 +1,118 @@
+package dev.quorate.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.api.KerberosNames;
+import dev.quorate.model.AuthToLocalRule;
+import dev.quorate.model.KerberosPrincipal;
+import dev.quorate.model.KerberosSettings;
+import dev.quorate.model.Labels;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests which Kerberos principals a revocation ends, and what makes them usable again. */
+@Tag("slow")
+class KerberosRevocationTest {
+  @AutoClose private final UserZnodeFixture fixture = new UserZnodeFixture();
+
+  @BeforeEach
+  void createUser() {
+    useRules();
+    fixture.user("zoo", "app", "Sasl, login: leaked");
+    awaitReadyText("True UserReady");
+  }
+
+  private void useRules(AuthToLocalRule... rules) {
+    var service = KerberosPrincipal.parse("zookeeper/zk@EXAMPLE.COM").orElseThrow();
+    fixture.kerberos =
+        Optional.of(new KerberosSettings(service, "keytab", KerberosNames.SHORT, List.of(rules)));
+    fixture.cacheEnsemblesWithSasl();
+  }
+
+  private void awaitReadyText(String text) {
+    fixture.await(() -> assertThat(fixture.userReadyText("zoo", "app")).contains(text));
+  }
+
+  private void requestRevocation() {
+    fixture.annotate(fixture.user("zoo", "app"), Labels.REVOKE_AT, "1");
+  }
+
+  private void revoke() {
+    requestRevocation();
+    awaitReadyText("is revoked");
+  }
+
+  private Resource<Secret> logins() {
+    return fixture.client().secrets().inNamespace("zoo").withName("zk-sasl-users");
+  }
+
+  private void replaceLogins(Map<String, String> data) {
+    logins().accept(secret -> secret.setData(data));
+  }
+
+  private void assertRevokedUntilTheNextRotation(String name) {
+    fixture.await(() -> assertThat(fixture.saslLogins().get(name).isValid()).isFalse());
+    awaitReadyText("do not call sasl:" + name);
+    assertThat(fixture.revocations().isRevoked("sasl:leaked")).isTrue();
+    fixture.rotate("zoo", "app", "after the new key");
+    awaitReadyText("True UserReady");
+  }
+
+  @Test
+  void rotationThatIsPendingAtTheRevocationDoesNotEndIt() {
+    fixture.stopOperator();
+    fixture.rotate("zoo", "app", "1");
+    requestRevocation();
+
+    fixture.startOperator();
+
+    assertRevokedUntilTheNextRotation("leaked");
+  }
+
+  @Test
+  void restoredLoginsDoNotRepeatAnEarlierRotation() {
+    var saved = logins().get().getData();
+    fixture.rotate("zoo", "app", "1");
+    fixture.await(() -> assertThat(fixture.saslLogins().get("leaked").rotationId()).isEqualTo("1"));
+    revoke();
+    fixture.stopOperator();
+    replaceLogins(saved);
+
+    fixture.startOperator();
+
+    fixture.await(() -> assertThat(fixture.saslLogins().get("leaked").rotationId()).isEqualTo("1"));
+    assertRevokedUntilTheNextRotation("leaked");
+  }
+
+  @Test
+  void principalStaysRevokedWhenARuleRenamesIt() {
+    revoke();
+
+    useRules(new AuthToLocalRule("RULE:[1:$1](leaked)s/.*/renamed/"));
+
+    assertRevokedUntilTheNextRotation("renamed");
+  }
+
+  @Test
+  void replacementOfARevokedPrincipalSurvivesTheRecreationOfItsUser() {
+    revoke();
+    fixture.stopOperator();
+    fixture.client().resource(fixture.user("zoo", "app")).delete();
+    fixture.await(() -> assertThat(fixture.secret("zoo", "app")).isNull());
+    replaceLogins(null);
+    fixture.user("zoo", "app", "Sasl, login: replacement");
+    requestRevocation();
+
+    fixture.startOperator();
+
+    awaitReadyText("True UserReady");
+    assertThat(fixture.revocations().isRevoked("sasl:leaked")).isTrue();
+  }
+}
