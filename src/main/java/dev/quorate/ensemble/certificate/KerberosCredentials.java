@@ -3,6 +3,7 @@ package dev.quorate.ensemble.certificate;
 import dev.quorate.model.KerberosPrincipal;
 import dev.quorate.model.KerberosSettings;
 import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.SaslLogin;
 import dev.quorate.model.SecretData;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks the user's keytab and krb5.conf, and builds the copies that members mount. A member would
@@ -26,6 +28,9 @@ final class KerberosCredentials {
    * permanently if the member lacks that key.
    */
   private static final Duration REPLACED_KEY_LIFETIME = Duration.ofDays(1);
+
+  /** The entry of the members' Secret with the digests of the revoked keys. */
+  static final String REVOKED_KEYS = "revoked-keys";
 
   private KerberosCredentials() {}
 
@@ -41,10 +46,16 @@ final class KerberosCredentials {
       KerberosSettings settings, Map<String, String> source, Map<String, String> copy, Instant now)
       throws GeneralSecurityException {
     var keys = new ArrayList<>(currentKeys(settings.principal().toString(), source));
+    var revoked = SecretData.decode(copy, REVOKED_KEYS).orElse("");
+    for (var key : keys) {
+      if (revoked.contains(SaslLogin.digest(key.key()))) {
+        throw new GeneralSecurityException(
+            "has a revoked key with version %d; use a keytab without it".formatted(key.version()));
+      }
+    }
     // In the copy, the time of a key is 0 while the user's keytab has it, and afterwards the time
     // at which it is removed.
-    read(copy).stream()
-        .flatMap(keytab -> keytab.entries().stream())
+    keys(copy)
         .filter(old ->
             keys.stream()
                 .noneMatch(key ->
@@ -61,14 +72,18 @@ final class KerberosCredentials {
     return data;
   }
 
-  /**
-   * Returns the keytab entry of the members' Secret without the keys that the user has replaced.
-   */
-  static Map<String, String> withoutReplacedKeys(Map<String, String> copy) {
-    return read(copy)
-        .map(keytab -> keytab.entries().stream().filter(key -> key.time() == 0).toList())
-        .map(keys -> Map.of(ResourceKeys.KEYTAB, encode(keys)))
-        .orElse(Map.of());
+  /** Returns the entries of the members' Secret that end the keys which the user has replaced. */
+  static Map<String, String> revokeReplacedKeys(Map<String, String> copy) {
+    var keys = keys(copy).collect(Collectors.partitioningBy(key -> key.time() == 0));
+    var digests = new StringBuilder(SecretData.decode(copy, REVOKED_KEYS).orElse(""));
+    keys.get(false).forEach(key -> digests.append(SaslLogin.digest(key.key())).append('\n'));
+    var data = new TreeMap<>(SecretData.encode(Map.of(REVOKED_KEYS, digests.toString())));
+    data.put(ResourceKeys.KEYTAB, encode(keys.get(true)));
+    return keys.get(false).isEmpty() ? Map.of() : data;
+  }
+
+  private static Stream<Keytab.Entry> keys(Map<String, String> data) {
+    return read(data).stream().flatMap(keytab -> keytab.entries().stream());
   }
 
   private static String encode(List<Keytab.Entry> keys) {
@@ -81,8 +96,7 @@ final class KerberosCredentials {
    */
   static Optional<String> findMissingType(KerberosPrincipal principal, Map<String, String> copy) {
     var versions =
-        read(copy).stream()
-            .flatMap(keytab -> keytab.entries().stream())
+        keys(copy)
             .filter(key -> key.principal().equals(principal.toString()))
             .filter(key -> key.time() == 0 && key.isSupported())
             .collect(
@@ -99,8 +113,7 @@ final class KerberosCredentials {
 
   /** Returns the versions of a principal's keys in the data of a Secret. */
   static List<Long> keyVersions(KerberosPrincipal principal, Map<String, String> data) {
-    return read(data).stream()
-        .flatMap(keytab -> keytab.entries().stream())
+    return keys(data)
         .filter(key -> key.principal().equals(principal.toString()))
         .map(Keytab.Entry::version)
         .distinct()

@@ -97,7 +97,7 @@ public final class MemberCredentials {
   private void revokeAndCheckKeys(KerberosSettings kerberos, String revokeAt) {
     boolean isUsable = problems.stream().noneMatch(problem -> problem.startsWith(KERBEROS_FIELD));
     if (!revokeAt.isBlank() && !revokeAt.equals(SecretData.decode(data, REVOKED_AT).orElse(""))) {
-      data.putAll(KerberosCredentials.withoutReplacedKeys(data));
+      data.putAll(KerberosCredentials.revokeReplacedKeys(data));
       if (isUsable) {
         data.putAll(SecretData.encode(Map.of(REVOKED_AT, revokeAt)));
       }
@@ -154,7 +154,10 @@ public final class MemberCredentials {
   private static boolean isNeeded(String key, AuthSettings settings, List<AuthStage> stages) {
     var previous = settings.previousServers();
     return switch (key) {
-      case ResourceKeys.KEYTAB, ResourceKeys.KRB5_CONF, REVOKED_AT ->
+      case ResourceKeys.KEYTAB,
+          ResourceKeys.KRB5_CONF,
+          REVOKED_AT,
+          KerberosCredentials.REVOKED_KEYS ->
           settings.kerberos().isPresent() || stages.stream().anyMatch(AuthStage::servesSasl);
       case ResourceKeys.PREVIOUS_MEMBER_PEM, ResourceKeys.PREVIOUS_CA ->
           previous.isPresent() || stages.stream().anyMatch(AuthStage::trustsPreviousCa);

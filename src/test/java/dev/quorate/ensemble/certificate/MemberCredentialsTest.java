@@ -67,10 +67,12 @@ class MemberCredentialsTest {
   private String revokeAt = "";
 
   private static byte[] keytab(String principal, long version, int type) {
+    var key = new byte[32];
+    new Random(version).nextBytes(key);
     return new Keytab(
             List.of(
                 new Keytab.Entry(
-                    principal, 1, version, type, Base64.getEncoder().encodeToString(new byte[32]))))
+                    principal, 1, version, type, Base64.getEncoder().encodeToString(key))))
         .toBytes();
   }
 
@@ -129,6 +131,23 @@ class MemberCredentialsTest {
     assertThat(versionsAfterProviding(4)).containsExactly(3L, 4L);
     revokeAt = "second";
     assertThat(versionsAfterProviding(5)).containsExactly(5L);
+  }
+
+  @Test
+  void revokedKeyDoesNotReturnWithAnOlderKeytab() {
+    versionsAfterProviding(2);
+    revokeAt = "first";
+    versionsAfterProviding(3);
+    revokeAt = "second";
+    versionsAfterProviding(4);
+    revokeAt = "";
+
+    var extended = provide(concat(keytab(PRINCIPAL, 2, 18), keytab(PRINCIPAL, 5, 18)), KRB5_CONF);
+
+    assertThat(extended.keyVersions()).containsExactly(4L);
+    assertThat(extended.problems()).singleElement().asString().contains("revoked", "version 2");
+    assertThat(versionsAfterProviding(3)).containsExactly(4L);
+    assertThat(versionsAfterProviding(5)).containsExactly(4L, 5L);
   }
 
   @Test
