@@ -69,8 +69,8 @@ record SubtreeSynchronizer(
   private static final ConditionValue NO_OWNER =
       ConditionValue.ofFalse(
           Reason.OPEN_NODES,
-          "spec.owner is not set, so any client has all permissions; set spec.owner to restrict"
-              + " access");
+          "spec.owner is not set, so any client has all permissions on the top znode; set"
+              + " spec.owner to restrict access");
   private static final ConditionValue EXISTING_ACLS_KEPT =
       ConditionValue.ofFalse(
           Reason.OPEN_NODES,
@@ -426,7 +426,7 @@ record SubtreeSynchronizer(
       return Optional.of(
           tree.ownership().owner().equals(SubtreeOwnership.OTHERS) ? EXISTING_ACLS_KEPT : NO_OWNER);
     }
-    if (walkStatus.lastResult().isEmpty()) {
+    if (walkStatus.lastResult().isEmpty() || walkStatus.failure().isPresent()) {
       return walkStatus
           .failure()
           .map(cause -> CHECKING_ACLS.withMessage("cannot check the ACLs of the znodes: " + cause));

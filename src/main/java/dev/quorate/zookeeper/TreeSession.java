@@ -128,7 +128,8 @@ public final class TreeSession implements AutoCloseable {
       throws RequestFailedException {
     return connection.call(() -> {
       try {
-        client.create().withACL(acls(acl)).forPath(path, data.getBytes(StandardCharsets.UTF_8));
+        var bytes = data.getBytes(StandardCharsets.UTF_8);
+        sendSupported(acl, entries -> client.create().withACL(entries).forPath(path, bytes));
         return true;
       } catch (KeeperException.NodeExistsException _) {
         return false;
@@ -193,7 +194,9 @@ public final class TreeSession implements AutoCloseable {
       throws RequestFailedException {
     return connection.call(() -> {
       try {
-        setAcl(path, expected.aclVersion(), acl);
+        int version = expected.aclVersion();
+        sendSupported(
+            acl, sent -> client.setACL().withVersion(version).withACL(sent).forPath(path));
         return true;
       } catch (KeeperException.BadVersionException | KeeperException.NoNodeException _) {
         return false;
@@ -201,11 +204,15 @@ public final class TreeSession implements AutoCloseable {
     });
   }
 
+  private interface AclRequest {
+    void send(List<ACL> acl) throws Exception;
+  }
+
   /**
    * Servers know x509 only with TLS, and sasl only with SASL. The first ACL that they accept drops
    * as few entries as possible.
    */
-  private void setAcl(String path, int version, List<AclEntry> acl) throws Exception {
+  private void sendSupported(List<AclEntry> acl, AclRequest request) throws Exception {
     var candidates =
         Stream.of(
                 acl,
@@ -218,7 +225,7 @@ public final class TreeSession implements AutoCloseable {
             .iterator();
     while (true) {
       try {
-        client.setACL().withVersion(version).withACL(acls(candidates.next())).forPath(path);
+        request.send(acls(candidates.next()));
         return;
       } catch (KeeperException.InvalidACLException e) {
         if (!candidates.hasNext()) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.model.Labels;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
+import dev.quorate.zookeeper.AclEntry;
+import dev.quorate.zookeeper.Permission;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,54 @@ class SubtreeProtectionTest extends UserZnodeTestBase {
       delete(fixture.znode("zoo", name + "-inner"));
       fixture.advanceClock(Duration.ofMinutes(2));
       fixture.await(() -> assertThat(leaked.mayRead(inner + "/open")).isFalse());
+    }
+  }
+
+  @Test
+  void subtreeThatCanNoLongerBeCheckedIsNotProtected() throws Exception {
+    try (var _ = startApplication("wide", "Password", ", protect: Everything")) {
+      awaitCondition("shop", "wide", "Protected", "True");
+      // With the owner's entry, this ACL exceeds the server's limit for a request.
+      createUnmanagedZnode(
+          "/shop/wide/x", AclEntry.of("digest:a:" + "b".repeat(1_048_490), Permission.ALL));
+
+      fixture.advanceClock(Duration.ofMinutes(10));
+
+      awaitCondition("shop", "wide", "Protected", "False", "cannot check the ACLs");
+    } finally {
+      delete(fixture.znode("shop", "wide"));
+    }
+  }
+
+  @Test
+  void znodeIsCreatedWithoutTheLoginsThatServersNoLongerSupport() throws Exception {
+    var current = AclEntry.of("digest:orders:hash", Permission.ALL);
+
+    createUnmanagedZnode("/changed-type", AclEntry.of("disabled:orders", Permission.ALL), current);
+
+    try (var session = fixture.server().superuserSession()) {
+      assertThat(session.readAcl("/changed-type").orElseThrow().acl()).containsExactly(current);
+    }
+  }
+
+  @Test
+  void recreatedInnerResourceRegainsItsSubtreeByProtectingEverything() throws Exception {
+    var path = "/shop/outer/inner";
+    var spec = "owner: inner, path: " + path;
+    try (var _ = startApplication("outer", "Password", ", protect: Everything");
+        var inner = startApplication("inner", "Password", "")) {
+      fixture.znode("shop", "nested", spec);
+      fixture.awaitReady("shop", "nested");
+      inner.create(path + "/data");
+      delete(fixture.znode("shop", "nested"));
+      fixture.await(() -> assertThat(inner.mayRead(path + "/data")).isFalse());
+      fixture.znode("shop", "nested", spec);
+      awaitCondition("shop", "nested", "Protected", "False UngrantedAccess");
+      assertThat(inner.mayRead(path + "/data")).isFalse();
+
+      fixture.znode("shop", "nested", spec + ", protect: Everything");
+
+      fixture.await(() -> assertThat(inner.mayWrite(path + "/data")).isTrue());
     }
   }
 
