@@ -108,13 +108,6 @@ record LoginHistory(
   }
 
   /**
-   * Returns the annotations to pass to {@link #start} when the Secret with this login was deleted.
-   */
-  static Map<String, String> annotationsForLostSecret(String login) {
-    return Map.of(LOGIN_ANNOTATION, login);
-  }
-
-  /**
    * Reads the history from a Secret, including a password that a user has written into it.
    *
    * @return empty if the Secret contains no credentials

@@ -382,7 +382,7 @@ final class UserSecretWriter {
               .map(UserIdentity::currentLogin)
               .orElseGet(() -> UserIdentity.passwordLogin(claimed.name(), passwordGenerator.get()));
     }
-    annotations.putAll(LoginHistory.annotationsForLostSecret(login));
+    annotations.put(LoginHistory.LOGIN_ANNOTATION, login);
     return annotations;
   }
 

@@ -162,7 +162,8 @@ public record AclPolicy(
   List<AclEntry> aclForRoot(List<AclEntry> current, UserIdentities userIdentities) {
     var retained = new ArrayList<>(current);
     if (expiredOwners.contains(SubtreeOwnership.OTHERS) && hasKnownOwner(userIdentities)) {
-      retained.removeIf(entry -> !isManagedEntry(entry, userIdentities));
+      retained.removeIf(
+          entry -> findUserName(entry, userIdentities).filter(this::admits).isEmpty());
     }
     return computeAcl(retained, userIdentities, true);
   }
@@ -268,13 +269,6 @@ public record AclPolicy(
             .filter(name ->
                 name.equals(owner) || previousOwners.contains(name) || expiredOwners.contains(name))
             .isPresent();
-  }
-
-  private boolean isManagedEntry(AclEntry entry, UserIdentities userIdentities) {
-    return findUserName(entry, userIdentities)
-        .filter(
-            name -> name.equals(owner) || previousOwners.contains(name) || access.containsKey(name))
-        .isPresent();
   }
 
   /** Returns the permissions that an existing entry keeps. */
