@@ -78,7 +78,8 @@ record PravegaObjects(KubernetesClient client, PravegaCluster resource) {
     return isPresent;
   }
 
-  private <T extends HasMetadata> Optional<T> find(Class<T> type, String suffix) {
+  /** Reads the object that has the resource's name with a suffix. */
+  <T extends HasMetadata> Optional<T> find(Class<T> type, String suffix) {
     return Optional.ofNullable(
         client.resources(type).inNamespace(namespace()).withName(name() + suffix).get());
   }

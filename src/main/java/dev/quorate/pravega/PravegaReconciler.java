@@ -24,7 +24,6 @@ import dev.quorate.zookeeper.CuratorZooKeeperAdmin;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.Resource;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -119,7 +118,7 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
     var existing =
         context
             .getSecondaryResource(ZookeeperCluster.class)
-            .or(() -> Optional.ofNullable(cluster(resource).get()));
+            .or(() -> new PravegaObjects(client, resource).find(ZookeeperCluster.class, ""));
     var owned = existing.filter(resource::isControllerOf);
     if (resource.isMarkedForDeletion()) {
       // A running pravega operator gets the time to clean up an ensemble that is still its own.
@@ -300,13 +299,6 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
     return ConditionValue.invalidSpec(
         "the Quorate ZookeeperCluster for this resource is invalid, so nothing was changed: "
             + cause);
-  }
-
-  private Resource<ZookeeperCluster> cluster(PravegaCluster resource) {
-    return client
-        .resources(ZookeeperCluster.class)
-        .inNamespace(resource.getMetadata().getNamespace())
-        .withName(resource.getMetadata().getName());
   }
 
   /** The precondition keeps a stale cache from hiding a write of pravega's operator. */

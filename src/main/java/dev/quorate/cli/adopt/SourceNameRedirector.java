@@ -2,7 +2,6 @@ package dev.quorate.cli.adopt;
 
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.cli.adopt.manifest.AdoptionMode;
-import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.adopt.source.SourceHost;
 import dev.quorate.cli.adopt.source.SourceObjects;
 import dev.quorate.cli.cluster.CommandException;
@@ -43,10 +42,6 @@ public final class SourceNameRedirector {
   private final String namespace;
   private final StatefulSet statefulSet;
 
-  public SourceNameRedirector(KubernetesClient client, String namespace, String name) {
-    this(client, SourceEnsembleReader.requireUnmanagedStatefulSet(client, namespace, name));
-  }
-
   public SourceNameRedirector(KubernetesClient client, StatefulSet statefulSet) {
     this.client = client;
     this.namespace = statefulSet.getMetadata().getNamespace();
@@ -57,17 +52,9 @@ public final class SourceNameRedirector {
    * Redirects the names to a cluster, and returns one message for each change.
    *
    * @param to the cluster, as {@code name} or {@code namespace/name}
+   * @param includesPodNames whether to redirect the pods' names, which needs an EndpointSlice
    */
-  public List<String> redirectTo(String to) {
-    return redirect(to, true);
-  }
-
-  /** Like {@link #redirectTo}, but leaves out the pods' names, which need an EndpointSlice. */
-  public List<String> redirectServicesTo(String to) {
-    return redirect(to, false);
-  }
-
-  private List<String> redirect(String to, boolean includesPodNames) {
+  public List<String> redirectTo(String to, boolean includesPodNames) {
     var target = AdoptionMode.parseTarget(to, namespace);
     var cluster =
         client

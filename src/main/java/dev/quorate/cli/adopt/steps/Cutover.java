@@ -54,15 +54,7 @@ public final class Cutover {
   /** Moves the votes to the new members. */
   public void run(boolean keepLast) {
     takeover.reportUnreadableSource();
-    var portProblem =
-        takeover
-            .sourceStatefulSet()
-            .map(steps::clientPort)
-            .flatMap(SourceNameRedirector::findPortProblem);
-    if (redirectsPodNames && portProblem.isPresent()) {
-      throw new Steps.Stopped("Nothing was changed. " + portProblem.get());
-    }
-    takeover.sourceStatefulSet().ifPresent(this::reportSeparateEnsemble);
+    takeover.sourceStatefulSet().ifPresent(this::checkSource);
     redirectClients();
     takeover.setGoal("Moved");
     if (steps.isDryRun()) {
@@ -80,7 +72,11 @@ public final class Cutover {
                 + takeover.command("finish"));
   }
 
-  private void reportSeparateEnsemble(StatefulSet source) {
+  private void checkSource(StatefulSet source) {
+    var problem = SourceNameRedirector.findPortProblem(steps.clientPort(source));
+    if (redirectsPodNames && problem.isPresent()) {
+      throw new Steps.Stopped("Nothing was changed. " + problem.get());
+    }
     if (Conditions.isTrue(takeover.readyEvenIfStalled())
         && checkNoServerLeads(source) instanceof Progress.Waiting(String reason)) {
       steps.say(reason);
@@ -122,9 +118,7 @@ public final class Cutover {
     lastRedirect = System.nanoTime();
     String target = takeover.names().qualifiedName();
     try {
-      return redirectsPodNames
-          ? servers.redirector(source).redirectTo(target)
-          : servers.redirector(source).redirectServicesTo(target);
+      return servers.redirector(source).redirectTo(target, redirectsPodNames);
     } catch (KubernetesClientException e) {
       if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
           && ApiConnection.messageOf(e).contains("endpointslices")) {

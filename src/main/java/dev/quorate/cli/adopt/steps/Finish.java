@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -213,10 +212,8 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
           "Nothing was changed, because the source still has pods, which may have formed a second ensemble with old data. Stop them: "
               + takeover.command("cutover"));
     }
-    List<Service> services =
-        new SourceNameRedirector(steps.client(), source)
-            .clientServices()
-            .collect(Collectors.toCollection(ArrayList::new));
+    var services =
+        new ArrayList<>(new SourceNameRedirector(steps.client(), source).clientServices().toList());
     services.add(
         steps.resource(Service.class, namespace, source.getSpec().getServiceName()).require());
     OldRelease.require(steps, installed(source), confirmed)

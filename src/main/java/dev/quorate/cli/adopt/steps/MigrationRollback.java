@@ -31,17 +31,14 @@ public record MigrationRollback(Steps steps, Takeover takeover) {
     }
     source.ifPresent(this::requireServingSource);
     takeover.setGoal("Following");
+    var servers = new SourceServers(steps);
     source.ifPresent(statefulSet ->
         steps.change(
             "Route the source's Services to its own pods",
-            () ->
-                new SourceServers(steps)
-                    .redirector(statefulSet)
-                    .undoRedirect()
-                    .forEach(steps::say)));
+            () -> servers.redirector(statefulSet).undoRedirect().forEach(steps::say)));
     if (steps.isDryRun() && source.isPresent()) {
       IntStream.range(replicas(source.get()), takeover.sourceServers().size())
-          .forEach(ordinal -> new SourceServers(steps).start(source.get(), ordinal));
+          .forEach(ordinal -> servers.start(source.get(), ordinal));
     }
     steps.say(
         "The rollback discards no data. If this command ends early, the rollback stays requested, but no further source server starts. To cancel it: "

@@ -1,6 +1,7 @@
 package dev.quorate.cli.command.adopt;
 
 import dev.quorate.cli.adopt.SourceNameRedirector;
+import dev.quorate.cli.adopt.source.SourceEnsembleReader;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.command.ExitCode;
@@ -49,8 +50,10 @@ final class AdoptNamesCommand extends KubernetesCommand {
     if (back == (to != null)) {
       throw new CommandException("Specify exactly one of --to CLUSTER and --undo.");
     }
-    var redirector = new SourceNameRedirector(api().client(), api().namespace(), name);
-    var changes = back ? redirector.undoRedirect() : redirector.redirectTo(to);
+    var source =
+        SourceEnsembleReader.requireUnmanagedStatefulSet(api().client(), api().namespace(), name);
+    var redirector = new SourceNameRedirector(api().client(), source);
+    var changes = back ? redirector.undoRedirect() : redirector.redirectTo(to, true);
     print(changes.isEmpty() ? List.of("No Service or DNS name needs to change.") : changes);
     return ExitCode.OK;
   }
