@@ -129,7 +129,7 @@ public final class PravegaCarryOver {
     }
     for (String name : pod.unreadableJvmVariables()) {
       blockers.add(
-          ("The variable %s in spec.pod.env has valueFrom, so the operator cannot tell which settings it contains. Write its"
+          ("The variable %s in spec.pod.env has valueFrom or $(...), so the operator cannot tell which settings it contains. Write its"
                   + " value into the resource.")
               .formatted(name));
     }

@@ -70,10 +70,10 @@ final class PravegaPodCarryOver {
     return ServerSettings.findJvmOptions(values, "");
   }
 
-  /** Returns the variables with JVM options that come from a ConfigMap or a Secret. */
+  /** Returns the variables with JVM options from a ConfigMap, a Secret or a different variable. */
   List<String> unreadableJvmVariables() {
     return environment.stream()
-        .filter(variable -> variable.getValueFrom() != null)
+        .filter(env -> env.getValueFrom() != null || String.valueOf(env.getValue()).contains("$("))
         .map(variable -> Objects.toString(variable.getName(), ""))
         .filter(JVM_VARIABLES::contains)
         .toList();

@@ -36,7 +36,7 @@ public class PravegaCluster extends CustomResource<JsonNode, JsonNode> implement
     return findInSpec("/image/tag").filter(tag -> !tag.isEmpty());
   }
 
-  private Optional<String> findInSpec(String pointer) {
+  Optional<String> findInSpec(String pointer) {
     return Optional.ofNullable(getSpec()).map(spec -> spec.at(pointer).asText(null));
   }
 

@@ -1,9 +1,12 @@
 package dev.quorate.pravega;
 
+import dev.quorate.carryover.InvalidFieldException;
+import dev.quorate.carryover.ServerSettings;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MergePatch;
 import dev.quorate.model.PravegaOperator;
 import dev.quorate.runtime.write.ObjectWriter;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
@@ -46,6 +49,22 @@ record PravegaObjects(KubernetesClient client, PravegaCluster resource) {
         .stream()
         .anyMatch(
             pvc -> pvc.getMetadata().getName().matches(Pattern.quote("data-" + name()) + "-\\d+"));
+  }
+
+  /** The ConfigMap counts too, because editing the resource does not move the servers' files. */
+  void requireLogsInDataDir() {
+    var applied =
+        find(ConfigMap.class, "-configmap")
+            .map(configMap -> configMap.getData().get("zoo.cfg"))
+            .map(zooCfg -> ServerSettings.parseZooCfg(zooCfg).get("dataLogDir"));
+    var directory = applied.or(() -> resource.findInSpec("/config/additionalConfig/dataLogDir"));
+    if (!directory.orElse("/data").matches("/data/?") && hasVolumes()) {
+      throw new InvalidFieldException(
+          "spec.config.additionalConfig.dataLogDir",
+          "members would not read the transaction logs in %s, and could lose writes"
+              .formatted(directory.get()),
+          "keep the setting, and migrate to new members or offline (docs/how-to/migrate.md)");
+    }
   }
 
   /**

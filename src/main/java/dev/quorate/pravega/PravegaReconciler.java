@@ -178,6 +178,9 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
     if (existing.filter(cluster -> !isRestoredWithoutOwner(cluster)).isPresent()) {
       return Optional.of(NAME_CONFLICT);
     }
+    if (existing.isEmpty()) {
+      objects.requireLogsInDataDir();
+    }
     var target = target(resource, existing);
     if (existing.isEmpty() && statefulSet.isEmpty()) {
       PravegaCarryOver.requireNoSecuritySettings(resource.getSpec(), target);

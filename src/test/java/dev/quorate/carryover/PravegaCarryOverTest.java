@@ -119,6 +119,7 @@ class PravegaCarryOverTest {
           {config: {additionalConfig: {sslQuorum: "true"}}} | sslQuorum
           {config: {additionalConfig: {authProvider.1: com.example.Provider}}} | authProvider.1
           {pod: {env: [{name: JVMFLAGS, valueFrom: {secretKeyRef: {name: a, key: a}}}]}} | JVMFLAGS
+          {pod: {env: [{name: JVMFLAGS, value: "-Xmx1g $(SECURITY)"}]}} | JVMFLAGS
           """)
   void settingThatClientsDependOnBlocksATakeover(String spec, String setting) throws IOException {
     assertThat(PravegaCarryOver.findTakeoverBlockers(new YAMLMapper().readTree(spec), target))

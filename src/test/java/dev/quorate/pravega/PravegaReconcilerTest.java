@@ -11,6 +11,8 @@ import dev.quorate.model.Labels;
 import dev.quorate.testing.ApiServerTestBase;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.Yaml;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,5 +104,44 @@ class PravegaReconcilerTest extends ApiServerTestBase {
     assertThatThrownBy(() -> create(Optional.empty()))
         .hasMessageContaining("sessionRequireClientSASLAuth");
     assertThat(client.resource(orphan).get()).isNull();
+  }
+
+  private void leaveOnlyAVolumeOfPravega() {
+    client.resource(orphan).delete();
+    client
+        .resource(
+            Yaml.parse(
+                PersistentVolumeClaim.class,
+                "{metadata: {name: data-zk-0, labels: {app: zk}}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}"))
+        .create();
+  }
+
+  /** A member would start from the last snapshot, without the later writes. */
+  @Test
+  void volumeWithASeparateLogDirectoryIsNotTakenOver() {
+    leaveOnlyAVolumeOfPravega();
+    cached.setSpec(
+        Yaml.parse(JsonNode.class, "{config: {additionalConfig: {dataLogDir: /data/log}}}"));
+
+    assertThatThrownBy(() -> create(Optional.empty())).hasMessageContaining("dataLogDir");
+    assertThat(client.resource(orphan).get()).isNull();
+
+    cached.setSpec(
+        Yaml.parse(JsonNode.class, "{config: {additionalConfig: {dataLogDir: /data/}}}"));
+    create(Optional.empty());
+    assertThat(client.resource(orphan).get()).isNotNull();
+  }
+
+  @Test
+  void logDirectoryThatWasOnlyRemovedFromTheResourceStillCounts() {
+    leaveOnlyAVolumeOfPravega();
+    client
+        .resource(
+            Yaml.parse(
+                ConfigMap.class,
+                "{metadata: {name: zk-configmap}, data: {zoo.cfg: dataLogDir=/data/log}}"))
+        .create();
+
+    assertThatThrownBy(() -> create(Optional.empty())).hasMessageContaining("dataLogDir");
   }
 }
