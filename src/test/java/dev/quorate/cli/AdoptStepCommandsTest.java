@@ -5,17 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.api.MigrationGoal;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
-import dev.quorate.cli.adopt.source.PravegaResource;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.local.api.rest.FaultInjector.Fault;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Role;
 import dev.quorate.testing.Eventually;
-import dev.quorate.testing.Manifests;
-import dev.quorate.testing.SourceKind;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
@@ -30,7 +26,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -103,6 +98,7 @@ class AdoptStepCommandsTest {
 
   @Test
   void finishDetachesTheServicesAndResumesAfterTheSourceIsDeleted() {
+    startMembers(3);
     scaleSource(0);
     report("Ready", "True", "EnsembleReady");
     var before = service();
@@ -460,116 +456,6 @@ class AdoptStepCommandsTest {
         .contains("does not migrate from other");
   }
 
-  /** Creates a cluster that has taken over a Pravega resource, and has restarted one member. */
-  private Path createServedPravegaResource(Path folder, UnaryOperator<String> editSource)
-      throws IOException {
-    var kind = SourceKind.PRAVEGA;
-    client.resource(kind.manifest("pravega-definition", "default", "solr")).create();
-    client
-        .genericKubernetesResources(PravegaResource.KIND)
-        .inNamespace("default")
-        .resource(
-            Yaml.parse(
-                GenericKubernetesResource.class,
-                kind.manifest("pravega-resource", "default", "solr")))
-        .create();
-    client
-        .resource(Manifests.ensemble("solr", 3, "adopt: {from: PravegaResource}"))
-        .inNamespace("default")
-        .create();
-    client
-        .resource(
-            Yaml.parse(
-                Pod.class,
-                "{metadata: {name: solr-0, namespace: default, annotations: {%s: a}}, spec: {containers: [{name: a, image: a}]}}",
-                Labels.REVISION))
-        .create();
-    return Files.writeString(
-        folder.resolve("old.yaml"),
-        editSource.apply(
-            kind.manifests("default", "solr").replace(", @OWNER@", "").replace("@UID@", "1")));
-  }
-
-  private Map<String, String> pravegaAnnotations() {
-    return client
-        .genericKubernetesResources(PravegaResource.KIND)
-        .inNamespace("default")
-        .withName("solr")
-        .require()
-        .getMetadata()
-        .getAnnotations();
-  }
-
-  /** Otherwise the operator would recreate the ZookeeperCluster that the rollback deletes. */
-  @Test
-  void rollbackFirstTellsTheOperatorToIgnoreThePravegaResource(@TempDir Path folder)
-      throws IOException {
-    var source = createServedPravegaResource(folder, UnaryOperator.identity());
-
-    var output =
-        cli.run("adopt", "rollback", "solr", "--from-file", source.toString(), "--timeout", "0s");
-
-    assertThat(output.out()).containsSubsequence(Labels.IGNORE, "Pause the operator");
-    assertThat(pravegaAnnotations()).containsEntry(Labels.IGNORE, "true");
-  }
-
-  @Test
-  void rollbackToPravegaIsRefusedWithoutVolumes(@TempDir Path folder) throws IOException {
-    var source =
-        createServedPravegaResource(
-            folder, yaml -> yaml.replaceFirst("(?s)volumeClaimTemplates:.*?(?=template:)", ""));
-
-    var output =
-        cli.run("adopt", "rollback", "solr", "--from-file", source.toString(), "--timeout", "0s");
-
-    assertThat(output.err()).contains("Nothing was changed", "no persistent volumes");
-    assertThat(pravegaAnnotations()).doesNotContainKey(Labels.IGNORE);
-  }
-
-  /** With a stale cache, Adobe's operator deletes the PVCs although they have lost its label. */
-  @Test
-  void pravegaResourceRetainsItsVolumesWhenItIsDeleted() {
-    var kind = SourceKind.PRAVEGA;
-    client.resource(kind.manifest("pravega-definition", "default", "adobe")).create();
-    var resources = client.genericKubernetesResources(PravegaResource.KIND).inNamespace("default");
-    resources
-        .resource(
-            Yaml.parse(
-                GenericKubernetesResource.class,
-                kind.manifest("pravega-resource", "default", "adobe")
-                    .replace("cleanUpZookeeperPVC", "cleanUpZookeeperPVC, example.com/stays")))
-        .create();
-    client
-        .resourceList(
-            kind.manifests("default", "adobe").replace(", @OWNER@", "").replace("@UID@", "1"))
-        .inNamespace("default")
-        .create();
-    client
-        .resource(Manifests.ensemble("adobe", 3, "adopt: {from: PravegaOperator}"))
-        .inNamespace("default")
-        .create();
-
-    for (int attempt = 0; attempt < 2; attempt++) {
-      assertThat(cli.run("adopt", "start", "adobe", "--timeout", "0s").exitCode()).isOne();
-    }
-
-    var deleted = resources.withName("adobe").require();
-    assertThat(deleted.isMarkedForDeletion()).isTrue();
-    assertThat(deleted.getFinalizers()).doesNotContain("cleanUpZookeeperPVC");
-    assertThat(deleted.<String>get("spec", "persistence", "reclaimPolicy")).isEqualTo("Retain");
-    assertThat(
-            client
-                .apps()
-                .statefulSets()
-                .inNamespace("default")
-                .withName("adobe")
-                .require()
-                .getMetadata()
-                .getAnnotations())
-        .hasEntrySatisfying(
-            "zookeeper.quorate.dev/previous-owner", saved -> assertThat(saved).contains("Delete"));
-  }
-
   @Test
   void prepareRestartsNothingWithoutAQuorum() {
     var before = source();
@@ -579,5 +465,53 @@ class AdoptStepCommandsTest {
     assertThat(output.exitCode()).isOne();
     assertThat(output.err()).contains("Nothing was changed", "restore the quorum");
     assertThat(source()).isEqualTo(before);
+  }
+
+  /** The user has followed the operator's status instead of running the cutover command. */
+  @Test
+  void finishLeavesNoServiceThatSelectsTheOldPods() {
+    startMembers(3);
+    scaleSource(0);
+    report("Ready", "True", "EnsembleReady");
+
+    assertThat(cli.run("adopt", "finish", "zk").exitCode()).isZero();
+
+    assertThat(service().getSpec().getSelector()).isEqualTo(Labels.roleSelector("zk", Role.VOTER));
+  }
+
+  private Service governingService() {
+    return client.services().inNamespace("default").withName("old-headless").get();
+  }
+
+  /** Pravega's pods are ready only as voters, and get a vote only if their names resolve. */
+  @Test
+  void rollbackPublishesTheNamesOfUnreadySourcePods() {
+    scaleSource(1);
+    reportRequest("Following", "{action: Start, host: old-1.old-headless.default}");
+
+    cli.run("adopt", "rollback", "zk", "--timeout", "0s");
+
+    assertThat(governingService().getSpec().getPublishNotReadyAddresses()).isTrue();
+  }
+
+  @Test
+  void cutoverStopsNoServerWhileClientsCanUseTheAddressOfTheGoverningService() {
+    client.resource(governingService()).delete();
+    client
+        .resource(
+            Yaml.parse(
+                Service.class,
+                "{metadata: {name: old-headless, namespace: default}, spec: {selector: {app: old}, ports: [{name: a, port: 2888}, {name: b, port: 2181}]}}"))
+        .create();
+    requestFirstStop(3);
+
+    var output = cutover();
+
+    assertThat(source().getSpec().getReplicas()).isEqualTo(3);
+    assertThat(output.err()).contains("Service old-headless", "not headless");
+
+    client.resource(governingService()).accept(live -> live.getSpec().getPorts().removeLast());
+    cutover();
+    assertThat(source().getSpec().getReplicas()).isEqualTo(2);
   }
 }

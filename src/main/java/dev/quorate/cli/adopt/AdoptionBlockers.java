@@ -15,6 +15,7 @@ import dev.quorate.model.ServerLine;
 import dev.quorate.model.ShellLine;
 import dev.quorate.model.ZooKeeperVersion;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,10 +160,17 @@ final class AdoptionBlockers {
           }
         });
     source.servers().forEach(server -> checkHost(source, server, blockers));
-    source
-        .objects()
-        .flatMap(objects -> SourceObjects.findScaleDownProblem(objects.statefulSet()))
-        .ifPresent(blockers::add);
+    source.objects().ifPresent(objects -> checkCutover(objects, blockers));
+  }
+
+  private static void checkCutover(SourceObjects objects, List<String> blockers) {
+    SourceObjects.findScaleDownProblem(objects.statefulSet()).ifPresent(blockers::add);
+    String governing = objects.statefulSet().getSpec().getServiceName();
+    objects
+        .neighborsOfType(Service.class)
+        .filter(service -> service.getMetadata().getName().equals(governing))
+        .flatMap(service -> SourceNameRedirector.findAddressProblem(service).stream())
+        .forEach(blockers::add);
   }
 
   private static void checkHost(SourceEnsemble source, ServerLine server, List<String> blockers) {

@@ -175,6 +175,16 @@ public final class SourceNameRedirector {
                 .formatted(sourcePort));
   }
 
+  /** The governing Service keeps its selector, so only its DNS names can reach the members. */
+  public static Optional<String> findAddressProblem(Service governing) {
+    return ServiceClientPort.find(governing)
+        .filter(_ -> !"None".equals(governing.getSpec().getClusterIP()))
+        .map(port ->
+            ("Service %s names the source's pods but is not headless, so its address would reach no server after the cutover. Move"
+                    + " its clients to a second Service with the same selector, and then remove its port %d.")
+                .formatted(governing.getMetadata().getName(), port.getPort()));
+  }
+
   /** An alias is only a DNS name, so it has no address and cannot translate ports. */
   static boolean canBecomeAlias(Service service) {
     return "ClusterIP".equals(service.getSpec().getType())

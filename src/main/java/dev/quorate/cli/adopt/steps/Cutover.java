@@ -73,8 +73,12 @@ public final class Cutover {
   }
 
   private void checkSource(StatefulSet source) {
-    var problem = SourceNameRedirector.findPortProblem(steps.clientPort(source));
-    if (redirectsPodNames && problem.isPresent()) {
+    var problem =
+        SourceNameRedirector.findPortProblem(steps.clientPort(source))
+            .filter(_ -> redirectsPodNames)
+            .or(() ->
+                servers.governingService(source).flatMap(SourceNameRedirector::findAddressProblem));
+    if (problem.isPresent()) {
       throw new Steps.Stopped("Nothing was changed. " + problem.get());
     }
     if (Conditions.isTrue(takeover.readyEvenIfStalled())

@@ -216,11 +216,13 @@ public record Finish(Steps steps, Takeover takeover, Confirmed confirmed) {
         new ArrayList<>(new SourceNameRedirector(steps.client(), source).clientServices().toList());
     services.add(
         steps.resource(Service.class, namespace, source.getSpec().getServiceName()).require());
-    OldRelease.require(steps, installed(source), confirmed)
-        .detach(
-            Stream.<HasMetadata>concat(services.stream(), Stream.of(source)).toList(),
-            names().cluster(),
-            services.getFirst());
+    var release = OldRelease.require(steps, installed(source), confirmed);
+    // Without spec.migrateFrom, no later command can redirect the Services.
+    new Cutover(steps, takeover).withoutPodNames().redirectClients();
+    release.detach(
+        Stream.<HasMetadata>concat(services.stream(), Stream.of(source)).toList(),
+        names().cluster(),
+        services.getFirst());
     var pvcs =
         steps.client().persistentVolumeClaims().inNamespace(namespace).list().getItems().stream()
             .filter(pvc -> SourceObjects.isPvcOf(source, pvc))

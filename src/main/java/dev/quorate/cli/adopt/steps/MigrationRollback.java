@@ -32,6 +32,7 @@ public record MigrationRollback(Steps steps, Takeover takeover) {
     source.ifPresent(this::requireServingSource);
     takeover.setGoal("Following");
     var servers = new SourceServers(steps);
+    source.ifPresent(servers::publishUnreadyPods);
     source.ifPresent(statefulSet ->
         steps.change(
             "Route the source's Services to its own pods",

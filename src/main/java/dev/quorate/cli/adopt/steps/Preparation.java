@@ -11,7 +11,6 @@ import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.Optional;
@@ -58,7 +57,7 @@ public record Preparation(Steps steps, Optional<String> image) {
         steps.say(
             "%s is a quorum on its own because of its weight. It restarts first, so that no write is lost, and the ensemble is unavailable until it is back."
                 .formatted(pod)));
-    publishUnreadyPods(statefulSet);
+    new SourceServers(steps).publishUnreadyPods(statefulSet);
     if (changesTemplate) {
       steps.change(
           "Enable dynamic reconfiguration and the commands conf and mntr in the pod template",
@@ -179,18 +178,5 @@ public record Preparation(Steps steps, Optional<String> image) {
 
   private static Steps.Stopped refusal(String problem) {
     return new Steps.Stopped("Nothing was changed. " + problem + ".");
-  }
-
-  /** A restarted server joins a majority only after the others can resolve its name. */
-  private void publishUnreadyPods(StatefulSet statefulSet) {
-    String namespace = statefulSet.getMetadata().getNamespace();
-    var service =
-        steps.resource(Service.class, namespace, statefulSet.getSpec().getServiceName()).get();
-    if (service != null && !Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses())) {
-      steps.change(
-          "Set publishNotReadyAddresses in Service " + service.getMetadata().getName(),
-          service,
-          live -> live.getSpec().setPublishNotReadyAddresses(true));
-    }
   }
 }
