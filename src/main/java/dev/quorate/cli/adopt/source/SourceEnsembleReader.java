@@ -139,7 +139,9 @@ public final class SourceEnsembleReader {
     addresses.stream()
         .map(SourceEnsembleReader::parseAddress)
         .forEach(server -> members.put(server.address(), probe(server.host(), server.number())));
-    unread.add("External servers report only a few of their settings. " + COPY_BY_HAND);
+    unread.add(
+        "External servers report only a few of their settings, and not whether clients log in with SASL. If any does, migrate offline. "
+            + COPY_BY_HAND);
     var acls =
         firstServing(members)
             .map(SourceEnsembleReader::parseAddress)
