@@ -24,14 +24,24 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 app.kubernetes.io/component: test
 {{- end }}
 
-{{- define "quorate.labels" -}}
-{{ include "quorate.selector" . }}
-app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
-app.kubernetes.io/managed-by: {{ .Release.Service }}
-helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
-{{- with .Values.commonLabels }}
-{{ toYaml . }}
+{{/* Renders a list of label maps as one, because Flux and Kustomize reject a repeated key. A later map takes precedence. */}}
+{{- define "quorate.mergeLabels" -}}
+{{- $labels := dict }}
+{{- range compact . }}
+{{- $labels = mergeOverwrite $labels . }}
 {{- end }}
+{{- toYaml $labels }}
+{{- end }}
+
+{{- define "quorate.labels" -}}
+{{- $chart := printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
+{{- $defaults := dict "app.kubernetes.io/version" .Chart.AppVersion "app.kubernetes.io/managed-by" .Release.Service "helm.sh/chart" $chart }}
+{{- include "quorate.mergeLabels" (list $defaults .Values.commonLabels (include "quorate.selector" . | fromYaml)) }}
+{{- end }}
+
+{{/* Argument: a list of the root context and the object's own labels. */}}
+{{- define "quorate.labelsWith" -}}
+{{- include "quorate.mergeLabels" (list (include "quorate.labels" (first .) | fromYaml) (last .)) }}
 {{- end }}
 
 {{- define "quorate.serviceAccountName" -}}

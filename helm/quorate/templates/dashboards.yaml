@@ -8,8 +8,7 @@ metadata:
   name: {{ include "quorate.fullname" $ }}-dashboard-{{ base $path | trimSuffix ".json" }}
   namespace: {{ default $.Release.Namespace $.Values.dashboards.namespace }}
   labels:
-    {{- include "quorate.labels" $ | nindent 4 }}
-    {{ $.Values.dashboards.label }}: {{ $.Values.dashboards.labelValue | quote }}
+    {{- include "quorate.labelsWith" (list $ (dict $.Values.dashboards.label (toString $.Values.dashboards.labelValue))) | nindent 4 }}
   {{- include "quorate.annotations" (list $ $.Values.dashboards.annotations) }}
 data:
   quorate-{{ base $path }}: |-

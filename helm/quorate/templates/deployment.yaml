@@ -22,10 +22,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "quorate.labels" . | nindent 8 }}
-        {{- with .Values.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+        {{- include "quorate.labelsWith" (list $ .Values.podLabels) | nindent 8 }}
       annotations:
         {{- $own := dict "kubectl.kubernetes.io/default-container" "quorate" "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes" "tmp" }}
         {{- mergeOverwrite $own (.Values.podAnnotations | default dict) | toYaml | nindent 8 }}

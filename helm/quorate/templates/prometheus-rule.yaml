@@ -17,10 +17,7 @@ metadata:
   name: {{ include "quorate.fullname" $ }}
   namespace: {{ $.Release.Namespace }}
   labels:
-    {{- include "quorate.labels" $ | nindent 4 }}
-    {{- with .labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+    {{- include "quorate.labelsWith" (list $ .labels) | nindent 4 }}
   {{- include "quorate.annotations" (list $) }}
 spec:
   groups:

@@ -5,14 +5,9 @@ metadata:
   name: {{ include "quorate.fullname" . }}-test
   namespace: {{ .Release.Namespace }}
   labels:
-    {{- include "quorate.testPod" . | nindent 4 }}
-    app.kubernetes.io/managed-by: {{ .Release.Service }}
-    {{- with .Values.commonLabels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
-    {{- with .Values.test.podLabels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+    {{- $defaults := dict "app.kubernetes.io/managed-by" .Release.Service }}
+    {{- $selected := include "quorate.testPod" . | fromYaml }}
+    {{- include "quorate.mergeLabels" (list $defaults .Values.commonLabels .Values.test.podLabels $selected) | nindent 4 }}
   annotations:
     {{- with merge dict (.Values.test.podAnnotations | default dict) (.Values.commonAnnotations | default dict) }}
     {{- toYaml . | nindent 4 }}

@@ -3,12 +3,21 @@
 {{- end }}
 
 {{- define "cluster.labels" -}}
-app.kubernetes.io/part-of: {{ include "cluster.name" . }}
-app.kubernetes.io/managed-by: {{ .Release.Service }}
-helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
-{{- with .Values.commonLabels }}
-{{ toYaml . }}
+{{- include "cluster.labelsWith" (list .) }}
 {{- end }}
+
+{{/*
+Merges the labels, because Flux and Kustomize reject a repeated key. Argument: a list of the root context and maps with the object's
+own labels. A later map takes precedence.
+*/}}
+{{- define "cluster.labelsWith" -}}
+{{- $root := first . }}
+{{- $chart := printf "%s-%s" $root.Chart.Name $root.Chart.Version | replace "+" "_" }}
+{{- $labels := dict "app.kubernetes.io/part-of" (include "cluster.name" $root) "app.kubernetes.io/managed-by" $root.Release.Service "helm.sh/chart" $chart }}
+{{- range prepend (rest .) $root.Values.commonLabels | compact }}
+{{- $labels = mergeOverwrite $labels . }}
+{{- end }}
+{{- toYaml $labels }}
 {{- end }}
 
 {{/* Annotations that stop Helm and Argo CD from deleting an object. Argument: its other annotations, whose sync options are extended. */}}

@@ -6,10 +6,7 @@ metadata:
   name: {{ include "cluster.name" $ }}
   namespace: {{ $.Release.Namespace }}
   labels:
-    {{- include "cluster.labels" $ | nindent 4 }}
-    {{- with .labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+    {{- include "cluster.labelsWith" (list $ .labels) | nindent 4 }}
   {{- include "cluster.annotations" (list $) }}
 spec:
   selector:

@@ -69,6 +69,35 @@ class ChartValuesTest {
         .containsOnly("Prune=false,ServerSideApply=true");
   }
 
+  /** Flux and Kustomize reject a manifest that repeats a key, and so does this test's parser. */
+  @ParameterizedTest
+  @CsvSource({
+    "quorate, 'podLabels: {team: data}'",
+    "quorate, 'metrics: {serviceMonitor: %1$s, podMonitor: %1$s, prometheusRule: %1$s}'",
+    "zookeeper-cluster, 'podMonitor: %s'"
+  })
+  void labelThatIsSetTwiceIsRenderedOnce(String chart, String values) throws IOException {
+    var common = "commonLabels: {team: data, app.kubernetes.io/part-of: shop}\n";
+    var monitor = "{enabled: true, labels: {team: data}}";
+
+    assertThat(render(new Chart(chart), common + values.formatted(monitor)))
+        .isNotEmpty()
+        .allSatisfy(object ->
+            assertThat(object.getMetadata().getLabels())
+                .containsEntry("team", "data")
+                .containsEntry("app.kubernetes.io/part-of", "shop"));
+  }
+
+  @Test
+  void commonLabelsDoNotReplaceTheLabelsOfTheSelector() throws IOException {
+    var values = "commonLabels: {app.kubernetes.io/component: platform}";
+
+    var spec = render(Chart.QUORATE, values, Deployment.class).getFirst().getSpec();
+
+    assertThat(spec.getTemplate().getMetadata().getLabels())
+        .containsAllEntriesOf(spec.getSelector().getMatchLabels());
+  }
+
   @Test
   void commonAnnotationsAreOnEveryObject() throws IOException {
     var common = "commonAnnotations: {team: data}\n";

@@ -3,11 +3,11 @@ apiVersion: "rbac.authorization.k8s.io/v1"
 kind: "ClusterRole"
 metadata:
   labels:
-    app.kubernetes.io/name: "quorate"
-    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/component: "operator"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/name: "quorate"
+    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     helm.sh/chart: "quorate-0.1.0-SNAPSHOT"
   name: "quorate"
 rules:

@@ -3,14 +3,14 @@ apiVersion: "monitoring.coreos.com/v1"
 kind: "ServiceMonitor"
 metadata:
   labels:
-    app.kubernetes.io/name: "quorate"
-    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/component: "operator"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/name: "quorate"
+    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     helm.sh/chart: "quorate-0.1.0-SNAPSHOT"
-    team: "storage"
     release: "prometheus"
+    team: "storage"
   name: "zoo-operator"
   namespace: "quorate-system"
 spec:

@@ -3,11 +3,11 @@ apiVersion: "apps/v1"
 kind: "Deployment"
 metadata:
   labels:
-    app.kubernetes.io/name: "quorate"
-    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/component: "operator"
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/instance: "quorate"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/name: "quorate"
+    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
     helm.sh/chart: "quorate-0.1.0-SNAPSHOT"
   name: "quorate"
   namespace: "quorate-system"
@@ -24,11 +24,11 @@ spec:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
         kubectl.kubernetes.io/default-container: "quorate"
       labels:
-        app.kubernetes.io/name: "quorate"
-        app.kubernetes.io/instance: "quorate"
         app.kubernetes.io/component: "operator"
-        app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+        app.kubernetes.io/instance: "quorate"
         app.kubernetes.io/managed-by: "Helm"
+        app.kubernetes.io/name: "quorate"
+        app.kubernetes.io/version: "0.1.0-SNAPSHOT"
         helm.sh/chart: "quorate-0.1.0-SNAPSHOT"
     spec:
       automountServiceAccountToken: true

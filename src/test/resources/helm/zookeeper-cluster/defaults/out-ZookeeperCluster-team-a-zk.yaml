@@ -3,8 +3,8 @@ apiVersion: "zookeeper.quorate.dev/v1alpha1"
 kind: "ZookeeperCluster"
 metadata:
   labels:
-    app.kubernetes.io/part-of: "zk"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/part-of: "zk"
     helm.sh/chart: "zookeeper-cluster-0.1.0-SNAPSHOT"
   name: "zk"
   namespace: "team-a"

@@ -7,8 +7,8 @@ metadata:
     example.com/owner: "storage"
     helm.sh/resource-policy: "keep"
   labels:
-    app.kubernetes.io/part-of: "zk"
     app.kubernetes.io/managed-by: "Helm"
+    app.kubernetes.io/part-of: "zk"
     helm.sh/chart: "zookeeper-cluster-0.1.0-SNAPSHOT"
     team: "storage"
   name: "zk"
