@@ -1,6 +1,6 @@
 #!/bin/bash
 # Creates, reads and deletes an ephemeral znode in one session, once for each folder in $LOGINS. A folder holds the connection
-# details of the ensemble, or those from a user's Secret. Exits with 0 only if every step succeeded.
+# details of the ensemble, or those from a user's Secret. Exits with 0 only if every permitted step succeeded.
 set -u
 settings=$(mktemp)
 
@@ -15,7 +15,7 @@ expect() {
 # try FOLDER
 try() {
   node=/quorate-helm-test-$HOSTNAME-$RANDOM value=written-by-$HOSTNAME-$RANDOM address=$SERVER who=
-  local login=() options=()
+  local login=() options=() flags=$CLIENT_JVMFLAGS
   [[ $1 != */user-* ]] || who=" as user ${1##*/user-}"
   if [[ -e $1/client.properties ]]; then
     address=$(<"$1/endpoint")$(<"$1/ZOOKEEPER_CHROOT")
@@ -25,10 +25,19 @@ try() {
     echo "cannot connect$who: its Secret does not exist or has no znode path yet; for the cause, run: kubectl describe zkuser ${1##*/user-}"
     exit 1
   fi
-  [[ ! -e $1/password ]] || login=("addauth digest $(<"$1/username"):$(<"$1/password")")
+  if [[ -e $1/jaas.conf ]]; then
+    flags+=" -Djava.security.auth.login.config=$1/jaas.conf -Dzookeeper.fips-mode=false"
+  elif [[ -e $1/password ]]; then
+    login=("addauth digest $(<"$1/username"):$(<"$1/password")")
+  fi
 
   said=$(printf '%s\n' "${login[@]}" "create -e $node $value" "get $node" "delete $node" "get $node" quit |
-    zkCli.sh -server "$address" -timeout "${TIMEOUT_SECONDS}000" -waitforconnection "${options[@]}" 2>&1)
+    CLIENT_JVMFLAGS=$flags zkCli.sh -server "$address" -timeout "${TIMEOUT_SECONDS}000" -waitforconnection "${options[@]}" 2>&1)
+  # The leader checks the ACL of a write, so this rejection also shows that the ensemble processes writes.
+  if [[ -z $who && $said == *"Insufficient permission : $node"* ]]; then
+    echo "connected to $address; the root znode is locked, so only users can complete the test"
+    return
+  fi
   expect create "Created $node"
   # Matches a whole line, because the prompt may echo the command, which also contains the value.
   expect read "$value" -x

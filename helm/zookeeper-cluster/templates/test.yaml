@@ -1,22 +1,21 @@
-{{- if .Values.test.enabled }}
-{{- /* The users that own a znode. */}}
+{{- /* The users that own a znode, except those that need a Kerberos keytab, which only their application has. */}}
 {{- $users := list }}
 {{- range .Values.znodes }}
-{{- if and . (hasKey $.Values.users (.owner | default "")) }}
+{{- $owner := get ($.Values.users | default dict) ((.).owner | default "") }}
+{{- if and (kindIs "map" $owner) (not (and (eq (toString $owner.type) "Sasl") ($.Values.spec.sasl).kerberos)) }}
 {{- $users = append $users .owner | uniq }}
 {{- end }}
 {{- end }}
+{{- /* If SASL is required, a client that is not a user can connect only with the shared client certificate. */}}
+{{- $anybody := or (ne (toString (.Values.spec.sasl).clients) "Required") (eq (toString (.Values.spec.tls).clients) "Required") }}
+{{- if and .Values.test.enabled (or $anybody $users) }}
 apiVersion: v1
 kind: Pod
 metadata:
   name: {{ include "cluster.name" . }}-test
   namespace: {{ .Release.Namespace }}
   labels:
-    {{- include "cluster.labels" . | nindent 4 }}
-    app.kubernetes.io/component: test
-    {{- with .Values.test.podLabels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+    {{- include "cluster.labelsWith" (list $ .Values.test.podLabels (include "cluster.testPod" . | fromYaml)) | nindent 4 }}
   annotations:
     {{- with merge dict (.Values.test.podAnnotations | default dict) (.Values.commonAnnotations | default dict) }}
     {{- toYaml . | nindent 4 }}
@@ -68,9 +67,11 @@ spec:
       volumeMounts:
         - name: tmp
           mountPath: /tmp
+        {{- if $anybody }}
         - name: anybody
           mountPath: /logins/anybody
           readOnly: true
+        {{- end }}
         {{- range $i, $user := $users }}
         - name: user-{{ $i }}
           mountPath: /logins/user-{{ $user }}

@@ -117,6 +117,31 @@ class ChartTestPodTest {
   }
 
   @Test
+  void podKeepsTheLabelsThatTheNetworkPolicyAdmits() throws IOException {
+    assertThat(pod("commonLabels: {app.kubernetes.io/part-of: shop}").getMetadata().getLabels())
+        .containsEntry("app.kubernetes.io/part-of", "zk");
+  }
+
+  @Test
+  void podMountsOnlyLoginsThatCanConnect() throws IOException {
+    var values = "{users: {app: {type: Sasl}}, znodes: {app: {owner: app}}, spec: {%s}}";
+    var kerberos =
+        "sasl: {clients: Required, kerberos: {principal: zookeeper/zk@EXAMPLE.COM, secretName: keytab}}";
+
+    assertThat(container(values.formatted("sasl: {clients: Required}")).getVolumeMounts())
+        .extracting(VolumeMount::getMountPath)
+        .containsExactly("/tmp", "/logins/user-app");
+    assertThat(
+            container(values.formatted(kerberos + ", tls: {clients: Required}")).getVolumeMounts())
+        .extracting(VolumeMount::getMountPath)
+        .containsExactly("/tmp", "/logins/anybody");
+    assertThat(
+            new HelmTestPodRenderer(Chart.CLUSTER, folder)
+                .render("zk", "team-a", values.formatted(kerberos)))
+        .isEmpty();
+  }
+
+  @Test
   void podRunsAsTheSameUserAsTheMembers() throws IOException {
     assertThat(pod("{}").getSpec().getSecurityContext().getRunAsUser()).isEqualTo(1000);
     assertThat(pod("openshift: true").getSpec().getSecurityContext().getRunAsUser()).isNull();

@@ -6,8 +6,10 @@ import dev.quorate.local.process.ZooKeeperDistribution;
 import dev.quorate.testing.BareEnsemble;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.HelmTestScript;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -16,6 +18,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +57,39 @@ class ChartTestScriptIT {
       assertThat(result.output())
           .contains("Insufficient permission", "failed to create the ephemeral znode");
       assertThat(result.exitCode()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  @Tag("sasl")
+  void scriptLogsInWithSaslBelowALockedRoot() throws Exception {
+    var jaas = "%s { org.apache.zookeeper.server.auth.DigestLoginModule required %s; };";
+    var logins =
+        Files.writeString(
+            folder.resolve("server.conf"), jaas.formatted("Server", "user_app=secret"));
+    var provider = "authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider";
+    try (var ensemble =
+        BareEnsemble.of(ZooKeeperDistribution.defaultRelease(), 1, 0, provider)
+            .start("-Djava.security.auth.login.config=" + logins, "-Dzookeeper.fips-mode=false")) {
+      var server = ensemble.server(1).host() + ":2181";
+      try (var client = CuratorFrameworkFactory.newClient(server, new RetryOneTime(100))) {
+        client.start();
+        var owner = new ACL(ZooDefs.Perms.ALL, new Id("sasl", "app"));
+        client.create().withACL(List.of(owner)).forPath("/app");
+        var locked =
+            new ACL(ZooDefs.Perms.CREATE | ZooDefs.Perms.READ, ZooDefs.Ids.ANYONE_ID_UNSAFE);
+        client.setACL().withACL(List.of(locked)).forPath("/");
+      }
+      var files = new HashMap<>(secret(server, "secret"));
+      files.put("client.properties", "zookeeper.sasl.client=true\nzookeeper.fips-mode=false\n");
+      files.put("jaas.conf", jaas.formatted("Client", "username=app password=secret"));
+      var script = new HelmTestScript(folder);
+      script.createLoginFolder("user-app", files);
+
+      var result = script.run(server, Eventually.REQUEST_TIMEOUT);
+
+      assertThat(result.exitCode()).as(result.output()).isZero();
+      assertThat(result.output()).contains("the root znode is locked", "as user app");
     }
   }
 
