@@ -62,12 +62,13 @@ spec:
         {{- else }}
         - podSelector: {}
         {{- range dig "applications" "namespaces" list .Values.spec }}
-        - namespaceSelector: {{ if eq . "*" }}{}{{ else }}{matchLabels: {kubernetes.io/metadata.name: {{ . }}}}{{ end }}
+        - namespaceSelector: {{ if eq . "*" }}{}{{ else }}{matchLabels: {kubernetes.io/metadata.name: {{ quote . }}}}{{ end }}
         {{- end }}
         {{- end }}
       ports:
-        - port: 2181
-        - port: 2281
+        {{- range list 2181 2281 (int (.Values.spec.adopt).tlsClientPort) | compact | uniq }}
+        - port: {{ . }}
+        {{- end }}
     {{- with .Values.networkPolicy.monitoring }}
     - from:
         {{- toYaml . | nindent 8 }}

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,6 +67,18 @@ class ChartNetworkPolicyTest {
       assertThat(admitted(chart.getIngress().get(rule)))
           .isEqualTo(admitted(fromOperator.getIngress().get(rule)));
     }
+  }
+
+  @Test
+  void clientsOfAMigratedEnsembleKeepTheirTlsPort() throws IOException {
+    var values =
+        "{networkPolicy: {enabled: true}, spec: {adopt: {from: StatefulSet, tlsClientPort: 3181}}}";
+
+    var policy =
+        findFirst(NetworkPolicy.class, Chart.CLUSTER.render("zk", "team-a", write(values)));
+
+    assertThat(admitted(policy.getSpec().getIngress().get(2)).ports())
+        .containsExactly(2181, 2281, 3181);
   }
 
   private Path write(String values) throws IOException {
