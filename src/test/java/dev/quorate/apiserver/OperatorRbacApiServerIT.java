@@ -11,12 +11,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Exercises everything that the operator can do with only the RBAC permissions in {@code deploy/}.
  * No permission may be missing, and none may be unused.
  */
+@Tag("apiserver")
 class OperatorRbacApiServerIT {
   private static final Set<String> PVCS = Set.of("data-zk-0", "data-zk-observer-0");
   private static final String MISSING_IMAGE = "docker.io/library/zookeeper:3.9.5-missing";

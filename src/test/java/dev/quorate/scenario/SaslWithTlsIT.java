@@ -75,6 +75,7 @@ class SaslWithTlsIT {
 
   /** The client has a login and uses the TLS port, but has no certificate. */
   @Test
+  @Tag("sasl")
   void requiringTlsWaitsForAClientWithoutACertificate(@TempDir Path mount) throws Exception {
     try (var cluster = RunningCluster.withOperator("sasl-tls-changes");
         var scenario = new SaslScenario(cluster.local().client(), "default", Map::of, () -> {})) {
