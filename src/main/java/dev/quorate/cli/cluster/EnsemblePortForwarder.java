@@ -123,7 +123,8 @@ public final class EnsemblePortForwarder extends LoopbackServer {
       try (var member = new Socket(route.host(), route.port())) {
         member.setTcpNoDelay(true);
         member.setSoTimeout((int) timeout.toMillis());
-        Thread.startVirtualThread(() -> send(fromClient, member));
+        var receiver = Thread.currentThread();
+        Thread.startVirtualThread(() -> send(fromClient, member, receiver));
         var response = new BufferedInputStream(member.getInputStream());
         response.mark(1);
         if (response.read() >= 0) {
@@ -142,11 +143,11 @@ public final class EnsemblePortForwarder extends LoopbackServer {
     }
   }
 
-  private static void send(InputStream fromClient, Socket member) {
+  private static void send(InputStream fromClient, Socket member, Thread receiver) {
     try (member) {
       if (fromClient.transferTo(member.getOutputStream()) > 0) {
         // A client such as nc closes its sending side, and then waits for the response.
-        Thread.sleep(RESPONSE_BUDGET);
+        receiver.join(RESPONSE_BUDGET);
       }
     } catch (IOException | InterruptedException _) {
       // One side has closed the connection.

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -128,7 +129,7 @@ public final class WebhookNotifier implements Consumer<Notification>, AutoClosea
             hooks.outcomes().accept(NotificationOutcome.FAILED);
             return;
           }
-          Thread.sleep(retryAfter.orElse(backoff.delayAfter(attempt)));
+          pause(retryAfter.orElse(backoff.delayAfter(attempt)));
         }
       }
     }
@@ -226,6 +227,14 @@ public final class WebhookNotifier implements Consumer<Notification>, AutoClosea
     /** The value of the metric label. */
     public String label() {
       return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** Waits for the whole duration unless the thread is interrupted at shutdown. */
+  private synchronized void pause(Duration wait) throws InterruptedException {
+    long end = System.nanoTime() + wait.toNanos();
+    for (long remaining = wait.toNanos(); remaining > 0; remaining = end - System.nanoTime()) {
+      TimeUnit.NANOSECONDS.timedWait(this, remaining);
     }
   }
 }
