@@ -1,5 +1,6 @@
 package dev.quorate.backup.storage;
 
+import dev.quorate.model.Sha256;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -7,8 +8,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -68,7 +67,8 @@ public final class BackupKey {
     var keys = new LinkedHashMap<String, SecretKey>();
     for (var line : text.strip().lines().map(String::strip).toList()) {
       byte[] key = decode(line);
-      keys.putIfAbsent(fingerprint(key), new SecretKeySpec(key, "AES"));
+      var fingerprint = HexFormat.of().formatHex(Sha256.of(key), 0, FINGERPRINT_BYTES);
+      keys.putIfAbsent(fingerprint, new SecretKeySpec(key, "AES"));
     }
     if (keys.isEmpty()) {
       throw invalidKey();
@@ -95,15 +95,6 @@ public final class BackupKey {
     return new IOException(
         "the backup encryption key must be 32 bytes in hexadecimal or Base64; generate one"
             + " with: openssl rand -hex 32");
-  }
-
-  private static String fingerprint(byte[] key) {
-    try {
-      var digest = MessageDigest.getInstance("SHA-256").digest(key);
-      return HexFormat.of().formatHex(digest, 0, FINGERPRINT_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   /** Returns an identifier of the current key that reveals nothing about the key. */

@@ -8,6 +8,7 @@ import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.MemberScript;
 import dev.quorate.cli.cluster.PodSummary;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -36,48 +37,6 @@ record MemberDatabase(String pod, Optional<String> setAside) {
           for directory in . set-aside-*; do
             if compgen -G "$directory/version-2/snapshot.*" >/dev/null; then echo "$directory"; fi
           done
-          """);
-
-  /**
-   * Sends the two newest snapshots, and then the transaction logs, which therefore cover the time
-   * during which the snapshots were written. The newest snapshot may be incomplete; in that case
-   * the previous one is used. {@code $0} is the directory on the data volume.
-   */
-  private static final MemberScript SEND_DATA_FILES =
-      new MemberScript(
-          """
-          set -euo pipefail
-          shopt -s nullglob # a new ensemble has no log yet
-          data=$QUORATE_DATA_DIR
-          log=${QUORATE_DATA_LOG_DIR:-$data}
-          if [[ $0 == . || $log == "$data" ]]; then
-            log=$log/$0
-          else
-            source "$QUORATE_CONFIG_DIR/set-aside.sh" 2>/dev/null && log=$(find_log_folder "$0") && [[ -n $log ]] ||
-              { echo "cannot find the transaction logs of $0" >&2; exit 1; }
-          fi
-          data=$data/$0/version-2
-          log=$log/version-2
-          send() {
-            local file size
-            for file; do
-              size=$(stat -c %s "$file")
-              printf '%s %s\\n' "$size" "${file##*/}"
-              head -c "$size" "$file"
-            done
-          }
-          snapshots=("$data"/snapshot.*)
-          if ((${#snapshots[@]} == 0)); then
-            echo 'no snapshot found in the data directory' >&2
-            exit 1
-          fi
-          {
-            mapfile -t newest < <(ls -t "${snapshots[@]}" | head -n 2)
-            send "${newest[@]}"
-            send "$log"/log.*
-            [[ ! -e $data/currentEpoch ]] || send "$data/currentEpoch"
-            echo 0 end
-          } | gzip -1
           """);
 
   static MemberDatabase current(String pod) {
@@ -128,8 +87,9 @@ record MemberDatabase(String pod, Optional<String> setAside) {
   /** Downloads the files and loads them, which needs no running server. */
   OfflineDatabase download(ApiConnection apiConnection) throws IOException {
     var folder = Files.createTempDirectory("quorate-backup");
-    try {
-      SEND_DATA_FILES.run(
+    try (var file = MemberDatabase.class.getResourceAsStream("send-data-files.sh")) {
+      var script = new MemberScript(new String(file.readAllBytes(), StandardCharsets.UTF_8));
+      script.run(
           target(apiConnection, pod),
           stdout -> MemberFileReceiver.receive(stdout, folder),
           setAside.orElse(CURRENT));
