@@ -18,11 +18,6 @@ public record JobImage(String name, List<String> pullSecrets) {
     pullSecrets = List.copyOf(pullSecrets);
   }
 
-  /** Creates an image that needs no pull Secret. */
-  public static JobImage of(String name) {
-    return new JobImage(name, List.of());
-  }
-
   public boolean isKnown() {
     return !name.isEmpty();
   }

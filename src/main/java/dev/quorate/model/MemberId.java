@@ -15,11 +15,6 @@ public record MemberId(int value) implements Comparable<MemberId> {
     }
   }
 
-  /** Returns the ID for a pod ordinal. Valid only for the default {@link ServerIdMapping}. */
-  public static MemberId of(Role role, int ordinal) {
-    return ServerIdMapping.DEFAULT.idOf(role, ordinal);
-  }
-
   /** Returns the role whose ID range contains this ID. */
   public Role role() {
     return isInRangeOf(Role.OBSERVER) ? Role.OBSERVER : Role.VOTER;

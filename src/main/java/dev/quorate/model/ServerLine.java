@@ -131,10 +131,6 @@ public record ServerLine(
     return new ServerLine(id, newHost, quorumPort, electionPort, role, client, secureClient);
   }
 
-  public ServerLine withRole(Role newRole) {
-    return new ServerLine(id, host, quorumPort, electionPort, newRole, client, secureClient);
-  }
-
   /**
    * Returns whether the line has no client port, which means that the server's static configuration
    * defines the ports.

@@ -36,20 +36,4 @@ public record TlsSettings(
   TlsSettings withoutDelays() {
     return new TlsSettings(required, externalNames, certificate, true, renewCasAt, metrics);
   }
-
-  /** Creates settings with plaintext metrics. */
-  public TlsSettings(
-      boolean required,
-      SortedSet<String> externalNames,
-      Optional<CertificateSource> certificate,
-      boolean forceRejectPlaintext,
-      Optional<Instant> renewCasAt) {
-    this(
-        required,
-        externalNames,
-        certificate,
-        forceRejectPlaintext,
-        renewCasAt,
-        TlsMetrics.PLAINTEXT);
-  }
 }

@@ -24,11 +24,6 @@ public sealed interface Login {
    * itself is sent over the connection.
    */
   record Superuser(String password, Optional<ClientCertificate> certificate) implements Login {
-    /** Creates a login without a TLS certificate. */
-    public Superuser(String password) {
-      this(password, Optional.empty());
-    }
-
     /** Reads the password from the data of a Secret; empty if it is not there. */
     public static Optional<Superuser> of(Map<String, String> secret) {
       return of(secret, Map.of());

@@ -3,7 +3,6 @@ package dev.quorate.artifacts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.DesiredResourcesCase;
 import dev.quorate.ensemble.validation.EnsembleValidator;
 import dev.quorate.ensemble.validation.ValidationContext;
@@ -11,6 +10,7 @@ import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.model.Ensemble;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -56,7 +56,7 @@ class ChartNetworkPolicyTest {
     var chart = findFirst(NetworkPolicy.class, objects).getSpec();
     var ensemble = ensemble(findFirst(HasMetadata.class, objects));
     var fromOperator =
-        DesiredResources.of(ensemble, Topologies.formed(ensemble), DesiredResourcesCase.SCRIPTS)
+        Renderings.of(ensemble, Topologies.formed(ensemble), DesiredResourcesCase.SCRIPTS)
             .networkPolicy()
             .orElseThrow()
             .getSpec();

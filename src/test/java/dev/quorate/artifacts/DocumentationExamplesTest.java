@@ -76,7 +76,7 @@ class DocumentationExamplesTest {
 
   private static final ValidationContext OPERATOR_IN_A_POD =
       new ValidationContext(
-          OperatorDefaults.builtIn().withBackupImage(JobImage.of("quorate:test")),
+          OperatorDefaults.builtIn().withBackupImage(new JobImage("quorate:test", List.of())),
           Optional.empty());
 
   @TempDir private static Path folder;

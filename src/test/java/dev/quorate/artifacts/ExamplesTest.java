@@ -3,7 +3,6 @@ package dev.quorate.artifacts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.validation.EnsembleValidator;
 import dev.quorate.ensemble.validation.ValidationContext;
@@ -13,6 +12,7 @@ import dev.quorate.ensemble.validation.context.SpecWarning;
 import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.local.api.ApiServer;
 import dev.quorate.model.Reason;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -77,7 +77,7 @@ class ExamplesTest {
         .isEqualTo(folder.equals("development") ? List.of(Reason.EPHEMERAL_STORAGE) : List.of());
     var ensemble = valid.ensemble();
     var desired =
-        DesiredResources.of(ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath());
+        Renderings.of(ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath());
     for (HasMetadata object : desired.inApplyOrder()) {
       client.resource(object).fieldManager("quorate").serverSideApply();
     }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.TlsMetrics;
 import dev.quorate.ensemble.desired.CertificateHostNames;
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.local.controllers.LabelMatcher;
 import dev.quorate.model.TlsSettings;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.GoldenFile;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -61,7 +61,7 @@ class MonitoringFilesTest {
         YAML.unmarshal(Files.readString(Path.of("deploy/base/deployment.yaml")), Deployment.class);
     var ensemble = Ensembles.three();
     var members =
-        DesiredResources.of(ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath());
+        Renderings.of(ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath());
 
     assertThat(scrapedPorts(deployment.getSpec().getTemplate())).containsExactly("quorate http");
     assertThat(scrapedPorts(members.voters().getSpec().getTemplate()))
@@ -83,7 +83,7 @@ class MonitoringFilesTest {
             TlsMetrics.REQUIRED);
     var ensemble = Ensembles.of(3).version("3.10.0").tls(tlsSettings).build();
     var pod =
-        DesiredResources.of(ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath())
+        Renderings.of(ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath())
             .voters()
             .getSpec()
             .getTemplate();

@@ -26,7 +26,7 @@ class SizingReportTest {
     var server = ObservedStates.healthy(1).build().member(new MemberId(1)).serving().orElseThrow();
 
     var load =
-        new ServerFacts.Load(2, 20, 9, OptionalLong.of(9), 0, 5, 100, 100, OptionalLong.empty());
+        new ServerFacts.Load(2, 20, 9, OptionalLong.of(9), 0, 5, 100, 100, OptionalLong.empty(), 0);
     var measured =
         new ServerFacts.Serving(
             server.mode(),

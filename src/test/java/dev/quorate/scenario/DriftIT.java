@@ -80,8 +80,7 @@ class DriftIT extends EnsembleTestBase {
   @Order(2)
   void demotedVoterIsPromotedAgain() {
     assertRepairs(
-        "MemberAdded",
-        () -> manualReconfigClient.change(followerId(), line -> line.withRole(Role.OBSERVER)));
+        "MemberAdded", () -> manualReconfigClient.change(followerId(), DriftIT::asObserver));
   }
 
   @Test
@@ -163,7 +162,7 @@ class DriftIT extends EnsembleTestBase {
   @Test
   @Order(9)
   void externalObserverIsReportedAndDoesNotBlockRepairs() {
-    manualReconfigClient.addOrUpdate(externalServer.withRole(Role.OBSERVER));
+    manualReconfigClient.addOrUpdate(asObserver(externalServer));
     user.awaitCondition(ZK, "Stalled", "True ForeignMember");
     manualReconfigClient.change(followerId(), line -> withPorts(line, 2999, 2181));
     cluster.await(
@@ -174,8 +173,7 @@ class DriftIT extends EnsembleTestBase {
                 .servers()
                 .equals(
                     Stream.concat(
-                            managedServerLines().stream(),
-                            Stream.of(externalServer.withRole(Role.OBSERVER)))
+                            managedServerLines().stream(), Stream.of(asObserver(externalServer)))
                         .toList()));
     user.awaitCondition(ZK, "Degraded", "False AsExpected");
     manualReconfigClient.remove(7);
@@ -186,5 +184,16 @@ class DriftIT extends EnsembleTestBase {
   @Order(10)
   void noMemberWasRestarted() {
     assertThat(liveMembers.restarts()).isZero();
+  }
+
+  private static ServerLine asObserver(ServerLine line) {
+    return new ServerLine(
+        line.id(),
+        line.host(),
+        line.quorumPort(),
+        line.electionPort(),
+        Role.OBSERVER,
+        line.client(),
+        line.secureClient());
   }
 }

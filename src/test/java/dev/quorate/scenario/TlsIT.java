@@ -13,6 +13,7 @@ import dev.quorate.zookeeper.FourLetterCommand;
 import dev.quorate.zookeeper.Login;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -46,7 +47,10 @@ class TlsIT extends EnsembleTestBase {
     var superuser =
         Login.Superuser.of(kubernetes.secrets().withName("zk-superuser").get().getData());
     for (var login :
-        List.of(new Login.Anonymous(), new Login.Superuser("guess"), superuser.orElseThrow())) {
+        List.of(
+            new Login.Anonymous(),
+            new Login.Superuser("guess", Optional.empty()),
+            superuser.orElseThrow())) {
       assertThat(TlsTestClients.writeInPlaintext(cluster, "zk-0", login))
           .as("%s", login)
           .isPresent();

@@ -2,6 +2,7 @@ package dev.quorate.simulation;
 
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerIdMapping;
 import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -33,7 +34,9 @@ record MemberBitSet(int bits) {
     ordinals()
         .forEach(ordinal ->
             ids.add(
-                ordinal == SimObserver.BIT ? SimObserver.ID : MemberId.of(Role.VOTER, ordinal)));
+                ordinal == SimObserver.BIT
+                    ? SimObserver.ID
+                    : ServerIdMapping.DEFAULT.idOf(Role.VOTER, ordinal)));
     return ids;
   }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.observe.RecordedPodFacts;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerIdMapping;
 import dev.quorate.testing.RecordedPodStatuses;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +92,10 @@ class RecordedStatusSimulationTest {
   }
 
   private Optional<PodFacts> facts(SimState state) {
-    return simOperator.observe(state).member(MemberId.of(Role.VOTER, ORDINAL)).pod();
+    return simOperator
+        .observe(state)
+        .member(ServerIdMapping.DEFAULT.idOf(Role.VOTER, ORDINAL))
+        .pod();
   }
 
   private static String changes(Stream<PodFacts> versions) {

@@ -2,10 +2,10 @@ package dev.quorate.simulation;
 
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.model.AuthStage;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerIdMapping;
 import dev.quorate.simulation.Invariant.Actor;
 import dev.quorate.simulation.Member.Mark;
 import dev.quorate.simulation.Member.Mode;
@@ -99,9 +99,11 @@ final class SimAdministrator {
   static NewHistoryRequest parse(String marker) {
     return marker.startsWith("zk-")
         ? new NewHistoryRequest(
-            MemberId.of(Role.VOTER, marker.charAt(3) - '0'), marker, Optional.empty())
+            ServerIdMapping.DEFAULT.idOf(Role.VOTER, marker.charAt(3) - '0'),
+            marker,
+            Optional.empty())
         : new NewHistoryRequest(
-            MemberId.of(Role.VOTER, 0),
+            ServerIdMapping.DEFAULT.idOf(Role.VOTER, 0),
             marker,
             RestoreTrials.DESIRED.requests().newHistory().orElseThrow().backup());
   }

@@ -2,6 +2,7 @@ package dev.quorate.simulation;
 
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerIdMapping;
 import dev.quorate.simulation.Invariant.Actor;
 import dev.quorate.simulation.Member.Mode;
 import dev.quorate.simulation.SimState.SimStatefulSet;
@@ -15,7 +16,7 @@ import java.util.Optional;
  */
 record SimObserver(Optional<SimStatefulSet> statefulSet, Optional<Member.Pod> pod, int nextUid) {
   static final SimObserver NONE = new SimObserver(Optional.empty(), Optional.empty(), 0);
-  static final MemberId ID = MemberId.of(Role.OBSERVER, 0);
+  static final MemberId ID = ServerIdMapping.DEFAULT.idOf(Role.OBSERVER, 0);
 
   /** The position of the observer in a {@link MemberBitSet}, after those of all voters. */
   static final int BIT = 9;

@@ -22,6 +22,7 @@ import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Revisions;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.Topology;
 import dev.quorate.simulation.Member.Mode;
@@ -361,7 +362,7 @@ final class SimOperator {
   }
 
   private static Action.EvictPod eviction(int ordinal, SimState seen) {
-    var id = MemberId.of(Role.VOTER, ordinal);
+    var id = ServerIdMapping.DEFAULT.idOf(Role.VOTER, ordinal);
     var uid = seen.member(ordinal).pod().orElseThrow().uid();
     return new Action.EvictPod(
         id, NAMES.pod(id), Integer.toString(uid), "1", false, false, "first");

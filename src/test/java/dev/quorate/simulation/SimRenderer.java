@@ -5,6 +5,7 @@ import dev.quorate.ensemble.desired.ObserverResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Topology;
+import dev.quorate.testing.Renderings;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import java.util.List;
@@ -87,7 +88,7 @@ final class SimRenderer {
     if (cache.size() > MAX_CACHED) {
       cache.clear();
     }
-    return cache.computeIfAbsent(key, _ -> DesiredResources.of(ensemble, topology, SCRIPTS));
+    return cache.computeIfAbsent(key, _ -> Renderings.of(ensemble, topology, SCRIPTS));
   }
 
   /** A builder would copy the whole pod template. */

@@ -12,7 +12,6 @@ import dev.quorate.ensemble.state.PodFacts.Placement;
 import dev.quorate.ensemble.state.PodReadinessIssue;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
-import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.SuperuserFacts;
@@ -23,10 +22,12 @@ import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Revisions;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ServerMode;
 import dev.quorate.simulation.Member.Mode;
 import dev.quorate.simulation.SimState.MembershipRecord;
+import dev.quorate.testing.RecordedMemberships;
 import dev.quorate.testing.StatefulSetsBuilder;
 import dev.quorate.testing.TlsSecrets;
 import java.util.ArrayList;
@@ -110,7 +111,7 @@ record SimStateCollector(
             objects
                 .membership()
                 .map(l ->
-                    new RecordedMembership(
+                    RecordedMemberships.of(
                         lines(resourceNames, l),
                         l.formed(),
                         Optional.of(l.history()).filter(h -> !h.isEmpty()),
@@ -265,7 +266,7 @@ record SimStateCollector(
       ResourceNames resourceNames, IntFunction<Revisions> revisions, int ordinal) {
     var seen = objects.member(ordinal);
     var now = servers.member(ordinal);
-    MemberId id = MemberId.of(Role.VOTER, ordinal);
+    MemberId id = ServerIdMapping.DEFAULT.idOf(Role.VOTER, ordinal);
     boolean samePod =
         seen.pod().isPresent()
             && seen.pod().map(Member.Pod::uid).equals(now.pod().map(Member.Pod::uid));

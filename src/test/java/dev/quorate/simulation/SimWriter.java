@@ -6,11 +6,11 @@ import dev.quorate.ensemble.plan.WriteResult;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.model.Labels;
-import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Revisions;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerLine;
 import dev.quorate.simulation.ReconcileFault.Kind;
 import dev.quorate.simulation.SimState.MembershipRecord;
@@ -203,8 +203,11 @@ final class SimWriter implements UnmodelledWrites {
     var observed = new ObservedPodTemplate(set.getSpec().getTemplate(), Map.of());
     return IntStream.rangeClosed(0, SimTemplate.FOLLOWERS_ONLY)
         .map(settings -> SimTemplate.of(settings, observed.tlsStage(), observed.authStage().sasl()))
-        .filter(
-            i -> revisions.apply(i).forMember(MemberId.of(role, 0)).equals(Optional.of(revision)))
+        .filter(i ->
+            revisions
+                .apply(i)
+                .forMember(ServerIdMapping.DEFAULT.idOf(role, 0))
+                .equals(Optional.of(revision)))
         .findFirst()
         .orElseThrow(() -> new AssertionError("the revision is not that of any SimTemplate"));
   }
@@ -292,7 +295,7 @@ final class SimWriter implements UnmodelledWrites {
         MemberBitSet.of(
             action.pods().keySet().stream()
                 .map(pod -> Integer.parseInt(pod.substring(pod.lastIndexOf('-') + 1)))
-                .map(ordinal -> MemberId.of(Role.VOTER, ordinal))
+                .map(ordinal -> ServerIdMapping.DEFAULT.idOf(Role.VOTER, ordinal))
                 .toList());
     Kind kind = nextFault();
     return action.allowed()
@@ -477,7 +480,7 @@ final class SimWriter implements UnmodelledWrites {
   }
 
   private static String address(int ordinal) {
-    return SimStateCollector.address(MemberId.of(Role.VOTER, ordinal))
+    return SimStateCollector.address(ServerIdMapping.DEFAULT.idOf(Role.VOTER, ordinal))
         + ":"
         + ServerLine.CLIENT_PORT;
   }

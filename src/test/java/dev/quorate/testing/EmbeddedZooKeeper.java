@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
@@ -67,7 +68,7 @@ public final class EmbeddedZooKeeper implements AutoCloseable {
   /** Returns a superuser session, created in the same way as the operator's sessions. */
   public TreeSession superuserSession() {
     return new CuratorZooKeeperAdmin(new Timeouts(TIMEOUT, TIMEOUT, TIMEOUT))
-        .openTreeSession(List.of(address()), new Login.Superuser(PASSWORD));
+        .openTreeSession(List.of(address()), new Login.Superuser(PASSWORD, Optional.empty()));
   }
 
   /** Returns a connected client that has not authenticated. */

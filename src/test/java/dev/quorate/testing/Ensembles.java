@@ -3,6 +3,7 @@ package dev.quorate.testing;
 import dev.quorate.api.LogFormat;
 import dev.quorate.api.LogLevel;
 import dev.quorate.api.RetentionPolicy;
+import dev.quorate.api.TlsMetrics;
 import dev.quorate.model.Adoption;
 import dev.quorate.model.ApprovalSettings;
 import dev.quorate.model.AuthSettings;
@@ -175,7 +176,13 @@ public final class Ensembles {
   public Ensembles tls(boolean required) {
     tlsSettings =
         Optional.of(
-            new TlsSettings(required, new TreeSet<>(), Optional.empty(), false, Optional.empty()));
+            new TlsSettings(
+                required,
+                new TreeSet<>(),
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                TlsMetrics.PLAINTEXT));
     return this;
   }
 

@@ -92,7 +92,7 @@ public record FieldCase(SpecField field, JsonNode from, JsonNode to, ObjectNode 
     return VALIDATOR.validate(
         Serialization.unmarshal(cluster.toString(), ZookeeperCluster.class),
         new ValidationContext(
-            OperatorDefaults.builtIn().withBackupImage(JobImage.of("quorate:test")),
+            OperatorDefaults.builtIn().withBackupImage(new JobImage("quorate:test", List.of())),
             Optional.empty()));
   }
 

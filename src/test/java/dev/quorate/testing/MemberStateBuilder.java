@@ -189,7 +189,7 @@ abstract class MemberStateBuilder<S extends MemberStateBuilder<S>> {
     var bytes = OptionalLong.of(330 * znodes);
     for (var member : members.values()) {
       member.load =
-          Probed.known(new Load(2, 20, 9, OptionalLong.of(9), 0, znodes, 100, 100, bytes));
+          Probed.known(new Load(2, 20, 9, OptionalLong.of(9), 0, znodes, 100, 100, bytes, 0));
       member.timings =
           new Timings(
               OptionalDouble.of(snapshotMillis),

@@ -199,7 +199,8 @@ public final class ObservedMemberBuilder {
     created = ready.minusSeconds(10);
     readySince = Optional.of(ready);
     load =
-        Probed.known(new Load(2, 20, 9, OptionalLong.of(9), 0, 5, 100, 100, OptionalLong.empty()));
+        Probed.known(
+            new Load(2, 20, 9, OptionalLong.of(9), 0, 5, 100, 100, OptionalLong.empty(), 0));
     totals = Probed.known(new Totals(OptionalLong.of(1), OptionalDouble.of(1), OptionalLong.of(0)));
   }
 

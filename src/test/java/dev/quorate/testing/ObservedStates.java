@@ -78,7 +78,7 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
   private ObservedStates(int voters, ResourceNames resourceNames) {
     super(resourceNames);
     for (int ordinal = 0; ordinal < voters; ordinal++) {
-      var id = MemberId.of(Role.VOTER, ordinal);
+      var id = ServerIdMapping.DEFAULT.idOf(Role.VOTER, ordinal);
       members.put(id, new ObservedMemberBuilder(resourceNames, id));
     }
     config = new QuorumConfig(FIRST_CONFIG, serverLines());
@@ -114,7 +114,9 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
     var states = new ObservedStates(voters);
     states.superuser = SuperuserFacts.COMPLETE;
     states.membership =
-        Probed.known(Optional.of(new RecordedMembership(states.config.servers(), false)));
+        Probed.known(
+            Optional.of(
+                RecordedMemberships.of(states.config.servers(), false, Optional.empty(), false)));
     states.forEachMember(m -> {
       m.setWaiting("ContainerCreating", "");
       m.setRevision(REVISION);
@@ -142,7 +144,9 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
   /** The status, the recorded membership and all PVCs record that the ensemble has formed. */
   public ObservedStates formed() {
     formedInStatus = true;
-    membership = Probed.known(Optional.of(new RecordedMembership(config.servers(), true)));
+    membership =
+        Probed.known(
+            Optional.of(RecordedMemberships.of(config.servers(), true, Optional.empty(), false)));
     members.values().stream().filter(m -> m.hasPvc).forEach(m -> m.setFormedRecord(config));
     return this;
   }
@@ -150,7 +154,9 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
   /** Nothing records yet that the ensemble has formed. */
   public ObservedStates withoutFormedRecord() {
     formedInStatus = false;
-    membership = Probed.known(Optional.of(new RecordedMembership(config.servers(), false)));
+    membership =
+        Probed.known(
+            Optional.of(RecordedMemberships.of(config.servers(), false, Optional.empty(), false)));
     forEachMember(ObservedMemberBuilder::clearFormedRecord);
     return this;
   }

@@ -42,7 +42,10 @@ public final class Plans {
   public static ReconcileSummary.Planned reconciliation(
       Ensemble ensemble, ObservedStates observed, Plan plan, ExecutionResult executionResult) {
     return new ReconcileSummary.Planned(
-        new ValidationResult.Valid(ensemble, List.of()), observed.build(), plan, executionResult);
+        new ValidationResult.Valid(ensemble, List.of(), List.of()),
+        observed.build(),
+        plan,
+        executionResult);
   }
 
   /**

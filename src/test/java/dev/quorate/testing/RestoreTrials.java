@@ -8,6 +8,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.RestoreSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -33,7 +34,10 @@ public final class RestoreTrials {
     return Ensembles.of(3)
         .restoreInPlace(
             new RestoreSource(
-                JobImage.of("quorate:1"), Optional.of(backup), Optional.empty(), storage))
+                new JobImage("quorate:1", List.of()),
+                Optional.of(backup),
+                Optional.empty(),
+                storage))
         .build();
   }
 

@@ -1,6 +1,5 @@
 package dev.quorate.testing;
 
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.StatefulSetFacts;
@@ -48,8 +47,7 @@ public final class StatefulSetsBuilder {
   }
 
   static List<PersistentVolumeClaim> templates(Ensemble ensemble) {
-    return DesiredResources.of(
-            ensemble, Topologies.forming(ensemble), MemberScripts.fromClasspath())
+    return Renderings.of(ensemble, Topologies.forming(ensemble), MemberScripts.fromClasspath())
         .voters()
         .getSpec()
         .getVolumeClaimTemplates();

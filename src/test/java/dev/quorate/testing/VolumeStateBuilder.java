@@ -8,6 +8,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.PvcSettings;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerIdMapping;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Instant;
@@ -36,7 +37,7 @@ public final class VolumeStateBuilder {
     this.set = state.statefulSet(role);
     var live = set.orElseThrow();
     IntStream.range(0, live.replicas())
-        .mapToObj(ordinal -> MemberId.of(role, ordinal))
+        .mapToObj(ordinal -> ServerIdMapping.DEFAULT.idOf(role, ordinal))
         .forEach(member -> live.claimTemplates().forEach(t -> add(member, t)));
   }
 

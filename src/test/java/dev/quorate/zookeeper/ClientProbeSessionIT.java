@@ -9,6 +9,7 @@ import dev.quorate.testing.BareEnsemble;
 import dev.quorate.testing.Eventually;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** Runs rounds of the performance probe against a real ensemble with ACLs enabled. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClientProbeSessionIT {
-  private static final Login SUPERUSER = new Login.Superuser("s3cret");
+  private static final Login SUPERUSER = new Login.Superuser("s3cret", Optional.empty());
   private static final Duration DEADLINE = Eventually.REQUEST_TIMEOUT;
   private static final Duration SHORT_DEADLINE = Duration.ofMillis(500);
 
@@ -108,7 +109,8 @@ class ClientProbeSessionIT {
     } finally {
       client.close();
     }
-    try (var session = ClientProbeSession.open(server(1), new Login.Superuser("guess"))) {
+    try (var session =
+        ClientProbeSession.open(server(1), new Login.Superuser("guess", Optional.empty()))) {
       assertThat(runRound(session, DEADLINE))
           .isInstanceOfSatisfying(
               PerformanceProbeResult.Failed.class,

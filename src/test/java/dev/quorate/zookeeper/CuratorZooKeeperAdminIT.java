@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the admin session against a real three-member ensemble with ACLs enabled. */
 class CuratorZooKeeperAdminIT {
-  private static final Login SUPERUSER = new Login.Superuser("s3cret");
+  private static final Login SUPERUSER = new Login.Superuser("s3cret", Optional.empty());
   private static final Login ANONYMOUS = new Login.Anonymous();
   private static final Timeouts TIMEOUTS =
       new Timeouts(Eventually.REQUEST_TIMEOUT, Duration.ofSeconds(10), Eventually.REQUEST_TIMEOUT);
@@ -66,7 +66,7 @@ class CuratorZooKeeperAdminIT {
 
   @Test
   void reconfigIsRejectedForAnyoneButTheSuperuser() {
-    for (var login : List.of(ANONYMOUS, new Login.Superuser("guess"))) {
+    for (var login : List.of(ANONYMOUS, new Login.Superuser("guess", Optional.empty()))) {
       try (var session = admin.open(servers(), login)) {
         var before = readConfig(session);
 

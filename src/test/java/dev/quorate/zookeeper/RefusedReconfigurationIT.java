@@ -14,6 +14,7 @@ import dev.quorate.zookeeper.AdminResult.Rejected;
 import dev.quorate.zookeeper.AdminResult.Unreachable;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests the requests that a real ensemble rejects because of its settings or its size. */
@@ -31,7 +32,15 @@ class RefusedReconfigurationIT {
 
   @Test
   void validReconfigAndBarrierSucceed() throws Exception {
-    var observer = DEAD_VOTER.withRole(Role.OBSERVER);
+    var observer =
+        new ServerLine(
+            DEAD_VOTER.id(),
+            DEAD_VOTER.host(),
+            DEAD_VOTER.quorumPort(),
+            DEAD_VOTER.electionPort(),
+            Role.OBSERVER,
+            DEAD_VOTER.client(),
+            DEAD_VOTER.secureClient());
     try (var ensemble = startSingleServer();
         var session = open(ensemble)) {
       var before = CuratorZooKeeperAdminIT.readConfig(session);
@@ -96,7 +105,7 @@ class RefusedReconfigurationIT {
 
   private AdminSession open(BareEnsemble ensemble) {
     var address = ensemble.server(1).host() + ":" + BareEnsemble.CLIENT_PORT;
-    return admin.open(List.of(address), new Login.Superuser("s3cret"));
+    return admin.open(List.of(address), new Login.Superuser("s3cret", Optional.empty()));
   }
 
   private static BareEnsemble startSingleServer(String... settings) throws Exception {

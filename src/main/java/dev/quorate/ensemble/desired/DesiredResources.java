@@ -61,14 +61,9 @@ public record DesiredResources(
     List<Service> previousServices,
     Revisions revisions) {
 
-  /** Renders the objects. Equal arguments give byte-identical objects (invariant I12). */
-  public static DesiredResources of(
-      Ensemble ensemble, Topology topology, MemberScripts memberScripts) {
-    return of(ensemble, topology, topology, memberScripts);
-  }
-
   /**
-   * Renders the objects with a separate topology for the pods.
+   * Renders the objects with a separate topology for the pods. Equal arguments give byte-identical
+   * objects (invariant I12).
    *
    * @param podTopology the topology for the pod templates and the pods' DNS names, which may omit
    *     parts of {@code topology}

@@ -36,23 +36,4 @@ public record RecordedMembership(
   public RecordedMembership {
     servers = List.copyOf(servers);
   }
-
-  /** Creates the record of an ensemble without a recorded version. */
-  public RecordedMembership(
-      List<ServerLine> servers, boolean formed, Optional<String> history, boolean adminOnLoopback) {
-    this(
-        servers,
-        formed,
-        history,
-        adminOnLoopback,
-        FALLBACK_VERSION,
-        Optional.empty(),
-        false,
-        MemberRecords.NONE);
-  }
-
-  /** Creates the record of an ensemble that has never lost its majority. */
-  public RecordedMembership(List<ServerLine> servers, boolean formed) {
-    this(servers, formed, Optional.empty(), false);
-  }
 }

@@ -154,32 +154,6 @@ public sealed interface ServerFacts {
 
     private static final int MIN_RELEVANT_BYTES = 50 << 20;
 
-    /** Creates the load of a server without local sessions. */
-    @SuppressWarnings(
-        "checkstyle:ParameterNumber") // one parameter for each remaining record component
-    public Load(
-        double averageLatency,
-        double maximumLatency,
-        long connections,
-        OptionalLong sessions,
-        long outstandingRequests,
-        long znodes,
-        long packetsReceived,
-        long packetsSent,
-        OptionalLong dataSize) {
-      this(
-          averageLatency,
-          maximumLatency,
-          connections,
-          sessions,
-          outstandingRequests,
-          znodes,
-          packetsReceived,
-          packetsSent,
-          dataSize,
-          0);
-    }
-
     private Load withOnlyCoarseSize() {
       long coarseZnodes = sizeClass(znodes / MIN_RELEVANT_ZNODES);
       var coarseBytes = OptionalLong.of(sizeClass(dataSize.orElse(0) / MIN_RELEVANT_BYTES));

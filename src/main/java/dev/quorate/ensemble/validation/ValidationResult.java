@@ -27,11 +27,6 @@ public sealed interface ValidationResult {
       advisories = List.copyOf(advisories);
     }
 
-    /** Creates a result without advisories. */
-    public Valid(Ensemble ensemble, List<SpecWarning> warnings) {
-      this(ensemble, warnings, List.of());
-    }
-
     /** Returns a copy with additional warnings. */
     public Valid withWarnings(List<SpecWarning> additional) {
       return new Valid(

@@ -107,7 +107,7 @@ class BackupControllersTest {
   private final class FakeImageProvider implements BackupImageProvider {
     @Override
     public JobImage get() {
-      return imageFailure.isPresent() ? JobImage.UNKNOWN : JobImage.of("quorate:1");
+      return imageFailure.isPresent() ? JobImage.UNKNOWN : new JobImage("quorate:1", List.of());
     }
 
     @Override
@@ -587,7 +587,8 @@ class BackupControllersTest {
   private void restoreIntoNewEnsemble(String path, Instant until) {
     var storage = EnsembleCacheFixture.readOnlyBucket(path);
     var restore =
-        new RestoreSource(JobImage.of("quorate:1"), Optional.empty(), Optional.of(until), storage);
+        new RestoreSource(
+            new JobImage("quorate:1", List.of()), Optional.empty(), Optional.of(until), storage);
     var cached =
         EnsembleCacheFixture.of(
             Ensembles.of(3).restore(restore).build(), ObservedStates.healthy(3));

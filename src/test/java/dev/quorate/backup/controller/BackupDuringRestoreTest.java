@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.monitor.ClusterMeters;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.local.api.ApiServer;
 import dev.quorate.model.JobImage;
 import dev.quorate.runtime.loop.LoopSettings;
@@ -14,6 +13,7 @@ import dev.quorate.runtime.resource.ControllerGroup;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.RecordedMemberships;
 import dev.quorate.testing.RestoreTrials;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -73,7 +73,7 @@ class BackupDuringRestoreTest {
                     new OperatorMeters(new SimpleMeterRegistry()),
                     _ -> {}),
                 "quorate",
-                () -> JobImage.of("quorate:1"),
+                () -> new JobImage("quorate:1", List.of()),
                 () -> false,
                 _ -> {},
                 _ -> List.of(),
@@ -97,7 +97,7 @@ class BackupDuringRestoreTest {
 
   private static ObservedStates restored() {
     var membership =
-        new RecordedMembership(
+        RecordedMemberships.of(
             Topologies.servers(Ensembles.three()), true, Optional.of("restore nightly"), false);
     return ObservedStates.healthy(3).membership(Probed.known(Optional.of(membership)));
   }

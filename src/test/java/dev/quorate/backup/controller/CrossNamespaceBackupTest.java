@@ -52,7 +52,7 @@ class CrossNamespaceBackupTest {
                   new OperatorMeters(new SimpleMeterRegistry()),
                   _ -> {}),
               "quorate",
-              () -> JobImage.of("quorate:1"),
+              () -> new JobImage("quorate:1", List.of()),
               () -> false,
               _ -> {},
               _ -> List.of(),

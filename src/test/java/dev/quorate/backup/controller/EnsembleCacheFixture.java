@@ -1,6 +1,5 @@
 package dev.quorate.backup.controller;
 
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.plan.ExecutionResult;
@@ -11,6 +10,7 @@ import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.Renderings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +19,7 @@ import java.util.Optional;
 final class EnsembleCacheFixture {
   private static final Planner PLANNER =
       new Planner(
-          (ensemble, topology) ->
-              DesiredResources.of(ensemble, topology, MemberScripts.fromClasspath()),
+          (ensemble, topology) -> Renderings.of(ensemble, topology, MemberScripts.fromClasspath()),
           new ReconcileIntervals(Duration.ofSeconds(10), Duration.ofSeconds(1)));
 
   private EnsembleCacheFixture() {}
@@ -33,7 +32,7 @@ final class EnsembleCacheFixture {
     var state = states.build();
     cache.onReconciled(
         new ReconcileSummary.Planned(
-            new ValidationResult.Valid(ensemble, List.of()),
+            new ValidationResult.Valid(ensemble, List.of(), List.of()),
             state,
             PLANNER.plan(ensemble, state),
             ExecutionResult.none()));

@@ -9,7 +9,6 @@ import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.state.DataComparisonResult;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;
@@ -17,6 +16,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.runtime.write.ObjectWriter;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.RecordedMemberships;
 import dev.quorate.testing.RestoreTrials;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -62,7 +62,7 @@ class LogArchivePodsTest {
   private LogArchivePods newManager(String image, EnsembleCache ensembles) {
     return new LogArchivePods(
         new ObjectWriter(client),
-        () -> JobImage.of(image),
+        () -> new JobImage(image, List.of()),
         new BackupEnsembleLookup(new EnsembleLookup(ensembles, client, "quorate")));
   }
 
@@ -245,7 +245,7 @@ class LogArchivePodsTest {
     createFirstPod();
     var states = ObservedStates.healthy(3);
     var membership =
-        new RecordedMembership(
+        RecordedMemberships.of(
             Topologies.servers(Ensembles.three()), true, Optional.of("restore old"), false);
     assertThat(
             reconcile(
@@ -260,7 +260,7 @@ class LogArchivePodsTest {
   void podReleasesTheVolumeDuringARestore() {
     createFirstPod();
     var membership =
-        new RecordedMembership(
+        RecordedMemberships.of(
             Topologies.servers(Ensembles.three()), true, Optional.of("restore nightly"), false);
     var states =
         ObservedStates.healthy(3).unreachable().membership(Probed.known(Optional.of(membership)));

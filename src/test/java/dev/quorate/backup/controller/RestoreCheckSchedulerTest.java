@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -55,7 +56,9 @@ class RestoreCheckSchedulerTest {
     var now = START.plus(Duration.ofMinutes(minutes));
     var launcher =
         new BackupPodLauncher(
-            new ObjectWriter(client), () -> JobImage.of("quorate:1"), _ -> Optional.empty());
+            new ObjectWriter(client),
+            () -> new JobImage("quorate:1", List.of()),
+            _ -> Optional.empty());
     var state =
         new RestoreCheckScheduler(launcher, () -> false, meters)
             .reconcile(restore, OwnedPods.of(restore, pods.values(), now), Optional.empty());

@@ -73,7 +73,7 @@ class RestoreLifecycleTest {
                     new OperatorMeters(new SimpleMeterRegistry()),
                     _ -> {}),
                 "quorate",
-                () -> JobImage.of("quorate:1"),
+                () -> new JobImage("quorate:1", List.of()),
                 () -> false,
                 _ -> {},
                 _ -> List.of(),

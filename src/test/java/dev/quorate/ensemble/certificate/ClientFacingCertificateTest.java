@@ -2,6 +2,7 @@ package dev.quorate.ensemble.certificate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.TlsMetrics;
 import dev.quorate.model.CertificateSource;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.TlsSettings;
@@ -54,7 +55,12 @@ class ClientFacingCertificateTest {
     var source = new CertificateSource("company", Optional.empty());
     var tls =
         new TlsSettings(
-            true, Collections.emptySortedSet(), Optional.of(source), false, switchRequestedAt);
+            true,
+            Collections.emptySortedSet(),
+            Optional.of(source),
+            false,
+            switchRequestedAt,
+            TlsMetrics.PLAINTEXT);
     var texts = new TreeMap<>(cas.issueForMembers(HOSTS, now));
     var external = readExternal();
     var keys =

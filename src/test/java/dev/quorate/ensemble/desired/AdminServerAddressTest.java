@@ -8,6 +8,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.PodDnsMode;
 import dev.quorate.model.Topology;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -28,7 +29,7 @@ class AdminServerAddressTest {
 
   private static DesiredResources render(Ensemble ensemble, boolean loopbackByDefault) {
     Topology formed = Topologies.formed(ensemble);
-    return DesiredResources.of(
+    return Renderings.of(
         ensemble,
         new Topology(
             formed.voterReplicas(),

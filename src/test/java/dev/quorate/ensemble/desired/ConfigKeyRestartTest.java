@@ -8,6 +8,7 @@ import dev.quorate.ensemble.validation.context.ConfigKeys.Bounds;
 import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.model.Ensemble;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
 import java.util.Map;
 import java.util.TreeMap;
@@ -105,6 +106,6 @@ class ConfigKeyRestartTest {
 
   private static DesiredResources desired(Ensembles ensembles) {
     Ensemble ensemble = ensembles.build();
-    return DesiredResources.of(ensemble, Topologies.formed(ensemble), DesiredResourcesCase.SCRIPTS);
+    return Renderings.of(ensemble, Topologies.formed(ensemble), DesiredResourcesCase.SCRIPTS);
   }
 }

@@ -21,6 +21,7 @@ import dev.quorate.model.TlsSettings;
 import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
 import dev.quorate.testing.GoldenFolder;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -83,7 +84,7 @@ public record DesiredResourcesCase(Path folder) {
   }
 
   DesiredResources desired() throws IOException {
-    return DesiredResources.of(ensemble(), topology(), SCRIPTS);
+    return Renderings.of(ensemble(), topology(), SCRIPTS);
   }
 
   ZookeeperCluster cluster() throws IOException {

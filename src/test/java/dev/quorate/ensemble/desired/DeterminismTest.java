@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.testing.Renderings;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ class DeterminismTest {
           new ObjectMapper()
               .convertValue(shuffle(cluster, new Random(seed)), ZookeeperCluster.class);
       var desired =
-          DesiredResources.of(
+          Renderings.of(
               DesiredResourcesCase.validEnsemble(shuffled),
               golden.topology(),
               DesiredResourcesCase.SCRIPTS);

@@ -7,6 +7,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Role;
 import dev.quorate.model.Topology;
 import dev.quorate.testing.FieldCase;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -33,7 +34,7 @@ record RenderedCluster(Topology topology, DesiredResources desired) {
 
   private static RenderedCluster of(Ensemble ensemble, Topology topology) {
     return new RenderedCluster(
-        topology, DesiredResources.of(ensemble, topology, DesiredResourcesCase.SCRIPTS));
+        topology, Renderings.of(ensemble, topology, DesiredResourcesCase.SCRIPTS));
   }
 
   /** Renders a changed resource with the same topology, as before any member was changed. */

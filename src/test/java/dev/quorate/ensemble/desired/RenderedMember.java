@@ -6,6 +6,7 @@ import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceKeys;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.ScriptedEnsemble;
 import dev.quorate.testing.ScriptedMember;
 import dev.quorate.testing.Topologies;
@@ -32,7 +33,7 @@ final class RenderedMember {
 
   RenderedMember(Ensemble ensemble, ScriptedEnsemble pods) throws IOException {
     this.desired =
-        DesiredResources.of(ensemble, Topologies.forming(ensemble), MemberScripts.fromClasspath());
+        Renderings.of(ensemble, Topologies.forming(ensemble), MemberScripts.fromClasspath());
     this.pods = pods;
     this.member = pods.voter(0);
     write(desired.configuration().getData(), pods.configDir());

@@ -14,6 +14,7 @@ import dev.quorate.model.PvcSettings;
 import dev.quorate.model.StorageSettings;
 import dev.quorate.model.Topology;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,11 +87,9 @@ class RevisionTest {
     var topology = Topologies.formed(ensemble);
 
     assertThat(
-            DesiredResources.of(ensemble, topology, memberScripts("start", "other"))
-                .revisions()
-                .voters())
+            Renderings.of(ensemble, topology, memberScripts("start", "other")).revisions().voters())
         .isNotEqualTo(
-            DesiredResources.of(ensemble, topology, memberScripts("start", "start"))
+            Renderings.of(ensemble, topology, memberScripts("start", "start"))
                 .revisions()
                 .voters());
   }
@@ -98,8 +97,8 @@ class RevisionTest {
   @Test
   void changingTheCurrentScriptsKeepsTheRevisionAndReachesNewPods() {
     var topology = Topologies.formed(Ensembles.three());
-    var before = DesiredResources.of(Ensembles.three(), topology, memberScripts("first", "first"));
-    var after = DesiredResources.of(Ensembles.three(), topology, memberScripts("added", "first"));
+    var before = Renderings.of(Ensembles.three(), topology, memberScripts("first", "first"));
+    var after = Renderings.of(Ensembles.three(), topology, memberScripts("added", "first"));
 
     assertThat(after.revisions()).isEqualTo(before.revisions());
     assertThat(after.configuration().getData().get("start.sh")).contains("added");
@@ -125,7 +124,7 @@ class RevisionTest {
     for (var golden : DesiredResourcesCase.all()) {
       revisions.put(
           golden.name(),
-          DesiredResources.of(golden.ensemble(), golden.topology(), MemberScripts.fromClasspath())
+          Renderings.of(golden.ensemble(), golden.topology(), MemberScripts.fromClasspath())
               .revisions()
               .voters());
     }
@@ -153,7 +152,7 @@ class RevisionTest {
   }
 
   private static DesiredResources desired(Ensemble ensemble, Topology topology) {
-    return DesiredResources.of(ensemble, topology, DesiredResourcesCase.SCRIPTS);
+    return Renderings.of(ensemble, topology, DesiredResourcesCase.SCRIPTS);
   }
 
   private static LoggingSettings jsonLogging() {

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.api.TlsMetrics;
 import dev.quorate.ensemble.certificate.CertificateReader;
 import dev.quorate.ensemble.certificate.ExternalServerCertificate;
 import dev.quorate.ensemble.certificate.Pkcs12Stores;
@@ -61,7 +62,9 @@ class CertificateChangesTest extends ApiServerTestBase {
     var source = Optional.of(new CertificateSource("company", Optional.empty()));
     return Ensembles.of(3)
         .inNamespace("default")
-        .tls(new TlsSettings(true, new TreeSet<>(List.of(names)), source, false, switchAt))
+        .tls(
+            new TlsSettings(
+                true, new TreeSet<>(List.of(names)), source, false, switchAt, TlsMetrics.PLAINTEXT))
         .build();
   }
 

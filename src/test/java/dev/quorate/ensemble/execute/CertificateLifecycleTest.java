@@ -2,6 +2,7 @@ package dev.quorate.ensemble.execute;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.TlsMetrics;
 import dev.quorate.ensemble.certificate.CertificateReader;
 import dev.quorate.ensemble.desired.CertificateHostNames;
 import dev.quorate.ensemble.observe.TlsObservations;
@@ -53,7 +54,7 @@ class CertificateLifecycleTest extends ApiServerTestBase {
     var source = Optional.of(new CertificateSource("company", Optional.empty()));
     var names = new TreeSet<>(List.of("zk.example.com"));
     return Ensembles.of(3)
-        .tls(new TlsSettings(false, names, source, false, requestedAt))
+        .tls(new TlsSettings(false, names, source, false, requestedAt, TlsMetrics.PLAINTEXT))
         .inNamespace("default")
         .build();
   }

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.api.TlsMetrics;
 import dev.quorate.ensemble.certificate.CertificateReader;
 import dev.quorate.ensemble.certificate.EnsembleCas;
 import dev.quorate.ensemble.desired.CertificateHostNames;
@@ -98,7 +99,8 @@ class CertificateWriterTest extends ApiServerTestBase {
                     Collections.emptySortedSet(),
                     Optional.of(source),
                     false,
-                    Optional.empty()))
+                    Optional.empty(),
+                    TlsMetrics.PLAINTEXT))
             .build();
     var hosts = new TreeSet<>(CertificateHostNames.all(ensemble));
     var certificate = new TreeMap<>(new ExternalCa("EC").issueSecret(hosts));

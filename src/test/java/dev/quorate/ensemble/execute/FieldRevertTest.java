@@ -6,13 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.api.Cost;
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.local.api.ApiServer;
 import dev.quorate.model.Labels;
 import dev.quorate.testing.FieldCase;
 import dev.quorate.testing.FieldCases;
 import dev.quorate.testing.KubernetesBackupTool;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
@@ -229,7 +229,7 @@ class FieldRevertTest {
     ((ObjectNode) cluster.path("metadata")).put("namespace", "default");
     var ensemble = FieldCase.toEnsemble(cluster);
     var desired =
-        DesiredResources.of(ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath());
+        Renderings.of(ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath());
     return desired.inApplyOrder().stream()
         .filter(o -> !desired.voterServices().contains(o))
         .toList();

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class MembershipWriterTest {
   private static final Optional<Login.Superuser> SUPERUSER =
-      Optional.of(new Login.Superuser("s3cret"));
+      Optional.of(new Login.Superuser("s3cret", Optional.empty()));
   private static final QuorumConfig PLANNED_CONFIG = config(7, 1, 2, 3, 4);
   private static final QuorumConfig CHANGED_CONFIG = config(9, 1, 2, 3);
   private static final List<String> SERVERS = List.of("127.0.1.1:2181", "127.0.1.2:2181");

@@ -2,7 +2,6 @@ package dev.quorate.ensemble.execute;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.DesiredResourcesCase;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.WriteResult;
@@ -12,6 +11,7 @@ import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Plans;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
@@ -83,7 +83,7 @@ class PlanExecutorTest {
   void executionContinuesIfAPerMemberServiceIsRejected() {
     var ensemble = Ensembles.three();
     var desired =
-        DesiredResources.of(ensemble, Topologies.formed(ensemble), DesiredResourcesCase.SCRIPTS);
+        Renderings.of(ensemble, Topologies.formed(ensemble), DesiredResourcesCase.SCRIPTS);
     writer.result("apply", new WriteResult.Failed(Reason.API_REFUSED, "403 exceeded quota"));
     assertThat(execute(new Action.Apply(desired.voterServices().getFirst()), SUPERUSER))
         .containsExactly("done: create the superuser Secret");

@@ -3,7 +3,6 @@ package dev.quorate.ensemble.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.WriteResult;
@@ -11,6 +10,7 @@ import dev.quorate.local.controllers.MergePatcher;
 import dev.quorate.model.Reason;
 import dev.quorate.testing.ApiServerTestBase;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -80,7 +80,7 @@ class VolumeWriterTest extends ApiServerTestBase {
 
   private static StatefulSet statefulSet() {
     var ensemble = Ensembles.of(3).inNamespace("default").build();
-    return DesiredResources.of(ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath())
+    return Renderings.of(ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath())
         .voters();
   }
 

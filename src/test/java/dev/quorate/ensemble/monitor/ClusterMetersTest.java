@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterMetersTest {
   private static final Load LOAD =
-      new Load(1.5, 20, 12, OptionalLong.empty(), 3, 4711, 100, 90, OptionalLong.empty());
+      new Load(1.5, 20, 12, OptionalLong.empty(), 3, 4711, 100, 90, OptionalLong.empty(), 0);
   private static final Action.DeletePod DELETION =
       new Action.DeletePod(new MemberId(3), "zk-2", "u", "7", Reason.POD_FAILED, "evicted");
 

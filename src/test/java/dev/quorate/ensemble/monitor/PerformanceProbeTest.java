@@ -44,7 +44,7 @@ class PerformanceProbeTest {
   private Executor executor = Runnable::run;
   private boolean leading = true;
   private boolean throwing;
-  private Optional<Login> login = Optional.of(new Login.Superuser("s3cret"));
+  private Optional<Login> login = Optional.of(new Login.Superuser("s3cret", Optional.empty()));
   private Duration elapsed = Duration.ofDays(300);
 
   @AutoClose
@@ -297,7 +297,7 @@ class PerformanceProbeTest {
     advanceSeconds(10);
     assertThat(opened).isEmpty();
     assertThat(roundCount("zk-0", "failed")).isZero();
-    login = Optional.of(new Login.Superuser("s3cret"));
+    login = Optional.of(new Login.Superuser("s3cret", Optional.empty()));
     advanceSeconds(10);
     assertThat(roundCount("zk-0", "passed")).isEqualTo(1);
   }

@@ -9,6 +9,7 @@ import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerIdMapping;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Plans;
@@ -67,7 +68,8 @@ class PlannedRestartsTest {
   @Test
   void restartOfAnObserverEndsWhenItObservesAgain() {
     var restart = new PlannedRestarts.Restart("former", ObservedStates.NOW);
-    var restarts = new PlannedRestarts(Map.of(MemberId.of(Role.OBSERVER, 0), restart));
+    var restarts =
+        new PlannedRestarts(Map.of(ServerIdMapping.DEFAULT.idOf(Role.OBSERVER, 0), restart));
     var servers =
         Stream.of(1, 2, 3, 101)
             .map(MemberId::new)

@@ -207,7 +207,16 @@ class SamplerTest implements ServerProbes {
         .load(
             1,
             new Load(
-                1, 1, requests, sessions, requests, 1, requests, requests, OptionalLong.empty()));
+                1,
+                1,
+                requests,
+                sessions,
+                requests,
+                1,
+                requests,
+                requests,
+                OptionalLong.empty(),
+                0));
   }
 
   /** The reconciliation has probed the members itself, so the earlier poll result is outdated. */

@@ -232,7 +232,8 @@ class CanaryCheckTest {
                         5,
                         0,
                         0,
-                        OptionalLong.empty())));
+                        OptionalLong.empty(),
+                        0)));
   }
 
   private static ObservedStates settled(ObservedStates states) {

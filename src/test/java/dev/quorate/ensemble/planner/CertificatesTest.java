@@ -2,6 +2,7 @@ package dev.quorate.ensemble.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.api.TlsMetrics;
 import dev.quorate.ensemble.desired.CertificateHostNames;
 import dev.quorate.ensemble.desired.ConnectionDetails;
 import dev.quorate.ensemble.plan.Action;
@@ -45,13 +46,17 @@ class CertificatesTest {
 
   private static Ensemble from(CertificateSource source) {
     return Ensembles.of(3)
-        .tls(new TlsSettings(true, NONE, Optional.of(source), false, Optional.empty()))
+        .tls(
+            new TlsSettings(
+                true, NONE, Optional.of(source), false, Optional.empty(), TlsMetrics.PLAINTEXT))
         .build();
   }
 
   private static Ensemble withRotationRequest(Instant requested) {
     return Ensembles.of(3)
-        .tls(new TlsSettings(true, NONE, Optional.empty(), false, Optional.of(requested)))
+        .tls(
+            new TlsSettings(
+                true, NONE, Optional.empty(), false, Optional.of(requested), TlsMetrics.PLAINTEXT))
         .build();
   }
 
@@ -244,7 +249,12 @@ class CertificatesTest {
         Ensembles.of(3)
             .tls(
                 new TlsSettings(
-                    true, NONE, Optional.of(source), false, Optional.of(yesterday.plusSeconds(1))))
+                    true,
+                    NONE,
+                    Optional.of(source),
+                    false,
+                    Optional.of(yesterday.plusSeconds(1)),
+                    TlsMetrics.PLAINTEXT))
             .build();
     var now = planWithNewCa(yesterday, true, requested);
     assertThat(issuesCertificates(now)).isTrue();
@@ -411,7 +421,8 @@ class CertificatesTest {
         .isEqualTo("[wait for ClientsInPlaintext zk-2]");
     assertThat(nextRolloutStep(Ensembles.of(3).tls(false).build(), Probed.known(2)))
         .isEqualTo("[evict zk-0]");
-    var now = new TlsSettings(true, NONE, Optional.empty(), true, Optional.empty());
+    var now =
+        new TlsSettings(true, NONE, Optional.empty(), true, Optional.empty(), TlsMetrics.PLAINTEXT);
     assertThat(nextRolloutStep(Ensembles.of(3).tls(now).build(), Probed.known(2)))
         .isEqualTo("[evict zk-0]");
   }

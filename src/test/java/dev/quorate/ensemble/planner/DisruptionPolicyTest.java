@@ -2,7 +2,6 @@ package dev.quorate.ensemble.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Blocker;
@@ -23,6 +22,7 @@ import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.VolumeStateBuilder;
 import java.time.Duration;
 import java.time.Instant;
@@ -316,8 +316,7 @@ class DisruptionPolicyTest {
 
   private static Planner planner() {
     return new Planner(
-        (ensemble, topology) ->
-            DesiredResources.of(ensemble, topology, MemberScripts.fromClasspath()),
+        (ensemble, topology) -> Renderings.of(ensemble, topology, MemberScripts.fromClasspath()),
         new ReconcileIntervals(Duration.ofSeconds(10), Duration.ofSeconds(1)));
   }
 

@@ -21,7 +21,7 @@ class EvictionPauseTest {
   private static ObservedStates withSessions(long sessions) {
     var states =
         ObservedStates.healthy(3).revision(PlannerFixture.revisions(Ensembles.three()).voters());
-    var load = new Load(0, 0, 1, OptionalLong.of(sessions), 0, 5, 0, 0, OptionalLong.empty());
+    var load = new Load(0, 0, 1, OptionalLong.of(sessions), 0, 5, 0, 0, OptionalLong.empty(), 0);
     return states.load(1, load).load(2, load).load(3, load);
   }
 

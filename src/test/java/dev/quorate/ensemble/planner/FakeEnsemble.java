@@ -11,6 +11,7 @@ import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
+import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerLine;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
@@ -170,7 +171,8 @@ public final class FakeEnsemble {
 
   private static MemberId member(String pod) {
     int ordinal = Integer.parseInt(pod.substring(pod.lastIndexOf('-') + 1));
-    return MemberId.of(pod.contains("observer") ? Role.OBSERVER : Role.VOTER, ordinal);
+    return ServerIdMapping.DEFAULT.idOf(
+        pod.contains("observer") ? Role.OBSERVER : Role.VOTER, ordinal);
   }
 
   ObservedState finalState() {

@@ -1,6 +1,5 @@
 package dev.quorate.ensemble.planner;
 
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.ChangeSlot;
@@ -12,6 +11,7 @@ import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.Revisions;
 import dev.quorate.model.Topology;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,14 +39,14 @@ public final class PlannerFixture {
         new Planner(
             (ensemble, topology) -> {
               rendered.add(topology);
-              return DesiredResources.of(ensemble, topology, SCRIPTS);
+              return Renderings.of(ensemble, topology, SCRIPTS);
             },
             new ReconcileIntervals(Duration.ofSeconds(10), Duration.ofSeconds(1)),
             new RuleEvaluator(DecisionOrder.RULES, disruptionPolicy));
   }
 
   public static Revisions revisions(Ensemble ensemble) {
-    return DesiredResources.of(ensemble, Topologies.formed(ensemble), SCRIPTS).revisions();
+    return Renderings.of(ensemble, Topologies.formed(ensemble), SCRIPTS).revisions();
   }
 
   /** Plans after setting all pods to the desired revision. */

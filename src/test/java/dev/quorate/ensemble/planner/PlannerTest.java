@@ -2,7 +2,6 @@ package dev.quorate.ensemble.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Blocker;
@@ -10,7 +9,6 @@ import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
@@ -20,6 +18,8 @@ import dev.quorate.model.ServerLine;
 import dev.quorate.model.Topology;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.RecordedMemberships;
+import dev.quorate.testing.Renderings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ class PlannerTest {
       new Planner(
           (ensemble, topology) -> {
             rendered.add(topology);
-            return DesiredResources.of(ensemble, topology, SCRIPTS);
+            return Renderings.of(ensemble, topology, SCRIPTS);
           },
           new ReconcileIntervals(Duration.ofSeconds(10), Duration.ofSeconds(1)));
 
@@ -154,7 +154,10 @@ class PlannerTest {
         ObservedStates.healthy(3)
             .withoutFormedRecord()
             .electing()
-            .membership(Probed.known(Optional.of(new RecordedMembership(servers(1, 2, 3), true))));
+            .membership(
+                Probed.known(
+                    Optional.of(
+                        RecordedMemberships.of(servers(1, 2, 3), true, Optional.empty(), false))));
     for (var states : List.of(statusOnly, pvcOnly, membershipOnly)) {
       planThree(states);
       assertThat(topology().formed()).isTrue();
@@ -179,7 +182,10 @@ class PlannerTest {
     var states =
         ObservedStates.healthy(3)
             .electing()
-            .membership(Probed.known(Optional.of(new RecordedMembership(servers(1, 2, 3), true))));
+            .membership(
+                Probed.known(
+                    Optional.of(
+                        RecordedMemberships.of(servers(1, 2, 3), true, Optional.empty(), false))));
     plan(Ensembles.of(1).build(), states.build());
     assertThat(topology().servers()).isEqualTo(servers(1, 2, 3));
   }

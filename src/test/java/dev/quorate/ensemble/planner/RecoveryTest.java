@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.RecordedMemberships;
 import dev.quorate.testing.RestoreTrials;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
@@ -135,7 +135,7 @@ class RecoveryTest {
         .membership(
             Probed.known(
                 Optional.of(
-                    new RecordedMembership(servers, true, Optional.of("restore nightly"), false))));
+                    RecordedMemberships.of(servers, true, Optional.of("restore nightly"), false))));
   }
 
   @Test

@@ -23,7 +23,7 @@ class RestoreSpaceCheckTest {
   private static ObservedState state(ObservedStates states, OptionalLong backup, String volumes) {
     for (int id = 1; id <= 3; id++) {
       states.load(
-          id, new Load(1, 1, 1, OptionalLong.empty(), 0, 9, 1, 1, OptionalLong.of(2 * GIB)));
+          id, new Load(1, 1, 1, OptionalLong.empty(), 0, 9, 1, 1, OptionalLong.of(2 * GIB), 0));
     }
     states
         .revision(PlannerFixture.revisions(RESTORE_REQUESTED).voters())

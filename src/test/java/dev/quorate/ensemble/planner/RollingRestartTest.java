@@ -57,7 +57,7 @@ class RollingRestartTest {
           m.load =
               Probed.known(
                   new Load(
-                      0, 0, 9, OptionalLong.of(9), outstanding, 5, 0, 0, OptionalLong.empty()));
+                      0, 0, 9, OptionalLong.of(9), outstanding, 5, 0, 0, OptionalLong.empty(), 0));
         });
   }
 
@@ -214,7 +214,7 @@ class RollingRestartTest {
           m.readySince = Optional.of(readySince);
           m.load =
               Probed.known(
-                  new Load(0, 0, 9, OptionalLong.of(all), 0, 5, 0, 0, OptionalLong.empty()));
+                  new Load(0, 0, 9, OptionalLong.of(all), 0, 5, 0, 0, OptionalLong.empty(), 0));
         });
   }
 

@@ -18,6 +18,7 @@ import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerLine;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.RecordedMemberships;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -209,7 +210,8 @@ class ScalingTest {
 
   private static RecordedMembership recorded(ServerLine joiner) {
     var voters = Stream.of(1, 2, 3).map(id -> line(id, Role.VOTER));
-    return new RecordedMembership(Stream.concat(voters, Stream.of(joiner)).toList(), true);
+    return RecordedMemberships.of(
+        Stream.concat(voters, Stream.of(joiner)).toList(), true, Optional.empty(), false);
   }
 
   @Test

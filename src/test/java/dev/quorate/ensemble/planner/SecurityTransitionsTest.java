@@ -2,7 +2,6 @@ package dev.quorate.ensemble.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.ConfigFiles;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.desired.config.TlsConfig;
@@ -15,6 +14,7 @@ import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.TlsFactsBuilder;
 import dev.quorate.testing.TlsSecrets;
 import dev.quorate.testing.Topologies;
@@ -110,7 +110,7 @@ class SecurityTransitionsTest {
           ObservedStates.healthy(3)
               .stages(topology.tls(), topology.auth())
               .rejectingPlaintext(TlsConfig.rejectsPlaintext(ensemble, topology.tls()))
-              .revision(DesiredResources.of(ensemble, topology, SCRIPTS).revisions().voters());
+              .revision(Renderings.of(ensemble, topology, SCRIPTS).revisions().voters());
       IntStream.rangeClosed(1, 3).forEach(id -> states.version(id, ensemble.version().toString()));
       boolean isCounted = topology.tls() == TlsStage.ACCEPTING ? client.tls : !client.certificate;
       var tls = TlsFactsBuilder.of(WITH_TLS).sessionsAtRisk(1, Probed.known(isCounted ? 1 : 0));

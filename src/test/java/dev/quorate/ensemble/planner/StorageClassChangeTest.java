@@ -2,7 +2,6 @@ package dev.quorate.ensemble.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.state.LiveObject;
@@ -12,6 +11,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Role;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.VolumeStateBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
@@ -31,8 +31,7 @@ class StorageClassChangeTest {
 
   private final Planner planner =
       new Planner(
-          (ensemble, topology) ->
-              DesiredResources.of(ensemble, topology, MemberScripts.fromClasspath()),
+          (ensemble, topology) -> Renderings.of(ensemble, topology, MemberScripts.fromClasspath()),
           new ReconcileIntervals(Duration.ofSeconds(10), Duration.ofSeconds(1)));
 
   private static Ensemble ensemble(int voters, String size, String storageClass) {

@@ -3,7 +3,6 @@ package dev.quorate.ensemble.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.CertificateHostNames;
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Blocker;
@@ -16,6 +15,7 @@ import dev.quorate.model.Reason;
 import dev.quorate.model.TlsStage;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.TlsFactsBuilder;
 import dev.quorate.testing.TlsSecrets;
 import java.time.Duration;
@@ -31,8 +31,7 @@ class UpkeepTest {
 
   private final Planner planner =
       new Planner(
-          (ensemble, topology) ->
-              DesiredResources.of(ensemble, topology, MemberScripts.fromClasspath()),
+          (ensemble, topology) -> Renderings.of(ensemble, topology, MemberScripts.fromClasspath()),
           new ReconcileIntervals(Duration.ofSeconds(10), Duration.ofSeconds(1)));
 
   private Optional<Plan> upkeep(Ensemble accepted, ObservedStates states) {

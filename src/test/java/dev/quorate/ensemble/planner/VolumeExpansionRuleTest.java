@@ -3,7 +3,6 @@ package dev.quorate.ensemble.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.RetentionPolicy;
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Plan;
@@ -18,6 +17,7 @@ import dev.quorate.model.Role;
 import dev.quorate.model.StorageSettings;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
 import dev.quorate.testing.VolumeStateBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -40,8 +40,7 @@ class VolumeExpansionRuleTest {
 
   private final Planner planner =
       new Planner(
-          (ensemble, topology) ->
-              DesiredResources.of(ensemble, topology, MemberScripts.fromClasspath()),
+          (ensemble, topology) -> Renderings.of(ensemble, topology, MemberScripts.fromClasspath()),
           new ReconcileIntervals(Duration.ofSeconds(10), Duration.ofSeconds(1)));
 
   private static ObservedStates healthy(int voters) {
@@ -292,7 +291,7 @@ class VolumeExpansionRuleTest {
   }
 
   private static StatefulSet setOf(Ensemble ensemble) {
-    return DesiredResources.of(ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath())
+    return Renderings.of(ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath())
         .voters();
   }
 

@@ -3,7 +3,6 @@ package dev.quorate.ensemble.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperClusterStatus;
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.plan.ChangeSlot;
 import dev.quorate.ensemble.plan.ExecutionResult;
@@ -17,6 +16,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.MaintenanceWindow;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.Renderings;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -28,15 +28,14 @@ class ChangeSlotPolicyTest {
 
   private final Planner planner =
       new Planner(
-          (ensemble, topology) ->
-              DesiredResources.of(ensemble, topology, MemberScripts.fromClasspath()),
+          (ensemble, topology) -> Renderings.of(ensemble, topology, MemberScripts.fromClasspath()),
           new ReconcileIntervals(Duration.ofSeconds(10), Duration.ofSeconds(1)));
   private final StatusComputer statusComputer = new StatusComputer();
 
   private ReconcileSummary.Planned reconcileResult(Ensemble ensemble, ObservedStates states) {
     var state = states.build();
     return new ReconcileSummary.Planned(
-        new ValidationResult.Valid(ensemble, List.of()),
+        new ValidationResult.Valid(ensemble, List.of(), List.of()),
         state,
         planner.plan(ensemble, state, ChangeSlot.granted(), RecentObservations.NONE),
         ExecutionResult.none());

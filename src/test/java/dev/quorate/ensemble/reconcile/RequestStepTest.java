@@ -10,13 +10,13 @@ import dev.quorate.ensemble.request.Request;
 import dev.quorate.ensemble.request.Request.State;
 import dev.quorate.ensemble.request.RequestHistory;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.runtime.write.EventPublisher;
 import dev.quorate.testing.ApiServerTestBase;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.RecordedMemberships;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.List;
@@ -118,7 +118,7 @@ class RequestStepTest extends ApiServerTestBase {
   }
 
   private static ObservedStates withHistory(ObservedStates states) {
-    var membership = new RecordedMembership(List.of(), true, Optional.of("restore nightly"), false);
+    var membership = RecordedMemberships.of(List.of(), true, Optional.of("restore nightly"), false);
     return states.membership(Probed.known(Optional.of(membership)));
   }
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.validation.context.Violation;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.RecordedMemberships;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -94,7 +94,7 @@ class RequestedBackupCheckTest {
   void restoreInProgressIsNotCheckedAgain() {
     var storage = "storage: {claimName: backups}";
     assertThat(violation(storage, ObservedStates.healthy(3).replicas(0))).isEmpty();
-    var membership = new RecordedMembership(List.of(), true, Optional.of("restore nightly"), false);
+    var membership = RecordedMemberships.of(List.of(), true, Optional.of("restore nightly"), false);
     assertThat(
             violation(
                 storage,

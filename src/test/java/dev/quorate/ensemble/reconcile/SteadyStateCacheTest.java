@@ -266,7 +266,8 @@ class SteadyStateCacheTest {
         requests,
         requests,
         requests,
-        OptionalLong.empty());
+        OptionalLong.empty(),
+        0);
   }
 
   private static ZookeeperCluster cluster() {

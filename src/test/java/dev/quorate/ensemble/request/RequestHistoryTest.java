@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.request.Request.Kind;
 import dev.quorate.ensemble.request.Request.State;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.model.Reason;
 import dev.quorate.model.job.TaskJson;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Plans;
+import dev.quorate.testing.RecordedMemberships;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ class RequestHistoryTest {
   }
 
   private static ObservedStates withHistory(ObservedStates states, String marker) {
-    var membership = new RecordedMembership(List.of(), true, Optional.of(marker), false);
+    var membership = RecordedMemberships.of(List.of(), true, Optional.of(marker), false);
     return states.membership(Probed.known(Optional.of(membership)));
   }
 

@@ -20,6 +20,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
 import dev.quorate.testing.VolumeStateBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -51,7 +52,7 @@ class ConfigurationHistoryTest {
   private Instant now = NOON;
 
   private static DesiredResources desired(Ensemble ensemble) {
-    return DesiredResources.of(ensemble, Topologies.formed(ensemble), SCRIPTS);
+    return Renderings.of(ensemble, Topologies.formed(ensemble), SCRIPTS);
   }
 
   private static ObservedPodTemplate template(Ensemble ensemble) {
@@ -125,7 +126,7 @@ class ConfigurationHistoryTest {
             Duration.ofSeconds(10),
             Plan.RejectionPolicy.STOP);
     return new ReconcileSummary.Planned(
-        new ValidationResult.Valid(ensemble, List.of()),
+        new ValidationResult.Valid(ensemble, List.of(), List.of()),
         state(),
         plan,
         new ExecutionResult(done, Optional.empty()));

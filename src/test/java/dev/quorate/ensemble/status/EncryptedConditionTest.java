@@ -3,6 +3,7 @@ package dev.quorate.ensemble.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.Condition;
+import dev.quorate.api.TlsMetrics;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.desired.CertificateHostNames;
 import dev.quorate.ensemble.state.CaFacts.RotationStep;
@@ -159,7 +160,12 @@ class EncryptedConditionTest {
         Ensembles.of(3)
             .tls(
                 new TlsSettings(
-                    true, new TreeSet<>(), Optional.of(source), false, Optional.empty()))
+                    true,
+                    new TreeSet<>(),
+                    Optional.of(source),
+                    false,
+                    Optional.empty(),
+                    TlsMetrics.PLAINTEXT))
             .build();
     var old =
         TlsFactsBuilder.certificate(

@@ -91,7 +91,8 @@ final class RandomReconcileSummaries {
             znodes,
             load,
             load,
-            OptionalLong.empty()));
+            OptionalLong.empty(),
+            0));
   }
 
   private void change(ObservedStates states, int id) {

@@ -20,6 +20,7 @@ import dev.quorate.model.Revisions;
 import dev.quorate.model.Topology;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.Renderings;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -52,7 +53,7 @@ final class ReconcileSummaries {
       Ensemble ensemble, ObservedStates states, ChangeSlot slot) {
     var state = states.build();
     return new ReconcileSummary.Planned(
-        new ValidationResult.Valid(ensemble, List.of()),
+        new ValidationResult.Valid(ensemble, List.of(), List.of()),
         state,
         PLANNER.plan(ensemble, state, slot, RecentObservations.NONE),
         ExecutionResult.none());
@@ -61,7 +62,7 @@ final class ReconcileSummaries {
   static ReconcileSummary.Planned planned(
       Ensemble ensemble, ObservedState state, SpecWarning... warnings) {
     return new ReconcileSummary.Planned(
-        new ValidationResult.Valid(ensemble, Arrays.asList(warnings)),
+        new ValidationResult.Valid(ensemble, Arrays.asList(warnings), List.of()),
         state,
         PLANNER.plan(ensemble, state),
         ExecutionResult.none());
@@ -105,7 +106,7 @@ final class ReconcileSummaries {
   }
 
   private static DesiredResources render(Ensemble ensemble, Topology topology) {
-    var desired = DesiredResources.of(ensemble, topology, SCRIPTS);
+    var desired = Renderings.of(ensemble, topology, SCRIPTS);
     return new DesiredResources(
         desired.serviceAccount(),
         desired.configuration(),

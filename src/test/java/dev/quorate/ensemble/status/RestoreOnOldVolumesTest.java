@@ -38,7 +38,7 @@ class RestoreOnOldVolumesTest {
             Optional.empty(),
             BackupStorage.PodIdentity.DEFAULT);
     return new RestoreSource(
-        JobImage.of("quorate:1"), Optional.of(name), Optional.empty(), storage);
+        new JobImage("quorate:1", List.of()), Optional.of(name), Optional.empty(), storage);
   }
 
   private static Ensembles restoring(String name) {

@@ -11,6 +11,7 @@ import dev.quorate.model.TlsStage;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.TlsSecrets;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +43,10 @@ class StalledConditionTest {
         Ensembles.of(3)
             .restore(
                 new RestoreSource(
-                    JobImage.of("quorate:1"), Optional.of("nightly"), Optional.empty(), storage))
+                    new JobImage("quorate:1", List.of()),
+                    Optional.of("nightly"),
+                    Optional.empty(),
+                    storage))
             .build();
 
     assertThat(stalled(restored, ObservedStates.justCreated(3).pvcWithFormedRecord(1)))

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.model.Ensemble;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,6 @@ class UnquotedValuesTest {
 
   private static DesiredResources desired(String spec) {
     Ensemble ensemble = validEnsemble(spec);
-    return DesiredResources.of(
-        ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath());
+    return Renderings.of(ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath());
   }
 }

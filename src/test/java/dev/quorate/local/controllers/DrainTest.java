@@ -2,12 +2,12 @@ package dev.quorate.local.controllers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.model.PodDnsMode;
 import dev.quorate.model.Role;
 import dev.quorate.model.Topology;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.Renderings;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -46,7 +46,7 @@ class DrainTest {
             Topology.Security.NONE,
             Topology.StoredData.UNKNOWN,
             PodDnsMode.POD_ADDRESS);
-    DesiredResources.of(ensemble, topology, MemberScripts.fromClasspath()).inApplyOrder().stream()
+    Renderings.of(ensemble, topology, MemberScripts.fromClasspath()).inApplyOrder().stream()
         .filter(o -> o instanceof StatefulSet || o instanceof PodDisruptionBudget)
         .forEach(this::apply);
     fixture.awaitCondition(() -> fixture.podNames().equals(List.of("zk-0", "zk-1", "zk-2")));

@@ -81,7 +81,7 @@ class MetricTest {
         ObservedStates.healthy(3)
             .tls(TlsStage.REQUIRED)
             .certificates(TlsFactsBuilder.of(Ensembles.three()).build())
-            .load(1, new Load(1, 2, 3, OptionalLong.empty(), 4, 5, 6, 7, OptionalLong.empty()))
+            .load(1, new Load(1, 2, 3, OptionalLong.empty(), 4, 5, 6, 7, OptionalLong.empty(), 0))
             .build(),
         Plans.of(Reason.HEALING, Blocker.of(Reason.VOTER_NOT_SYNCED, "zk-1")));
     clusters.recordElection("orders", "zk", true);

@@ -7,6 +7,7 @@ import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Role;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.Affinity;
@@ -33,8 +34,7 @@ class PodPlacementTest {
 
   private static DesiredResources desired(Ensembles builder) {
     var ensemble = builder.build();
-    return DesiredResources.of(
-        ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath());
+    return Renderings.of(ensemble, Topologies.formed(ensemble), MemberScripts.fromClasspath());
   }
 
   private static PodSpec pod(DesiredResources desired) {

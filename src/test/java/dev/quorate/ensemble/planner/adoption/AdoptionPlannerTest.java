@@ -7,7 +7,6 @@ import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.planner.PlannerFixture;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
@@ -17,6 +16,7 @@ import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.RecordedMemberships;
 import dev.quorate.testing.VolumeStateBuilder;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -160,7 +160,9 @@ class AdoptionPlannerTest {
   void differentFirstServerIdBlocksTheAdoption(int ordinal) {
     var host = "zk-%d.zk-headless.ns.svc.cluster.local".formatted(ordinal);
     var server = ServerLine.of(new MemberId(ordinal + 5), host, Role.VOTER);
-    var membership = Probed.known(Optional.of(new RecordedMembership(List.of(server), true)));
+    var membership =
+        Probed.known(
+            Optional.of(RecordedMemberships.of(List.of(server), true, Optional.empty(), false)));
     var state = ObservedStates.formedByOtherOperator(3).membership(membership).build();
 
     assertThat(AdoptionChecks.checkAdoptUnchanged(ADOPTED, state).orElseThrow().message())
@@ -232,7 +234,8 @@ class AdoptionPlannerTest {
 
   private static ObservedStates recorded(ObservedStates states) {
     var servers = states.build().quorum().config().ifKnown().orElseThrow().servers();
-    return states.membership(Probed.known(Optional.of(new RecordedMembership(servers, true))));
+    return states.membership(
+        Probed.known(Optional.of(RecordedMemberships.of(servers, true, Optional.empty(), false))));
   }
 
   /** The previous operator's resource and its StatefulSet were recreated during the adoption. */

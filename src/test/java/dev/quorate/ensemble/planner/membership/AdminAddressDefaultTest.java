@@ -10,6 +10,7 @@ import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.model.AdminServerAddress;
 import dev.quorate.model.Role;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.RecordedMemberships;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import java.util.List;
@@ -37,7 +38,7 @@ class AdminAddressDefaultTest {
 
   private static Probed<Optional<RecordedMembership>> recorded(boolean onLoopback) {
     return Probed.known(
-        Optional.of(new RecordedMembership(List.of(), true, Optional.empty(), onLoopback)));
+        Optional.of(RecordedMemberships.of(List.of(), true, Optional.empty(), onLoopback)));
   }
 
   private static ObservedState withTemplate(ObservedStates states, PodTemplateSpec template) {

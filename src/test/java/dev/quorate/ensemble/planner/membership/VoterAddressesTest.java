@@ -152,7 +152,7 @@ class VoterAddressesTest {
         withMemberServices(
                 services, StableAddressFacts.activeSince(now.minusSeconds(stableForSeconds)))
             .revision("old");
-    var load = new Load(0, 0, 9, OptionalLong.of(9), 0, 5, 0, 0, OptionalLong.empty());
+    var load = new Load(0, 0, 9, OptionalLong.of(9), 0, 5, 0, 0, OptionalLong.empty(), 0);
     states.change(2, m -> m.load = Probed.known(load));
     for (int id : List.of(1, 3)) {
       states.revisionOfPod(id, PlannerFixture.revisions(Ensembles.three()).voters());

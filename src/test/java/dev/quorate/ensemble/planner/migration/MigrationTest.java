@@ -9,7 +9,6 @@ import dev.quorate.ensemble.state.AuthFacts;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
-import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.ensemble.state.SourceEnsembleFacts;
@@ -27,6 +26,7 @@ import dev.quorate.model.ServerMode;
 import dev.quorate.model.SourceRequest;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.RecordedMemberships;
 import dev.quorate.zookeeper.Login;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +111,8 @@ class MigrationTest {
         .forEach(
             id -> states.synced(id).revision(id, PlannerFixture.revisions(MIGRATING).voters()));
     return states.membership(
-        Probed.known(Optional.of(new RecordedMembership(config.servers(), true))));
+        Probed.known(
+            Optional.of(RecordedMemberships.of(config.servers(), true, Optional.empty(), false))));
   }
 
   private static ObservedState observe(ObservedStates states, SourceEnsembleFacts source) {

@@ -1,0 +1,26 @@
+package dev.quorate.testing;
+
+import dev.quorate.ensemble.state.RecordedMembership;
+import dev.quorate.model.MemberRecords;
+import dev.quorate.model.ServerLine;
+import java.util.List;
+import java.util.Optional;
+
+/** Creates membership records for tests. */
+public final class RecordedMemberships {
+  private RecordedMemberships() {}
+
+  /** Creates the record of an ensemble without a recorded version. */
+  public static RecordedMembership of(
+      List<ServerLine> servers, boolean formed, Optional<String> history, boolean adminOnLoopback) {
+    return new RecordedMembership(
+        servers,
+        formed,
+        history,
+        adminOnLoopback,
+        RecordedMembership.FALLBACK_VERSION,
+        Optional.empty(),
+        false,
+        MemberRecords.NONE);
+  }
+}
