@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 
 /** An in-process API server with clusters that no operator manages, for tests of the CLI. */
-final class ApiServerFixture implements AutoCloseable {
+public final class ApiServerFixture implements AutoCloseable {
   private static final List<String> KINDS =
       List.of("zookeeperclusters", "zookeeperbackups", "zookeeperbackupschedules");
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -41,7 +41,7 @@ final class ApiServerFixture implements AutoCloseable {
     return server;
   }
 
-  KubernetesClient client() {
+  public KubernetesClient client() {
     return client;
   }
 
@@ -111,7 +111,7 @@ final class ApiServerFixture implements AutoCloseable {
   }
 
   /** Writes the server's kubeconfig into a directory, and returns its path. */
-  Path kubeconfig(Path folder) {
+  public Path kubeconfig(Path folder) {
     return server.kubeconfig(folder.resolve("kubeconfig"));
   }
 

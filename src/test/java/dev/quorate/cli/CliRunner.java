@@ -64,7 +64,7 @@ public final class CliRunner {
   }
 
   /** Returns a context that discards all output and reaches no member. */
-  static CommandContext silentContext(Map<String, String> environment) {
+  public static CommandContext silentContext(Map<String, String> environment) {
     var discarded = new PrintWriter(new StringWriter());
     return new CommandContext(
         discarded,

@@ -7,8 +7,10 @@ import dev.quorate.local.api.request.RequestBodies;
 import dev.quorate.local.api.request.RequestTarget;
 import dev.quorate.local.api.request.StatusException;
 import dev.quorate.local.api.schema.TypeSchemas;
+import io.fabric8.zjsonpatch.CompatibilityFlags;
 import io.fabric8.zjsonpatch.JsonPatch;
 import io.fabric8.zjsonpatch.JsonPatchException;
+import java.util.EnumSet;
 import java.util.function.UnaryOperator;
 
 /**
@@ -49,7 +51,8 @@ public final class PatchParser {
 
   private static JsonNode applyJsonPatch(JsonNode patch, JsonNode live) {
     try {
-      return JsonPatch.apply(patch, live);
+      return JsonPatch.apply(
+          patch, live, EnumSet.of(CompatibilityFlags.FORBID_REMOVE_MISSING_OBJECT));
     } catch (JsonPatchException e) {
       throw new StatusException(
           422,

@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -31,6 +32,9 @@ public final class Steps {
   static final Duration DNS_CACHE_TIME = Duration.ofSeconds(30);
 
   private static final int MAX_ATTEMPTS = 10;
+
+  /** A JSON patch fails with 422 if another writer has just removed a field that it names. */
+  private static final List<Integer> CONFLICTS = List.of(HttpURLConnection.HTTP_CONFLICT, 422);
 
   private final ApiConnection api;
   private final SourcePods servers;
@@ -98,11 +102,10 @@ public final class Steps {
   <T extends HasMetadata> void edit(T object, Consumer<T> change) {
     for (int attempt = 1; ; attempt++) {
       try {
-        var resource = client().resource(object);
-        client().resource(resource.require()).accept(change);
+        client().resource(client().resource(object).require()).accept(change);
         return;
       } catch (KubernetesClientException e) {
-        if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == MAX_ATTEMPTS) {
+        if (!CONFLICTS.contains(e.getCode()) || attempt == MAX_ATTEMPTS) {
           throw e;
         }
       }
