@@ -8,6 +8,7 @@ import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ShellLine;
+import dev.quorate.runtime.write.ApiRejection;
 import dev.quorate.runtime.write.ObjectWriter;
 import dev.quorate.zookeeper.RequestFailedException;
 import dev.quorate.zookeeper.TreeQuota;
@@ -180,7 +181,7 @@ record ZnodeFinalizer(Function<CachedEnsemble, TreeSession> sessionFactory, User
       return Optional.of(
           "the operator cannot check whether the namespace, the CRD or the ZookeeperCluster is"
               + " being deleted: "
-              + e.getMessage());
+              + ApiRejection.message(e));
     }
   }
 }

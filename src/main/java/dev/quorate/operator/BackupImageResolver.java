@@ -3,6 +3,7 @@ package dev.quorate.operator;
 import dev.quorate.model.JobImage;
 import dev.quorate.operator.config.OperatorConfig;
 import dev.quorate.runtime.resource.BackupImageProvider;
+import dev.quorate.runtime.write.ApiRejection;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -77,7 +78,7 @@ final class BackupImageResolver implements BackupImageProvider {
       failure = failure.filter(_ -> operatorImage.isKnown());
       nextLookupAt = clock.instant().plus(LOOKUP_INTERVAL);
     } catch (KubernetesClientException e) {
-      var cause = Optional.of(String.valueOf(e.getMessage()));
+      var cause = Optional.of(ApiRejection.message(e));
       if (!cause.equals(failure)) {
         LOG.warn("cannot read the operator's pod to determine the backup image: {}", cause.get());
       }

@@ -15,6 +15,7 @@ import dev.quorate.model.job.BackupEnvVar;
 import dev.quorate.model.job.BackupTask;
 import dev.quorate.runtime.resource.BackupImageProvider;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
+import dev.quorate.runtime.write.ApiRejection;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -202,7 +203,7 @@ record BackupPodLauncher(
     return ConditionValue.ofFalse(
         Reason.POD_REFUSED,
         "the Kubernetes API rejected pod %s: %s"
-            .formatted(pod.getMetadata().getName(), cause.getMessage()));
+            .formatted(pod.getMetadata().getName(), ApiRejection.message(cause)));
   }
 
   /** Returns the schedule that created the backup. */

@@ -15,6 +15,7 @@ import dev.quorate.runtime.metrics.BackupMeters;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
 import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.runtime.resource.StatusReporter;
+import dev.quorate.runtime.write.ApiRejection;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -231,7 +232,7 @@ record BackupScheduleReconciler(
       return Optional.of(
           ConditionValue.ofFalse(
               Reason.BACKUP_FAILED,
-              "the Kubernetes API rejected the new ZookeeperBackup: " + e.getMessage()));
+              "the Kubernetes API rejected the new ZookeeperBackup: " + ApiRejection.message(e)));
     }
   }
 

@@ -10,6 +10,7 @@ import dev.quorate.model.MergePatch;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.job.TaskJson;
+import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -68,21 +69,11 @@ record RequestStore(
   }
 
   void write(RequestHistory history) {
+    var metadata = OwnedObjectMetadata.metadata(cluster, names.requestsConfigMap());
     new ObjectWriter(client)
         .apply(
             new ConfigMapBuilder()
-                .withNewMetadata()
-                .withNamespace(names.namespace())
-                .withName(names.requestsConfigMap())
-                .withLabels(Labels.commonLabels(names.cluster()))
-                .addNewOwnerReference()
-                .withApiVersion(HasMetadata.getApiVersion(ZookeeperCluster.class))
-                .withKind(cluster.getKind())
-                .withName(names.cluster())
-                .withUid(cluster.getMetadata().getUid())
-                .withController(true)
-                .endOwnerReference()
-                .endMetadata()
+                .withMetadata(metadata.withLabels(Labels.commonLabels(names.cluster())).build())
                 .addToData(KEY, TaskJson.write(history))
                 .build());
   }

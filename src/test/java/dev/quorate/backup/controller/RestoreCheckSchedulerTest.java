@@ -175,7 +175,10 @@ class RestoreCheckSchedulerTest {
         .withPath("/api/v1/namespaces/ns/pods")
         .andReturn(403, new StatusBuilder().withCode(403).withMessage("exceeded quota").build())
         .once();
-    assertThat(reconcileAt(61)).startsWith("PodRefused").contains("exceeded quota");
+    assertThat(reconcileAt(61))
+        .startsWith("PodRefused")
+        .contains("exceeded quota")
+        .doesNotContain("Status(");
     assertThat(reconcileAt(62)).startsWith("DataNotRestorable").contains("exceeded quota");
     succeedAt(63, "drill-check");
   }
