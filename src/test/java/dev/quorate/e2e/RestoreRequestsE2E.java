@@ -39,7 +39,9 @@ class RestoreRequestsE2E extends NodeTestBase {
     startEnsembleUnderLoad(NAMESPACE);
     client = env.newClient("zk-client");
     client.create().creatingParentsIfNeeded().forPath("/app/a", "old".getBytes(UTF_8));
-    setKey(TestBucket.KEY);
+    setKey("backup-key", TestBucket.KEY);
+    // Restores have their own Secret, or the log pod would encrypt files with the wrong key.
+    setKey("restore-key", TestBucket.KEY);
     zk.apply(
         """
         apiVersion: v1
@@ -54,7 +56,7 @@ class RestoreRequestsE2E extends NodeTestBase {
     apply("ZookeeperBackup", "good", "");
     kubectl("wait", "--for=condition=Ready", "--timeout=5m", "zkbackup/good");
     zk.patchSpec(
-        "{\"restoreFrom\": {\"storage\": {\"claimName\": \"backups\", \"keySecretName\": \"backup-key\"}}}");
+        "{\"restoreFrom\": {\"storage\": {\"claimName\": \"backups\", \"keySecretName\": \"restore-key\"}}}");
     zk.awaitReady();
     await("the target time", () -> Instant.now().isAfter(targetTime));
     client.create().forPath("/app/later");
@@ -72,10 +74,10 @@ class RestoreRequestsE2E extends NodeTestBase {
             .formatted(kind, name, fields, STORAGE));
   }
 
-  private void setKey(String key) {
+  private void setKey(String secret, String key) {
     zk.apply(
-        "apiVersion: v1\nkind: Secret\nmetadata: {name: backup-key}\nstringData: {key: %s}\n"
-            .formatted(key));
+        "apiVersion: v1\nkind: Secret\nmetadata: {name: %s}\nstringData: {key: %s}\n"
+            .formatted(secret, key));
   }
 
   private CliRunner.Output run(TestReporter reporter, String line) {
@@ -98,14 +100,14 @@ class RestoreRequestsE2E extends NodeTestBase {
   @Test
   @Order(1)
   void withdrawnRestoreDoesNotRunWhenItsCauseIsFixed(TestReporter reporter) throws Exception {
-    setKey(WRONG_KEY);
+    setKey("restore-key", WRONG_KEY);
     run(reporter, "restore zk --backup good --yes --no-wait");
     zk.awaitMessage("Stalled", "cannot be restored");
     run(reporter, "doctor zk");
 
     assertThat(run(reporter, "restore zk --backup good --yes").err()).contains("withdrawn");
 
-    setKey(TestBucket.KEY);
+    setKey("restore-key", TestBucket.KEY);
     await("no trial pod", () -> !kubectl("get", "pods").contains("zk-restore-trial"));
     assertThat(zk.resource().get().getMetadata().getAnnotations())
         .doesNotContainKey(Labels.RESTORE);

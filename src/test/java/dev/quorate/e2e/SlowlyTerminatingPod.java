@@ -28,9 +28,10 @@ final class SlowlyTerminatingPod implements AutoCloseable {
     try {
       Eventually.holds(name + " is deleted", this::isDeleted);
       Thread.sleep(HOLD_TIME);
-      setFinalizers("null");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } finally {
+      setFinalizers("null");
     }
   }
 
