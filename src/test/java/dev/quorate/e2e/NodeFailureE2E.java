@@ -2,8 +2,11 @@ package dev.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.model.Labels;
 import dev.quorate.scenario.load.ClientLoad;
+import dev.quorate.testing.Yaml;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -11,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The node of a member dies, and its pod stays terminating. The tests follow the section
@@ -96,6 +100,46 @@ class NodeFailureE2E extends WorkersTestBase {
 
   @Test
   @Order(4)
+  void restoreStopsNoMemberWhileANodeIsLost(TestReporter reporter, @TempDir Path folder)
+      throws Exception {
+    var member = zk.followers().getFirst();
+    var node = nodeOf(member);
+    try (var bucket = new TestBucket(env, folder);
+        var client = env.newClient("zk-client")) {
+      client.create().creatingParentsIfNeeded().forPath("/app/before");
+      zk.apply(
+          """
+          apiVersion: zookeeper.quorate.dev/v1beta1
+          kind: ZookeeperBackup
+          metadata: {name: good}
+          spec: {clusterRef: {name: zk}, storage: %s}
+          """
+              .formatted(bucket.storageSpec()));
+      kubectl("wait", "--for=condition=Ready", "--timeout=5m", "zkbackup/good");
+      zk.patchSpec(
+          Yaml.parse(JsonNode.class, "restoreFrom: {storage: %s}", bucket.storageSpec())
+              .toString());
+      zk.awaitReady();
+      client.create().forPath("/app/after");
+
+      try (var clients = ClientLoad.start(zk::addresses)) {
+        failNode("power-off", member, clients, reporter);
+        kubectlZk("restore", "zk", "--backup", "good", "--yes", "--no-wait");
+        await(() ->
+            assertThat(kubectl("get", "zkc/zk", "-o=jsonpath={.status.blocked}"))
+                .contains("the restore waits for " + member));
+        awaitMoreWrites(clients);
+      }
+      worker("power-on", node);
+
+      await(() -> assertThat(kubectl("get", "events")).contains("RestoreCompleted"));
+      zk.awaitReady();
+      assertThat(client.getChildren().forPath("/app")).containsExactly("before");
+    }
+  }
+
+  @Test
+  @Order(5)
   void followerWithALocalVolumeIsReplacedIfItsNodeNeverReturns(TestReporter reporter)
       throws Exception {
     startEnsembleOn("local");

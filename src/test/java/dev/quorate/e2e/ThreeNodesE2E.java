@@ -103,6 +103,32 @@ class ThreeNodesE2E extends WorkersTestBase {
 
   @Test
   @Order(4)
+  void pausedChangeIsNotAppliedWhenAServerCrashes(TestReporter reporter) throws Exception {
+    var member = zk.followers().getFirst();
+    var before = zk.uids();
+    underLoad(
+        reporter,
+        _ -> {
+          zk.patchSpec("{\"rollout\":{\"paused\":true},\"config\":{\"maxClientCnxns\":\"70\"}}");
+          await(() ->
+              assertThat(kubectl("get", "zkc/zk", "-o=jsonpath={.status.blocked}"))
+                  .contains("RolloutPaused"));
+          var running = zk.podFingerprints();
+
+          GrayFault.findServerProcess(zk.addresses().get(member)).destroyForcibly();
+
+          await(() -> assertThat(zk.podFingerprints()).isNotEqualTo(running));
+          await(() -> assertThat(zk.followers()).contains(member));
+          assertThat(zk.uids()).isEqualTo(before);
+          try (var _ = new SlowlyTerminatingPod(cluster, NAMESPACE, member)) {
+            zk.patchSpec("{\"rollout\":null}");
+          }
+        });
+    assertThat(zk.uids()).doesNotContainAnyElementsOf(before);
+  }
+
+  @Test
+  @Order(5)
   void rollingRestartKeepsTheQuorumWhileTwoFollowersCannotReachEachOther(TestReporter reporter)
       throws Exception {
     spreadMembers();

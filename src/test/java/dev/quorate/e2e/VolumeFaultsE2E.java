@@ -23,24 +23,46 @@ class VolumeFaultsE2E extends WorkersTestBase {
     underLoad(
         reporter,
         clients -> {
-          // The exit of the server may end this command.
-          cluster.tryKubectl(
-              "",
-              "-n",
-              namespace(),
-              "exec",
-              member,
-              "--",
-              "bash",
-              "-c",
-              "fallocate -l $(($(df -B1 --output=avail /data | tail -1) - 2000000)) /data/filler; cat /dev/zero >/data/rest");
+          fill(member, "/data");
           awaitDoctor(reporter, "DiskFull", member, "spec.storage");
           awaitMoreWrites(clients);
           zk.patchSpec("{\"storage\":{\"data\":{\"size\":\"2Gi\"}}}");
         });
 
-    assertThat(kubectl("get", "pvc", "-o=jsonpath={.items[*].status.capacity.storage}"))
-        .isEqualTo("2Gi 2Gi 2Gi");
+    assertThat(capacities()).isEqualTo("2Gi 2Gi 2Gi");
+  }
+
+  @Test
+  void fullLogVolumeIsExpandedAutomatically(TestReporter reporter) throws Exception {
+    startEnsembleWith("size: 1Gi\n      maxSize: 2Gi\n    log: {size: 1Gi, maxSize: 2Gi}");
+    var member = zk.leader();
+    underLoad(
+        reporter,
+        clients -> {
+          fill(member, "/datalog");
+          await(() -> assertThat(capacities()).isEqualTo("1Gi 1Gi 1Gi 2Gi 2Gi 2Gi"));
+          awaitMoreWrites(clients);
+        });
+  }
+
+  /** The exit of the server may end this command. */
+  private void fill(String member, String folder) {
+    cluster.tryKubectl(
+        "",
+        "-n",
+        namespace(),
+        "exec",
+        member,
+        "--",
+        "bash",
+        "-c",
+        "cd %s; fallocate -l $(($(df -B1 --output=avail . | tail -1) - 2000000)) filler; cat /dev/zero >rest"
+            .formatted(folder));
+  }
+
+  /** Lists the data volumes first, and then the log volumes. */
+  private String capacities() {
+    return kubectl("get", "pvc", "-o=jsonpath={.items[*].status.capacity.storage}");
   }
 
   @Test

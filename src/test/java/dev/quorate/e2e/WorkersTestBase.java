@@ -28,11 +28,14 @@ abstract class WorkersTestBase extends NodeTestBase {
 
   /** Replaces the ensemble with a new one on volumes of the given class. */
   final void startEnsembleOn(String storageClass) throws Exception {
+    startEnsembleWith("size: 1Gi\n      storageClassName: " + storageClass);
+  }
+
+  /** Replaces the ensemble with a new one, whose manifest has this YAML after {@code data:}. */
+  final void startEnsembleWith(String storage) throws Exception {
     zk.delete();
     zk.deleteVolumes();
-    zk.apply(
-        TestEnvironment.threeMemberManifest()
-            .replace("size: 1Gi", "size: 1Gi\n      storageClassName: " + storageClass));
+    zk.apply(TestEnvironment.threeMemberManifest().replace("size: 1Gi", storage));
     zk.awaitReady();
   }
 
