@@ -1,5 +1,6 @@
 package dev.quorate.operator;
 
+import dev.quorate.runtime.write.ApiRejection;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -40,7 +41,8 @@ final class OpenShiftDetector implements Supplier<Optional<Boolean>> {
         result = Optional.of(client.getApiGroup(API_GROUP) != null);
       } catch (KubernetesClientException e) {
         LOG.debug(
-            "cannot determine whether the Kubernetes cluster is OpenShift: {}", e.getMessage());
+            "cannot determine whether the Kubernetes cluster is OpenShift: {}",
+            ApiRejection.message(e));
       }
     }
     return result;

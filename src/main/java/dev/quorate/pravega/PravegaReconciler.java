@@ -59,7 +59,6 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
           + ", which comes with Solr's operator and with pravega's, but not with Quorate";
 
   private static final Logger LOG = LoggerFactory.getLogger(PravegaReconciler.class);
-  private static final int HTTP_UNPROCESSABLE = 422;
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
   private static final Duration RETRY_AFTER_REJECTION = Duration.ofSeconds(30);
 
@@ -163,7 +162,7 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
                       : "; check the operator's permissions in deploy/pravega-api, and your admission policies")));
     }
     // The API server answers an unknown field with the code 500.
-    return e.getCode() == HTTP_UNPROCESSABLE
+    return e.getCode() == ApiRejection.INVALID
             || String.valueOf(e.getMessage()).contains("failed to create typed patch object")
         ? Optional.of(rejected(ApiRejection.message(e)))
         : Optional.empty();

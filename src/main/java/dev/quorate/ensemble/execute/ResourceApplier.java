@@ -25,8 +25,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * in steady state compares only hashes.
  */
 public final class ResourceApplier {
-  private static final int UNPROCESSABLE = 422;
-
   private record Comparison(String resourceVersion, String desiredHash) {}
 
   /**
@@ -89,7 +87,7 @@ public final class ResourceApplier {
     } catch (KubernetesClientException e) {
       // An admission policy rejects with the same status code, and must not be bypassed with a
       // different request.
-      if (e.getCode() != UNPROCESSABLE
+      if (e.getCode() != ApiRejection.INVALID
           || AdmissionRemedies.isPolicyDenial(ApiRejection.message(e))) {
         throw e;
       }

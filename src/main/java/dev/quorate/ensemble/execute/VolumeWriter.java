@@ -26,8 +26,6 @@ import java.util.TreeSet;
  * pods, which is needed to change a PVC template.
  */
 record VolumeWriter(KubernetesClient client, String namespace) {
-  private static final int UNPROCESSABLE = 422;
-
   /**
    * A separate field manager for the size. Each apply replaces all fields of its manager, so with a
    * shared manager the next annotation update would remove the size.
@@ -118,7 +116,7 @@ record VolumeWriter(KubernetesClient client, String namespace) {
       client.resource(larger).fieldManager(SIZE_FIELD_MANAGER).forceConflicts().serverSideApply();
       return WriteResult.changed();
     } catch (KubernetesClientException e) {
-      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN && e.getCode() != UNPROCESSABLE) {
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN && e.getCode() != ApiRejection.INVALID) {
         throw e;
       }
       return new WriteResult.Failed(

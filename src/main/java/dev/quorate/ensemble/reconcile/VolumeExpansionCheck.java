@@ -8,6 +8,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.runtime.write.ApiRejection;
 import dev.quorate.runtime.write.ObjectWriter;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -35,8 +36,6 @@ final class VolumeExpansionCheck {
 
   /** An accepted dry run is repeated, because other workloads may use up the remaining quota. */
   private static final Duration ACCEPTANCE_TTL = Duration.ofMinutes(30);
-
-  private static final int UNPROCESSABLE = 422;
 
   private record DryRunResult(Instant checkedAt, long bytes, Optional<String> rejection) {
     boolean isValidFor(long nextSize, Instant now) {
@@ -115,7 +114,7 @@ final class VolumeExpansionCheck {
       new ObjectWriter(client).dryRunExpansion(namespace, volume.pvcName(), newSize);
       return Optional.of(new DryRunResult(now, newSize, Optional.empty()));
     } catch (KubernetesClientException e) {
-      return e.getCode() == HttpURLConnection.HTTP_FORBIDDEN || e.getCode() == UNPROCESSABLE
+      return e.getCode() == HttpURLConnection.HTTP_FORBIDDEN || e.getCode() == ApiRejection.INVALID
           ? Optional.of(new DryRunResult(now, newSize, Optional.of(e.getStatus().getMessage())))
           : Optional.empty();
     }

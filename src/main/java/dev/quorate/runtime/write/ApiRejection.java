@@ -9,6 +9,9 @@ import java.util.Optional;
  * server's message without the client library's additions and maps it to a {@link WriteResult}.
  */
 public final class ApiRejection {
+  /** The HTTP status for an invalid object, or for a JSON patch that cannot be applied. */
+  public static final int INVALID = 422;
+
   private ApiRejection() {}
 
   public static String message(KubernetesClientException e) {
