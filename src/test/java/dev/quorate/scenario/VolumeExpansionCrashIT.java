@@ -46,7 +46,9 @@ class VolumeExpansionCrashIT extends EnsembleTestBase {
 
   private static SortedMap<String, Object> withoutSize(
       SortedMap<String, Object> state, String size) {
-    state.replaceAll((_, object) -> object.toString().replace(size, "size"));
+    // The same characters can occur in the Base64 text of a JAR in the ConfigMap.
+    String quantity = "(?<![A-Za-z0-9+/])" + size;
+    state.replaceAll((_, object) -> object.toString().replaceAll(quantity, "size"));
     return state;
   }
 }
