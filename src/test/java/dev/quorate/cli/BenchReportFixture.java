@@ -19,6 +19,7 @@ final class BenchReportFixture {
   private final List<String> stopReasons = new ArrayList<>();
   private final List<String> leftovers = new ArrayList<>();
   private boolean slow;
+  private long warmUpEnd;
   private double durationSeconds;
 
   private BenchReportFixture(Workload workload) {
@@ -44,6 +45,12 @@ final class BenchReportFixture {
   /** Simulates a single client and responses that are too slow for the requested rate. */
   BenchReportFixture withSlowResponses() {
     slow = true;
+    return this;
+  }
+
+  /** Simulates clients that are busy with the warm-up requests until the end of the run. */
+  BenchReportFixture withUnfinishedWarmUp() {
+    warmUpEnd = Long.MAX_VALUE;
     return this;
   }
 
@@ -77,7 +84,7 @@ final class BenchReportFixture {
 
   private List<Request> requests(RequestSchedule requestSchedule, long planned) {
     List<Request> requests = new ArrayList<>();
-    long clientFreeAt = 0;
+    long clientFreeAt = warmUpEnd;
     for (long i = 0; i < planned && clientFreeAt < requestSchedule.end(); i++) {
       var request = request(requestSchedule, i, slow ? clientFreeAt : 0);
       clientFreeAt = request.end();

@@ -60,9 +60,9 @@ public record BenchReport(
     return true;
   }
 
-  /** Returns whether the run finished and removed all its znodes. */
+  /** Returns whether the run finished, measured a request and removed all its znodes. */
   public boolean isWhole() {
-    return stopped.isEmpty() && left.isEmpty();
+    return stopped.isEmpty() && reads.done + writes.done > 0 && left.isEmpty();
   }
 
   /** Returns the number of requests for which no client was free before the end. */

@@ -47,7 +47,7 @@ import picocli.CommandLine.Mixin;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:the benchmark finished, and its znodes were deleted",
-      "1:the benchmark stopped early, or its znodes could not be deleted",
+      "1:the benchmark stopped early, measured no request, or left znodes behind",
       "2:the benchmark did not start: invalid usage, ensemble unhealthy or not"
           + " found, permission denied, or Kubernetes API unreachable"
     })
