@@ -141,6 +141,11 @@ final class ClusterUser {
             "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}".formatted(key, value));
   }
 
+  /** Uses a merge patch, which cannot conflict with a status update of the operator. */
+  void removeAnnotation(String name, String key) {
+    resource(name).patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"annotations\":{\"%s\":null}}}".formatted(key));
+  }
+
   /** Annotates a pod as {@code kubectl annotate pod} does. */
   void annotatePod(String pod, String key, String value) {
     PodAnnotation.write(client, pod, key, value);

@@ -154,7 +154,7 @@ class DestructiveRequestsIT extends EnsembleTestBase {
         assertThat(cli.run("status", ZK).out().replaceAll("\\s+", " ")).contains(cancel);
         assertThat(cli.run("doctor", ZK).out().replaceAll("\\s+", " ")).contains(cancel);
       });
-      user.resource(ZK).accept(zk -> zk.getMetadata().getAnnotations().remove(Labels.RESTORE));
+      user.removeAnnotation(ZK, Labels.RESTORE);
       user.apply(manifest("", ""));
     });
   }
@@ -232,10 +232,7 @@ class DestructiveRequestsIT extends EnsembleTestBase {
     user.awaitReady(ZK);
     assertThat(znodes()).contains("later");
 
-    assertLosesNothing(() ->
-        user.resource(ZK)
-            .accept(
-                zk -> zk.getMetadata().setAnnotations(Map.of(Labels.RESTORE, finishedRestore))));
+    assertLosesNothing(() -> { user.removeAnnotation(ZK, Labels.RECOVER_FROM); user.annotate(ZK, Labels.RESTORE, finishedRestore); });
   }
 
   @Test
@@ -266,7 +263,7 @@ class DestructiveRequestsIT extends EnsembleTestBase {
     user.apply(manifest("", ""));
     cluster.await("the pod that restores", () -> pod.get() != null);
 
-    user.resource(ZK).accept(zk -> zk.getMetadata().getAnnotations().remove(Labels.RESTORE));
+    user.removeAnnotation(ZK, Labels.RESTORE);
     cluster.await(() ->
         assertThat(user.status(ZK).orElseThrow().blocked())
             .extracting(BlockedStatus::message)
