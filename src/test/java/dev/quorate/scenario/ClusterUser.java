@@ -143,7 +143,10 @@ final class ClusterUser {
 
   /** Uses a merge patch, which cannot conflict with a status update of the operator. */
   void removeAnnotation(String name, String key) {
-    resource(name).patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"annotations\":{\"%s\":null}}}".formatted(key));
+    resource(name)
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"metadata\":{\"annotations\":{\"%s\":null}}}".formatted(key));
   }
 
   /** Annotates a pod as {@code kubectl annotate pod} does. */

@@ -232,7 +232,10 @@ class DestructiveRequestsIT extends EnsembleTestBase {
     user.awaitReady(ZK);
     assertThat(znodes()).contains("later");
 
-    assertLosesNothing(() -> { user.removeAnnotation(ZK, Labels.RECOVER_FROM); user.annotate(ZK, Labels.RESTORE, finishedRestore); });
+    assertLosesNothing(() -> {
+      user.removeAnnotation(ZK, Labels.RECOVER_FROM);
+      user.annotate(ZK, Labels.RESTORE, finishedRestore);
+    });
   }
 
   @Test

@@ -31,7 +31,7 @@ final class EndState {
   /** The paths at which an ensemble records what has happened to it. */
   private static final Pattern PAST =
       Pattern.compile(
-          ".*/(history|restore|repair|restart-at|revision|bootstrap|start-awaited|joined-pod|hostAliases"
+          ".*/(history|restore|repair|restart-at|revision|bootstrap|start-awaited|hostAliases"
               + "|spread-[a-z-]+)");
 
   /** The objects that the operator keeps after TLS, SASL or observers are disabled. */
@@ -94,7 +94,10 @@ final class EndState {
     var meta = object.getMetadata();
     SortedMap<String, Object> description = new TreeMap<>();
     description.put("labels", sorted(meta.getLabels()));
-    description.put("annotations", sorted(meta.getAnnotations()).keySet());
+    var annotations = sorted(meta.getAnnotations());
+    // Only timing decides whether an initial member is recorded before or after the formation.
+    annotations.remove(Labels.JOINED_POD);
+    description.put("annotations", annotations.keySet());
     description.put(
         "owners", meta.getOwnerReferences().stream().map(OwnerReference::getName).toList());
     description.put("content", content(client, object));

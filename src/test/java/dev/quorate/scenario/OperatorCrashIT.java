@@ -42,7 +42,6 @@ class OperatorCrashIT extends EnsembleTestBase {
   private SortedMap<String, Object> expected;
   private List<String> conditions;
   private Map<String, Integer> startsBefore;
-  private int kills;
 
   @BeforeAll
   void formOnceWithoutCrashes() {
@@ -70,10 +69,12 @@ class OperatorCrashIT extends EnsembleTestBase {
     long seed = Long.getLong("quorate.seed", System.nanoTime());
     reporter.publishEntry("quorate.seed", Long.toString(seed));
     var random = new Random(seed);
+    int kills = 0;
     while (kills < KILLS) {
       int maxCrashes = Math.min(KILLS_PER_FORMATION, KILLS - kills);
       var crashes = formWithCrashes(maxCrashes, () -> CrashTrigger.pickRandom(random));
       reporter.publishEntry("deaths in one formation", crashes.toString());
+      kills += crashes.size();
     }
     reporter.publishEntry("kills", Integer.toString(kills));
   }
@@ -88,7 +89,6 @@ class OperatorCrashIT extends EnsembleTestBase {
         BootstrapRecorder.of(kubernetes, new ResourceNames(NAMESPACE, ZK, "cluster.local"))) {
       user.apply(Manifests.ensemble(ZK, 3));
       var crashes = operators.crashUntilSteadyState(maxCrashes, nextCrash);
-      kills += crashes.size();
       assertSameAsWithoutCrashes(recorder);
       return crashes;
     }
