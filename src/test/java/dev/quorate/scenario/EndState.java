@@ -31,8 +31,7 @@ final class EndState {
   /** The paths at which an ensemble records what has happened to it. */
   private static final Pattern PAST =
       Pattern.compile(
-          ".*/(history|restore|repair|restart-at|revision|bootstrap|start-awaited|hostAliases"
-              + "|spread-[a-z-]+)");
+          ".*/(history|restore|repair|restart-at|revision|bootstrap|hostAliases|spread-[a-z-]+)");
 
   /** The objects that the operator keeps after TLS, SASL or observers are disabled. */
   private static final Pattern KEPT_OBJECTS =
@@ -95,8 +94,8 @@ final class EndState {
     SortedMap<String, Object> description = new TreeMap<>();
     description.put("labels", sorted(meta.getLabels()));
     var annotations = sorted(meta.getAnnotations());
-    // Only timing decides whether an initial member is recorded before or after the formation.
-    annotations.remove(Labels.JOINED_POD);
+    // These depend only on how quickly a member starts and is observed.
+    annotations.keySet().removeAll(Set.of(Labels.JOINED_POD, Labels.START_WAIT_TIME));
     description.put("annotations", annotations.keySet());
     description.put(
         "owners", meta.getOwnerReferences().stream().map(OwnerReference::getName).toList());
