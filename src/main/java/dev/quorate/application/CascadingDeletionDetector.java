@@ -38,7 +38,7 @@ record CascadingDeletionDetector(KubernetesClient client) {
           HttpURLConnection.HTTP_BAD_REQUEST,
           HttpURLConnection.HTTP_FORBIDDEN,
           HttpURLConnection.HTTP_CONFLICT,
-          422);
+          ApiRejection.INVALID);
 
   /** Whether the deletion is so recent that its cause may not be visible yet. */
   static boolean isTooRecent(ZookeeperZnode znode, Instant now) {

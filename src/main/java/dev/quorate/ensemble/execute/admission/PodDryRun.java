@@ -29,7 +29,7 @@ public final class PodDryRun {
   private static final int TIMEOUT_MILLIS = 35_000;
 
   /** Bad Request, Forbidden and Invalid. */
-  private static final Set<Integer> REJECTION_CODES = Set.of(400, 403, 422);
+  private static final Set<Integer> REJECTION_CODES = Set.of(400, 403, ApiRejection.INVALID);
 
   private final KubernetesClient client;
 
