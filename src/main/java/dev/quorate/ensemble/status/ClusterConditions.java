@@ -45,6 +45,7 @@ final class ClusterConditions {
             stalled.isTrue());
     var ready =
         outage
+            .filter(_ -> !(input.isStopped() && stalled.isTrue()))
             .map(planned -> ConditionValue.ofFalse(planned.reason(), evaluatedReady.message()))
             .orElse(evaluatedReady);
     put(ConditionType.READY, stalled.isTrue() ? notReady(ready, stalled) : ready);

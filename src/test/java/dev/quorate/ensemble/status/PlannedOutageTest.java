@@ -2,10 +2,13 @@ package dev.quorate.ensemble.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.ensemble.validation.ValidationResult;
+import dev.quorate.ensemble.validation.context.Violation;
 import dev.quorate.model.Ensemble;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests that stopping and starting an ensemble with {@code spec.stopped} raises no warnings. */
@@ -46,6 +49,21 @@ class PlannedOutageTest {
     assertThat(trueConditions(sequence)).contains("Ready EnsembleReady");
     assertThat(sequence.events())
         .noneMatch(event -> event.matches("(Warning|QuorumLost|NoLeader|PodMissing).*"));
+  }
+
+  @Test
+  void readyNamesTheRejectedEditOfAStoppedEnsemble() {
+    var violation = new Violation("spec.replicas", "must be odd", "write 3");
+    var rejected =
+        new ReconcileSummary.InvalidSpec(
+            STOPPED.names(),
+            new ValidationResult.Invalid(List.of(violation)),
+            withoutPods().build(),
+            Optional.of(ReconcileSummaries.planned(STOPPED, withoutPods())));
+
+    assertThat(stoppedEnsemble().editSpec().reconcile(rejected).status().conditions())
+        .extracting(c -> c.type() + " " + c.reason())
+        .contains("Ready InvalidSpec", "Stalled InvalidSpec", "QuorumAvailable Stopped");
   }
 
   @Test
