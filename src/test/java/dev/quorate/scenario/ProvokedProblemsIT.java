@@ -343,6 +343,7 @@ class ProvokedProblemsIT extends EnsembleTestBase {
   @Order(12)
   void syncsThroughFollowerWithSlowDisksAreReportedAsPending() throws Exception {
     assertThat(ensembleProblems.rules()).doesNotContain("PendingSyncs");
+    clearEarlierProblems();
     var leader = liveMembers.awaitLeader();
     var follower = liveMembers.followers().getFirst();
     memberFaultInjector.delayDisks(500, leader, follower);
@@ -381,6 +382,15 @@ class ProvokedProblemsIT extends EnsembleTestBase {
       connectionFlood.openAndCloseSessions(2000, "127.66.0.7");
     }
     awaitProblem("ConnectionChurn", member);
+  }
+
+  /** The status lists a limited number of problems, and those of the earlier tests can fill it. */
+  private void clearEarlierProblems() {
+    user.apply(
+        manifest("", false)
+            + "  diagnosis: {thresholds: {DataTooLarge: 1000, TooManyNodes: 100000,"
+            + " TooManyWatches: 100000, SlowElection: 100000, ZxidRollOver: 90}}\n");
+    awaitProblemCleared("DataTooLarge");
   }
 
   private void awaitProblem(String rule, String member) {

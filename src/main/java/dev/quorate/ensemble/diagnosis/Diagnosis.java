@@ -123,9 +123,7 @@ public record Diagnosis(
     return !before.equals(Optional.ofNullable(sample.members().get(id)).map(MemberSample::podUid));
   }
 
-  /**
-   * Returns the problems of the firing rules, root causes first, and at most {@link #MAX_PROBLEMS}.
-   */
+  /** Returns the {@link #MAX_PROBLEMS} most severe problems, root causes first. */
   public List<Problem> problems() {
     return samples.map(this::problems).orElse(List.of());
   }
@@ -133,8 +131,7 @@ public record Diagnosis(
   private List<Problem> problems(RecentSamples recent) {
     var resourceNames = recent.latest().context().resourceNames();
     var analysis = new RootCauseAnalysis(firingRules(), recent.latest());
-    return analysis.sortCausesFirst().stream()
-        .limit(MAX_PROBLEMS)
+    return analysis.selectMostSevere(MAX_PROBLEMS).stream()
         .map(firing ->
             firing.toProblem(resourceNames, analysis.findCause(firing), logOf(recent, firing)))
         .toList();

@@ -30,14 +30,18 @@ record RootCauseAnalysis(List<FiringRule> firings, EnsembleSample now) {
           .thenComparing(firing -> firing.rule().id())
           .thenComparing(firing -> firing.member().map(MemberId::value).orElse(0));
 
-  /** Returns the root causes, followed by their consequences. */
-  List<FiringRule> sortCausesFirst() {
+  /** Returns root causes, followed by their consequences. An outage keeps all of its causes. */
+  List<FiringRule> selectMostSevere(int limit) {
     var outage = firings.stream().filter(FiringRule::isOutage).flatMap(this::withCauses).toList();
+    var outageFirst = Comparator.comparing((FiringRule firing) -> !outage.contains(firing));
+    var causesFirst =
+        Comparator.comparing((FiringRule firing) -> findCause(firing).isPresent())
+            .thenComparing(outageFirst)
+            .thenComparing(ORDER);
     return firings.stream()
-        .sorted(
-            Comparator.comparing((FiringRule firing) -> findCause(firing).isPresent())
-                .thenComparing(firing -> !outage.contains(firing))
-                .thenComparing(ORDER))
+        .sorted(outageFirst.thenComparing(FiringRule::severity).thenComparing(causesFirst))
+        .limit(limit)
+        .sorted(causesFirst)
         .toList();
   }
 

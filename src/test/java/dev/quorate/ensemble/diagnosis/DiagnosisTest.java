@@ -234,6 +234,23 @@ class DiagnosisTest {
   }
 
   @Test
+  void manyWarningsDoNotHideACriticalConsequence() {
+    var driver = new DiagnosisDriver();
+    for (int i = 0; i < 30; i++) {
+      var sample =
+          EnsembleSampleBuilder.healthy(7)
+              .withMetric(DiagnosticMetric.WATCHES, 500_000)
+              .withMetric(DiagnosticMetric.ZNODES, 2_000_000)
+              .withMetric(DiagnosticMetric.FSYNC_COUNT, 4 * i)
+              .withMetric(DiagnosticMetric.FSYNC_TIME, 4 * i * 50)
+              .withMetric(DiagnosticMetric.UPDATE_COUNT, 40 * i)
+              .withMetric(1, DiagnosticMetric.UPDATE_P99, 10_000);
+      driver.addSamples(1, () -> sample);
+    }
+    assertThat(driver.problems()).hasSize(Diagnosis.MAX_PROBLEMS).endsWith("SlowWrites of zk-0");
+  }
+
+  @Test
   void problemOrderIsStable() {
     var driver = new DiagnosisDriver().addSamplesForMinutes(6, DiagnosisTest::corrupt);
     List<String> before = driver.problems();
