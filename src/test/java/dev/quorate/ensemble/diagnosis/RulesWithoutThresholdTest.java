@@ -13,6 +13,7 @@ import dev.quorate.model.Role;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.VolumeStateBuilder;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -351,6 +352,18 @@ class RulesWithoutThresholdTest {
             .withLog(3, NO_CHANNEL, ELECTED);
     assertThat(RuleEvaluations.evaluate("PeerUnreachable", frozen, 3))
         .isEqualTo(Evaluation.noMatch());
+  }
+
+  /** A leader logs the error at each restart of a follower, and the line stays in its log. */
+  @Test
+  void restartIsNotANetworkProblem() {
+    assertThat(
+            List.of(
+                EnsembleSampleBuilder.healthy().withState(s -> s.terminating(3)),
+                EnsembleSampleBuilder.healthy().withState(s -> s.terminating(2)),
+                EnsembleSampleBuilder.healthy().withState(s -> s.justStarted(2))))
+        .map(each -> RuleEvaluations.evaluate("PeerUnreachable", each.withLog(3, NO_CHANNEL), 3))
+        .containsOnly(Evaluation.noMatch());
   }
 
   @Test

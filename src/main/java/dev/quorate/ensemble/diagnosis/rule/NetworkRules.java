@@ -6,11 +6,11 @@ import dev.quorate.ensemble.diagnosis.rule.RuleCheck.PerMember;
 import dev.quorate.ensemble.diagnosis.sample.LogSignature;
 import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
+import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.health.CrashCause;
 import dev.quorate.ensemble.state.health.MemberExitCode;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -73,16 +73,18 @@ public final class NetworkRules {
   }
 
   /**
-   * Ignores a peer whose process does not run, because that is not a network problem. Also ignores
-   * the log line once both members are synced, because it is then outdated.
+   * Ignores a peer that does not listen yet and pods that shut down: neither is a network problem.
+   * Also ignores the log line once both members are synced, because it is then outdated.
    */
   private static Evaluation checkPeers(RecentSamples samples, MemberSample member) {
+    var members = samples.latest().members().values();
     var runningPeers =
         member.log().matchesOf(LogSignature.PEER_UNREACHABLE).stream()
             .flatMap(matches -> matches.numbers().stream())
-            .flatMap(id -> findPeer(samples, id).stream())
+            .flatMap(id -> members.stream().filter(peer -> peer.id().value() == id))
             .filter(peer -> !peer.id().equals(member.id()))
-            .filter(MemberSample::mayBeRunning)
+            .filter(peer -> peer.mayBeRunning() && !peer.isStarting())
+            .filter(peer -> !isTerminating(peer) && !isTerminating(member))
             .filter(peer -> !(member.health().isSynced() && peer.health().isSynced()))
             .map(MemberSample::pod)
             .collect(Collectors.joining(", "));
@@ -91,9 +93,7 @@ public final class NetworkRules {
         : Evaluation.match(Severity.WARNING, "unreachable: " + runningPeers);
   }
 
-  private static Optional<MemberSample> findPeer(RecentSamples samples, int id) {
-    return samples.latest().members().values().stream()
-        .filter(m -> m.id().value() == id)
-        .findFirst();
+  private static boolean isTerminating(MemberSample member) {
+    return member.observed().pod().filter(PodFacts::terminating).isPresent();
   }
 }
