@@ -28,6 +28,7 @@ public final class DashboardQueries {
           "PVC usage",
           "Age of the newest backup",
           "Overdue backups",
+          "Age of the restorable data",
           "Transaction log archiving gaps");
 
   private DashboardQueries() {}
