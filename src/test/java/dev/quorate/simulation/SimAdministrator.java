@@ -163,9 +163,11 @@ final class SimAdministrator {
         .boxed()
         .max(Comparator.comparingLong(i -> state.member(i).disk().electionRank()))
         .map(newest -> requestRecovery(state, newest))
-        .orElseGet(() ->
-            state.has(Option.EPHEMERAL)
-                ? state.withObserver(state.observer().withoutPod())
-                : requestRestore(state));
+        .orElseGet(() -> state.has(Option.EPHEMERAL) ? deletePods(state) : requestRestore(state));
+  }
+
+  private static SimState deletePods(SimState state) {
+    var deleted = Transitions.dataLoss(state, state.membersWhere(m -> m.pod().isPresent()));
+    return deleted.next().get().withObserver(state.observer().withoutPod());
   }
 }
