@@ -121,7 +121,8 @@ enum Invariant {
   /**
    * Without a leader, no running member is stopped until the previously stopped one runs again. A
    * new template that does not start then costs only one member. A template on which a member has
-   * just been the leader is known to start.
+   * just been the leader is known to start. A server that has never served may also return to a
+   * template on which another member has served.
    */
   ONE_RESTART_WITHOUT_LEADER {
     @Override
@@ -130,10 +131,13 @@ enum Invariant {
       MemberBitSet withData =
           before.membersWhere(m -> m.disk().hasDatabase() || !before.clock().isRunning());
       MemberBitSet down = before.inMode(Mode.DOWN).and(voters);
+      MemberBitSet stopped = after.inMode(Mode.DOWN).and(voters).and(withData).minus(down);
+      MemberBitSet served =
+          before.membersWhere(m -> m.pod().filter(pod -> pod.status().wasReady()).isPresent());
       return actor == Actor.OPERATOR
           && before.leader().isEmpty()
           && before.inMode(Mode.DEPOSED).isSubsetOf(before.outdated())
-          && !after.inMode(Mode.DOWN).and(voters).and(withData).minus(down).isEmpty()
+          && !(served.isSubsetOf(before.outdated()) ? stopped : stopped.and(served)).isEmpty()
           && !down.minus(before.outdated()).isEmpty();
     }
   },
