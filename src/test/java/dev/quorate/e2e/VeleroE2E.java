@@ -166,7 +166,9 @@ class VeleroE2E extends NodeTestBase {
 
   private String runFromManual(String command) {
     var output = run(CodeBlock.containing(MANUAL, command).replace("zookeeper", NAMESPACE));
-    assertThat(output).contains("completed with status: Completed");
+    assertThat(output)
+        .as(() -> run("velero backup describe; velero restore describe; kubectl get pods -A"))
+        .contains("completed with status: Completed");
     return output;
   }
 
