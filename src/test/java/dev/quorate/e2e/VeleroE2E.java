@@ -66,6 +66,7 @@ class VeleroE2E extends NodeTestBase {
           {op: add, path: /spec/template/spec/containers/0/args/-, value: --plugin-dir=/s3}]'
         kubectl -n velero patch daemonset node-agent -p 'spec: {template: {spec: {nodeSelector: {kubernetes.io/hostname: worker-1}}}}'
         kubectl -n velero wait --for=jsonpath={.status.phase}=Available --timeout=5m backupstoragelocation/default
+        kubectl -n velero rollout status --timeout=5m deployment/velero daemonset/node-agent
         """
             .formatted(credentials, store.address()));
   }
