@@ -83,8 +83,8 @@ class HelmRollbackApiServerIT {
   @Test
   @Order(2)
   void ensembleIsUpgradedAndRolledBackWithoutRecreation() {
-    // No operator runs here, and Helm does not wait for a resource without a status.
-    helm.succeed("install", "zk", "helm/zookeeper-cluster", "-n", TEAM, "--wait");
+    // No operator runs here, so Helm 4 would wait in vain for the ensemble to become ready.
+    helm.succeed("install", "zk", "helm/zookeeper-cluster", "-n", TEAM);
     var installed = cluster();
 
     helm.succeed(
