@@ -253,6 +253,8 @@ class SafeguardsE2E {
         Duration.between(start, Instant.now()).toSeconds() + " s");
     zk.awaitMessage("Ready", "because of a recent leader election");
     zk.awaitReady();
+    cluster.await(
+        NAMESPACE, () -> assertThat(get("events", "..message")).contains("LeaderFlapping"));
   }
 
   @Test
