@@ -73,6 +73,10 @@ public record ObservedMember(
         && pvc.filter(c -> c.beingDeleted() && c.records().leftVersion().isEmpty()).isPresent();
   }
 
+    public boolean isTerminating() {
+    return pod.filter(PodFacts::terminating).isPresent();
+  }
+
   /** Whether the current pod has to be deleted before the member joins again. */
   public boolean isPodToBeReplaced() {
     return pod.map(p -> p.userRequests().replace()).orElse(false) || isInRepair();

@@ -6,7 +6,6 @@ import dev.quorate.ensemble.diagnosis.rule.RuleCheck.PerMember;
 import dev.quorate.ensemble.diagnosis.sample.LogSignature;
 import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
-import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.health.CrashCause;
 import dev.quorate.ensemble.state.health.MemberExitCode;
@@ -84,7 +83,7 @@ public final class NetworkRules {
             .flatMap(id -> members.stream().filter(peer -> peer.id().value() == id))
             .filter(peer -> !peer.id().equals(member.id()))
             .filter(peer -> peer.mayBeRunning() && !peer.isStarting())
-            .filter(peer -> !isTerminating(peer) && !isTerminating(member))
+            .filter(peer -> !peer.observed().isTerminating() && !member.observed().isTerminating())
             .filter(peer -> !(member.health().isSynced() && peer.health().isSynced()))
             .map(MemberSample::pod)
             .collect(Collectors.joining(", "));
@@ -93,7 +92,5 @@ public final class NetworkRules {
         : Evaluation.match(Severity.WARNING, "unreachable: " + runningPeers);
   }
 
-  private static boolean isTerminating(MemberSample member) {
-    return member.observed().pod().filter(PodFacts::terminating).isPresent();
-  }
+  
 }

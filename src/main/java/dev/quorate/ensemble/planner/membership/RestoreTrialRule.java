@@ -66,7 +66,7 @@ public final class RestoreTrialRule {
             .filter(p -> p.container() instanceof PodFacts.ContainerState.Running)
             .isPresent();
     return ((isFirst || isRunning) && member.server().ifKnown().isEmpty())
-        || member.pod().filter(PodFacts::terminating).isPresent();
+        || member.isTerminating();
   }
 
   private static RestoreSpaceCheck checkSpace(RestoreTrialFacts trial, ObservedState state) {

@@ -93,12 +93,12 @@ public final class MemberHealthCheck {
   }
 
   private MemberHealth evaluate() {
-    boolean terminating = member.pod().map(PodFacts::terminating).orElse(false);
+    
     boolean confirmed = quorum.isSyncedOrObserving(member.id());
-    if (confirmed && !terminating) {
+    if (confirmed && !member.isTerminating()) {
       return health(Reason.MEMBER_SYNCED, "");
     }
-    if (quorum.joinable().contains(member.id()) && !terminating) {
+    if (quorum.joinable().contains(member.id()) && !member.isTerminating()) {
       return health(
           Reason.MEMBER_WITHOUT_VOTE,
           "the member follows the leader and has its data, but is not in the dynamic configuration");
