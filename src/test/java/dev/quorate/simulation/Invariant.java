@@ -134,10 +134,13 @@ enum Invariant {
       MemberBitSet stopped = after.inMode(Mode.DOWN).and(voters).and(withData).minus(down);
       MemberBitSet served =
           before.membersWhere(m -> m.pod().filter(pod -> pod.status().wasReady()).isPresent());
+      boolean hasTemplateServed = !served.isSubsetOf(before.outdated());
+      MemberBitSet mayReturn = before.outdated().minus(served);
       return actor == Actor.OPERATOR
           && before.leader().isEmpty()
           && before.inMode(Mode.DEPOSED).isSubsetOf(before.outdated())
-          && !(served.isSubsetOf(before.outdated()) ? stopped : stopped.and(served)).isEmpty()
+          && !stopped.isEmpty()
+          && !(hasTemplateServed && stopped.isSubsetOf(mayReturn))
           && !down.minus(before.outdated()).isEmpty();
     }
   },
