@@ -63,6 +63,8 @@ class RollE2E extends NodeTestBase {
       assertRollingRestart(
           "configuration", () -> zk.patchSpec("{\"config\":{\"tickTime\":\"1900\"}}"), reporter);
     }
+    assertThat(kubectl("get", "events")).doesNotContain("PeerUnreachable");
+
   }
 
   @Test
