@@ -7,7 +7,7 @@ import dev.quorate.application.tree.UserIdentity;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.SecretData;
-import java.time.DateTimeException;
+import dev.quorate.model.Timestamps;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -162,11 +162,7 @@ record LoginHistory(
 
   /** Returns the epoch if the annotation is missing or invalid. */
   static Instant parseChangedAt(Map<String, String> annotations) {
-    try {
-      return Instant.parse(annotations.getOrDefault(CHANGED_AT_ANNOTATION, ""));
-    } catch (DateTimeException _) {
-      return Instant.EPOCH;
-    }
+    return Timestamps.parse(annotations.get(CHANGED_AT_ANNOTATION)).orElse(Instant.EPOCH);
   }
 
   /** Returns a copy with a new current login. The replaced login stays valid for one day. */

@@ -3,7 +3,6 @@ package dev.quorate.model;
 import dev.quorate.api.Condition;
 import dev.quorate.model.ConditionValue.ConditionStatus;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,6 +36,6 @@ public final class Conditions {
     return find(previous, type)
         .filter(condition -> status.text().equals(condition.status()))
         .map(Condition::lastTransitionTime)
-        .orElseGet(() -> now.truncatedTo(ChronoUnit.SECONDS).toString());
+        .orElseGet(() -> Timestamps.format(now));
   }
 }

@@ -7,13 +7,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.api.MemberStatus;
 import dev.quorate.api.ZookeeperCluster;
-import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ShellLine;
+import dev.quorate.model.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -83,7 +83,7 @@ final class PravegaStatus {
 
   /** Returns whether a condition has not been updated for this long. */
   boolean isOlderThan(Condition condition, Duration age) {
-    return BackupStorageRules.parseTime(Objects.toString(condition.lastUpdateTime(), ""))
+    return Timestamps.parse(condition.lastUpdateTime())
         .filter(time -> now.isBefore(time.plus(age)))
         .isEmpty();
   }

@@ -64,7 +64,6 @@ class RollE2E extends NodeTestBase {
           "configuration", () -> zk.patchSpec("{\"config\":{\"tickTime\":\"1900\"}}"), reporter);
     }
     assertThat(kubectl("get", "events")).doesNotContain("PeerUnreachable");
-
   }
 
   @Test

@@ -1,6 +1,6 @@
 package dev.quorate.application.tree;
 
-import java.time.DateTimeException;
+import dev.quorate.model.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -127,11 +127,8 @@ public record SubtreeOwnership(String owner, SortedMap<String, Instant> previous
     for (var part : text.split(" ", -1)) {
       int separator = part.indexOf('/');
       if (separator > 0) {
-        try {
-          expiries.put(part.substring(separator + 1), Instant.parse(part.substring(0, separator)));
-        } catch (DateTimeException _) {
-          // The annotation was edited by hand. Ignore this entry.
-        }
+        Timestamps.parse(part.substring(0, separator))
+            .ifPresent(end -> expiries.put(part.substring(separator + 1), end));
       }
     }
     return expiries;

@@ -10,6 +10,7 @@ import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Timestamps;
 import dev.quorate.model.job.RestoreCheckResult;
 import dev.quorate.runtime.metrics.BackupMeters;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -66,7 +67,7 @@ record RestoreCheckScheduler(
             .or(() ->
                 Optional.ofNullable(restore.getStatus())
                     .map(ZookeeperRestoreStatus::dataTime)
-                    .flatMap(BackupStorageRules::parseTime));
+                    .flatMap(Timestamps::parse));
     finished.stream().filter(JobPodStatus::isRunningAfterJobExit).forEach(pods::terminate);
     owned.unfinished().stream().filter(owned::isOnUnreachableNode).forEach(pods::delete);
     boolean isDue =

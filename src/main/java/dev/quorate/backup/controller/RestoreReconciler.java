@@ -21,6 +21,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.RequestExpiry;
 import dev.quorate.model.ShellLine;
+import dev.quorate.model.Timestamps;
 import dev.quorate.model.job.SubtreeResult;
 import dev.quorate.model.job.SubtreeTask;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
@@ -313,7 +314,7 @@ record RestoreReconciler(
     var request =
         new SubtreeTask.Request(
             SubtreeRestoreRules.normalizePath(spec.path()),
-            BackupStorageRules.parseTime(spec.until()).orElseThrow(),
+            Timestamps.parse(spec.until()).orElseThrow(),
             spec.mode() == RestoreMode.REPLACE,
             Boolean.TRUE.equals(spec.dryRun()),
             spec.mode() == RestoreMode.REPORT);

@@ -1,8 +1,8 @@
 package dev.quorate.cli.text;
 
+import dev.quorate.model.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Locale;
 
 /** Formats durations, sizes and numbers in a short, human-readable form like that of kubectl. */
@@ -20,11 +20,7 @@ public final class HumanFormat {
     if (time == null) {
       return "?";
     }
-    try {
-      return duration(Duration.between(Instant.parse(time), now));
-    } catch (DateTimeParseException _) {
-      return time;
-    }
+    return Timestamps.parse(time).map(then -> duration(Duration.between(then, now))).orElse(time);
   }
 
   /**

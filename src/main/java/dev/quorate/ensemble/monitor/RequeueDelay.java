@@ -4,9 +4,9 @@ import dev.quorate.api.BlockedStatus;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.status.ReconcileSummary;
-import dev.quorate.ensemble.status.StatusTimestamps;
 import dev.quorate.model.Durations;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -71,7 +71,7 @@ public record RequeueDelay(Duration maxRetryDelay, DoubleSupplier random) {
     var threshold = planned.state().now().minus(LONG_BLOCK_THRESHOLD);
     return !status.blocked().isEmpty()
         && status.blocked().stream()
-            .map(blocked -> StatusTimestamps.parse(blocked.since()))
+            .map(blocked -> Timestamps.parse(blocked.since()))
             .allMatch(since -> since.filter(threshold::isAfter).isPresent());
   }
 
@@ -110,7 +110,7 @@ public record RequeueDelay(Duration maxRetryDelay, DoubleSupplier random) {
     return status.blocked().stream()
         .filter(blocked -> FAILURE_REASONS.contains(blocked.reason()))
         .map(BlockedStatus::since)
-        .flatMap(since -> StatusTimestamps.parse(since).stream())
+        .flatMap(since -> Timestamps.parse(since).stream())
         .findFirst();
   }
 }

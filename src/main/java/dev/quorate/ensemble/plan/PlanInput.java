@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.plan;
 
 import dev.quorate.ensemble.desired.DesiredResources;
+import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.QuorumView;
@@ -41,6 +42,10 @@ public record PlanInput(
    */
   public QuorumConfig committedConfig() {
     return state.quorum().config().ifKnown().orElseThrow();
+  }
+
+  public boolean runsDesiredRevision(ObservedMember member) {
+    return member.runsDesiredRevision(desired().revisions());
   }
 
   public MembershipDrift membershipDrift() {

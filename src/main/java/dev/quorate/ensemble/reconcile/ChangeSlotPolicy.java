@@ -5,10 +5,10 @@ import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.state.health.MemberHealth;
 import dev.quorate.ensemble.status.ReconcileSummary;
-import dev.quorate.ensemble.status.StatusTimestamps;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Timestamps;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -56,7 +56,7 @@ final class ChangeSlotPolicy {
     int deadline = planned.validated().ensemble().rollout().progressDeadlineSeconds();
     return allSynced
         || Reason.PROGRESS_DEADLINE_EXCEEDED.text().equals(stalled.reason())
-        || StatusTimestamps.parse(stalled.lastTransitionTime())
+        || Timestamps.parse(stalled.lastTransitionTime())
             .orElse(Instant.EPOCH)
             .plusSeconds(deadline)
             .isBefore(planned.state().now());

@@ -73,7 +73,7 @@ public record ObservedMember(
         && pvc.filter(c -> c.beingDeleted() && c.records().leftVersion().isEmpty()).isPresent();
   }
 
-    public boolean isTerminating() {
+  public boolean isTerminating() {
     return pod.filter(PodFacts::terminating).isPresent();
   }
 

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.state;
 
-import java.time.DateTimeException;
+import dev.quorate.model.Timestamps;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -17,13 +17,9 @@ public record RepairMark(String podUid, Instant startedAt) {
   /** Parses the annotation value; empty if it is not in the operator's format. */
   public static Optional<RepairMark> parse(String text) {
     String[] parts = text.split(" ", -1);
-    try {
-      return parts.length == 2
-          ? Optional.of(new RepairMark(parts[0], Instant.parse(parts[1])))
-          : Optional.empty();
-    } catch (DateTimeException _) {
-      return Optional.empty();
-    }
+    return parts.length == 2
+        ? Timestamps.parse(parts[1]).map(time -> new RepairMark(parts[0], time))
+        : Optional.empty();
   }
 
   public String toAnnotationValue() {

@@ -6,6 +6,7 @@ import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.model.Revisions;
 import dev.quorate.model.Role;
+import dev.quorate.model.Timestamps;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -105,14 +106,14 @@ final class ConfigurationHistory {
   }
 
   private static ConfigurationChangeStatus entryWithoutKeys(String revision, Instant now) {
-    return new ConfigurationChangeStatus(StatusTimestamps.format(now), revision, null, null);
+    return new ConfigurationChangeStatus(Timestamps.format(now), revision, null, null);
   }
 
   private static ConfigurationChangeStatus entryWithKeys(
       String revision, SortedSet<String> keys, Instant now) {
     int more = keys.size() - MAX_KEYS;
     return new ConfigurationChangeStatus(
-        StatusTimestamps.format(now),
+        Timestamps.format(now),
         revision,
         keys.stream().limit(MAX_KEYS).toList(),
         more > 0 ? more : null);

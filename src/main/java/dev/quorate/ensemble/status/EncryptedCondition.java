@@ -9,6 +9,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
+import dev.quorate.model.Timestamps;
 import dev.quorate.model.TlsSettings;
 import dev.quorate.model.TlsStage;
 import java.util.Collections;
@@ -115,7 +116,7 @@ final class EncryptedCondition {
             : "; CA rotation: trust in the old CA ends";
     return due.get().isAfter(input.state().now())
         ? "%s at %s, so restart your applications before then"
-            .formatted(nextStep, StatusTimestamps.format(due.get()))
+            .formatted(nextStep, Timestamps.format(due.get()))
         : nextStep + " as soon as every member is ready for that step";
   }
 
@@ -188,6 +189,6 @@ final class EncryptedCondition {
     String stage = Collections.min(stages).text();
     var certificate = input.state().tls().clientFacingCertificate();
     return certificate.map(
-        facts -> new TlsStatus(stage, facts.issuer(), StatusTimestamps.format(facts.expiresAt())));
+        facts -> new TlsStatus(stage, facts.issuer(), Timestamps.format(facts.expiresAt())));
   }
 }

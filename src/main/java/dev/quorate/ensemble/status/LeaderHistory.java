@@ -6,6 +6,7 @@ import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ServerMode;
+import dev.quorate.model.Timestamps;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -57,7 +58,7 @@ public final class LeaderHistory {
     return StatusView.of(status).leaderHistory().stream()
         .findFirst()
         .filter(LeaderHistory::isPlanned)
-        .flatMap(entry -> StatusTimestamps.parse(entry.time()));
+        .flatMap(entry -> Timestamps.parse(entry.time()));
   }
 
   /** Returns the time of the newest entry if it is an election that the operator did not cause. */
@@ -65,7 +66,7 @@ public final class LeaderHistory {
     return StatusView.of(status).leaderHistory().stream()
         .findFirst()
         .filter(entry -> isElection(entry) && !isPlanned(entry))
-        .flatMap(entry -> StatusTimestamps.parse(entry.time()));
+        .flatMap(entry -> Timestamps.parse(entry.time()));
   }
 
   private static Optional<Long> nextPlannedEpoch(List<LeaderStatus> history) {
@@ -145,7 +146,7 @@ public final class LeaderHistory {
           var from = withSuccessor.getFirst().to();
           var cause = findCause(input, history);
           return BoundedHistory.prepend(
-              new LeaderStatus(StatusTimestamps.format(now), from, claim.leader(), null, cause),
+              new LeaderStatus(Timestamps.format(now), from, claim.leader(), null, cause),
               withSuccessor);
         })
         .orElse(history);
@@ -189,8 +190,7 @@ public final class LeaderHistory {
         .filter(LeaderHistory::isPlanned)
         .map(LeaderStatus::cause)
         .or(() ->
-            LeaderChangeCause.fromObservedState(
-                last.to(), StatusTimestamps.parse(last.time()), input))
+            LeaderChangeCause.fromObservedState(last.to(), Timestamps.parse(last.time()), input))
         .or(() -> pending.map(LeaderStatus::cause))
         .orElse(LeaderChangeCause.UNKNOWN);
   }
@@ -216,10 +216,10 @@ public final class LeaderHistory {
   }
 
   private static LeaderStatus electionEntry(Instant now, String from, Term term, String cause) {
-    return new LeaderStatus(StatusTimestamps.format(now), from, term.leader(), term.epoch(), cause);
+    return new LeaderStatus(Timestamps.format(now), from, term.leader(), term.epoch(), cause);
   }
 
   private static LeaderStatus pendingEntry(Instant now, String from, String cause) {
-    return new LeaderStatus(StatusTimestamps.format(now), from, null, null, cause);
+    return new LeaderStatus(Timestamps.format(now), from, null, null, cause);
   }
 }

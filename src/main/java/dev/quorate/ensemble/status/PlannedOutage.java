@@ -4,6 +4,7 @@ import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Timestamps;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -41,7 +42,7 @@ public final class PlannedOutage {
         before
             .condition(ConditionType.PAUSED)
             .filter(_ -> !before.isTrue(ConditionType.PAUSED))
-            .flatMap(paused -> StatusTimestamps.parse(paused.lastTransitionTime()));
+            .flatMap(paused -> Timestamps.parse(paused.lastTransitionTime()));
     boolean isOverdue =
         restartedAt
             .filter(time -> time.plus(STARTUP_GRACE_PERIOD).isBefore(input.state().now()))

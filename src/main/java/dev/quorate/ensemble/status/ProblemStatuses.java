@@ -4,6 +4,7 @@ import dev.quorate.api.ProblemStatus;
 import dev.quorate.ensemble.diagnosis.Diagnosis;
 import dev.quorate.ensemble.diagnosis.Problem;
 import dev.quorate.ensemble.diagnosis.rule.Severity;
+import dev.quorate.model.Timestamps;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,7 +42,7 @@ final class ProblemStatuses {
             .filter(p -> problem.reason().equals(p.rule()) && Objects.equals(member, p.member()))
             .flatMap(p -> Stream.ofNullable(p.since()))
             .findFirst()
-            .orElseGet(() -> StatusTimestamps.format(problem.since()));
+            .orElseGet(() -> Timestamps.format(problem.since()));
     return new ProblemStatus(
         problem.reason(),
         problem.level().text(),

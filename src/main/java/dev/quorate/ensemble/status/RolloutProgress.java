@@ -7,6 +7,7 @@ import dev.quorate.ensemble.state.health.RestartReason;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Revisions;
+import dev.quorate.model.Timestamps;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -110,6 +111,6 @@ record RolloutProgress(
         total,
         member.orElse(null),
         canary.or(this::reason).map(Reason::text).or(before::rolloutReason).orElse(null),
-        startedAt.orElseGet(() -> StatusTimestamps.format(now)));
+        startedAt.orElseGet(() -> Timestamps.format(now)));
   }
 }

@@ -15,6 +15,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.model.Timestamps;
 import dev.quorate.model.ZooKeeperVersion;
 import java.time.Instant;
 import java.util.List;
@@ -136,8 +137,7 @@ public final class StatusComputer {
     }
     return mayStillRestore(planned)
         ? Optional.empty()
-        : plan.formedVersion()
-            .map(version -> new FormedStatus(version, StatusTimestamps.format(now)));
+        : plan.formedVersion().map(version -> new FormedStatus(version, Timestamps.format(now)));
   }
 
   /**
@@ -169,7 +169,7 @@ public final class StatusComputer {
         reason,
         member,
         BoundedText.truncate(blocker.message()),
-        before.blockedSince(reason, member).orElseGet(() -> StatusTimestamps.format(now)),
+        before.blockedSince(reason, member).orElseGet(() -> Timestamps.format(now)),
         blocker
             .sourceRequest()
             .map(request ->

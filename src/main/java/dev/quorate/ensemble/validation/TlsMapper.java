@@ -9,13 +9,13 @@ import dev.quorate.api.TlsMetrics;
 import dev.quorate.api.TlsSpec;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.validation.context.SpecValues;
-import dev.quorate.ensemble.validation.rule.TlsRules;
 import dev.quorate.model.CertificateSource;
 import dev.quorate.model.CertificateSource.Issuer;
 import dev.quorate.model.CertificateSource.RequestOptions;
 import dev.quorate.model.HostName;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.Timestamps;
 import dev.quorate.model.TlsSettings;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public final class TlsMapper {
         Optional.ofNullable(spec.certificate())
             .flatMap(certificate -> certificateSource(certificate, resourceNames)),
         "true".equals(annotations.get(Labels.REFUSE_PLAINTEXT)),
-        TlsRules.parseTime(annotations.get(Labels.RENEW_CAS)),
+        Timestamps.parse(annotations.get(Labels.RENEW_CAS)),
         SpecValues.orDefault(spec.metrics(), TlsMetrics.PLAINTEXT));
   }
 

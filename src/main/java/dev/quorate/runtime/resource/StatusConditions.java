@@ -4,8 +4,8 @@ import dev.quorate.api.Condition;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Conditions;
+import dev.quorate.model.Timestamps;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -51,17 +51,13 @@ public record StatusConditions(List<Condition> previous, long generation, Instan
   }
 
   private boolean hasPersisted(ConditionValue value) {
-    var threshold = formatTime(now.minus(ResourceRequeueDelays.WHILE_WAITING));
+    var threshold = Timestamps.format(now.minus(ResourceRequeueDelays.WHILE_WAITING));
     return !hasReadyChanged(previous, value)
         && Conditions.find(previous, READY)
             .filter(c -> Objects.equals(c.observedGeneration(), generation))
             .filter(c -> c.lastTransitionTime() != null)
             .filter(c -> c.lastTransitionTime().compareTo(threshold) <= 0)
             .isPresent();
-  }
-
-  private static String formatTime(Instant time) {
-    return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
   /**

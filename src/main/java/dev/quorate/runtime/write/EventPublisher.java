@@ -6,6 +6,7 @@ import dev.quorate.model.EventOccurrence;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MergePatch;
 import dev.quorate.model.Sha256;
+import dev.quorate.model.Timestamps;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -17,7 +18,6 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -127,7 +127,7 @@ public final class EventPublisher {
   private static Event event(HasMetadata resource, EventOccurrence eventOccurrence) {
     var clusterEvent = eventOccurrence.clusterEvent();
     String namespace = eventOccurrence.namespace();
-    String now = eventOccurrence.at().truncatedTo(ChronoUnit.SECONDS).toString();
+    String now = Timestamps.format(eventOccurrence.at());
     return new EventBuilder()
         .withNewMetadata()
         .withName(eventOccurrence.cluster() + "." + eventOccurrence.identity())

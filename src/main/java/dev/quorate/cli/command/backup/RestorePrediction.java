@@ -8,9 +8,9 @@ import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.backup.HeapEstimate;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.ensemble.validation.rule.BackupLocations;
-import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Timestamps;
 import dev.quorate.model.job.MemberLimits;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Duration;
@@ -44,7 +44,7 @@ record RestorePrediction(
   List<String> expectedRejections() {
     var until =
         Optional.ofNullable(facts.resource().getSpec().restoreFrom().until())
-            .flatMap(BackupStorageRules::parseTime);
+            .flatMap(Timestamps::parse);
     return Stream.of(
             findReportedRejection(facts, backup.getMetadata().getName()),
             until.flatMap(this::findMissingLog),
@@ -117,7 +117,7 @@ record RestorePrediction(
         .flatMap(status -> Stream.ofNullable(status.conditions()).flatMap(List::stream))
         .filter(condition -> Reason.LOG_NOT_STORED.text().equals(condition.reason()))
         .map(Condition::lastTransitionTime)
-        .flatMap(since -> BackupStorageRules.parseTime(since).stream())
+        .flatMap(since -> Timestamps.parse(since).stream())
         .filter(since -> !until.isBefore(since))
         .findFirst()
         .map(since -> "schedule %s has stored no transactions since %s".formatted(name, since));

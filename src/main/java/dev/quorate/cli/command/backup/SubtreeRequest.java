@@ -18,12 +18,12 @@ import dev.quorate.cli.text.Lines;
 import dev.quorate.cli.text.ProgressPrinter;
 import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.ensemble.validation.context.Violation;
-import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.ensemble.validation.rule.SubtreeRestoreRules;
 import dev.quorate.model.Conditions;
 import dev.quorate.model.Labels;
 import dev.quorate.model.RequestExpiry;
 import dev.quorate.model.ShellLine;
+import dev.quorate.model.Timestamps;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -48,7 +48,7 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
       return now.minus(Duration.parse("PT" + text.strip())).truncatedTo(ChronoUnit.MILLIS);
     }
     SubtreeRestoreRules.checkTime(option, text, now).ifPresent(SubtreeRequest::reject);
-    return BackupStorageRules.parseTime(text).orElseThrow();
+    return Timestamps.parse(text).orElseThrow();
   }
 
   static String parsePath(String option, String text, boolean isRestored) {

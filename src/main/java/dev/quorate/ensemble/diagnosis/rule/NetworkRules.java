@@ -91,6 +91,4 @@ public final class NetworkRules {
         ? GrayFailures.checkLeaderConnection(samples, member)
         : Evaluation.match(Severity.WARNING, "unreachable: " + runningPeers);
   }
-
-  
 }

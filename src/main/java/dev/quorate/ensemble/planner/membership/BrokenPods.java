@@ -42,7 +42,7 @@ public final class BrokenPods {
     var kept =
         input.state().members().values().stream()
             .filter(m -> m.pod().isPresent() && wouldLoseNeededData(input, m.id()))
-            .filter(m -> !m.runsDesiredRevision(input.desired().revisions()))
+            .filter(m -> !input.runsDesiredRevision(m))
             .map(m -> input.podName(m.id()))
             .toList();
     return Optional.of(
@@ -195,7 +195,7 @@ public final class BrokenPods {
   }
 
   private static boolean hasServedOnDesiredRevision(PlanInput input, ObservedMember member) {
-    return member.runsDesiredRevision(input.desired().revisions())
+    return input.runsDesiredRevision(member)
         && member.pod().filter(facts -> facts.process().wasReadySinceStart()).isPresent();
   }
 }

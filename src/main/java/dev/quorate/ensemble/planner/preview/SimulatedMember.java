@@ -39,7 +39,7 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
             pod.has(PodFacts.Flag.NO_SYNC_GUARD)
                 ? Set.of(PodFacts.Flag.VOTER_HOST_ALIASES, PodFacts.Flag.NO_SYNC_GUARD)
                 : Set.of(PodFacts.Flag.VOTER_HOST_ALIASES));
-    boolean isCurrent = member.runsDesiredRevision(input.desired().revisions());
+    boolean isCurrent = input.runsDesiredRevision(member);
     var version =
         member
             .serving()

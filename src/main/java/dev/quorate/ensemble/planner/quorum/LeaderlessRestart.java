@@ -41,7 +41,7 @@ final class LeaderlessRestart {
         input.topology().voterIds().stream().map(input.state()::member).toList();
     return mayAnyRestart(input, voters)
         ? voters.reversed().stream()
-            .filter(member -> !runsDesiredRevision(input, member) && isElecting(member))
+            .filter(member -> !input.runsDesiredRevision(member) && isElecting(member))
             .filter(member -> member.pvc().isPresent() && !member.losesPvcWithPod())
             .findFirst()
             .map(member -> restart(input, member))
@@ -58,7 +58,7 @@ final class LeaderlessRestart {
             .filter(LeaderlessRestart::isElecting)
             .allMatch(member -> isElectingTooLong(input, member))
         && possibleVoters(input)
-            .filter(member -> runsDesiredRevision(input, member))
+            .filter(input::runsDesiredRevision)
             .allMatch(LeaderlessRestart::isElecting);
   }
 
@@ -67,10 +67,6 @@ final class LeaderlessRestart {
     return input.topology().servers().stream()
         .filter(server -> server.role() == Role.VOTER || server.id().isInRangeOf(Role.VOTER))
         .map(server -> input.state().member(server.id()));
-  }
-
-  private static boolean runsDesiredRevision(PlanInput input, ObservedMember member) {
-    return member.runsDesiredRevision(input.desired().revisions());
   }
 
   private static boolean isElecting(ObservedMember member) {

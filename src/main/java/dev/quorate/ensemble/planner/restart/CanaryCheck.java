@@ -36,12 +36,12 @@ public record CanaryCheck(PlanInput input, ObservedMember member, List<ObservedM
     var nextMember = input.state().member(next);
     if (next.role() == Role.OBSERVER
         || soakTime(input).isZero()
-        || runsDesiredRevision(input, nextMember)) {
+        || input.runsDesiredRevision(nextMember)) {
       return Optional.empty();
     }
-    var updated = voters(input).filter(m -> runsDesiredRevision(input, m)).toList();
+    var updated = voters(input).filter(input::runsDesiredRevision).toList();
     var first = updated.stream().min(Comparator.comparing(CanaryCheck::podCreationTime));
-    var others = voters(input).filter(m -> !runsDesiredRevision(input, m)).toList();
+    var others = voters(input).filter(m -> !input.runsDesiredRevision(m)).toList();
     return first
         .filter(m -> !podCreationTime(m).isBefore(podCreationTime(nextMember)))
         .map(m -> new CanaryCheck(input, m, others));
@@ -156,10 +156,6 @@ public record CanaryCheck(PlanInput input, ObservedMember member, List<ObservedM
     return input.committedConfig().voters().stream()
         .map(input.state()::member)
         .filter(m -> m.pod().isPresent());
-  }
-
-  private static boolean runsDesiredRevision(PlanInput input, ObservedMember member) {
-    return member.runsDesiredRevision(input.desired().revisions());
   }
 
   private static Instant podCreationTime(ObservedMember member) {

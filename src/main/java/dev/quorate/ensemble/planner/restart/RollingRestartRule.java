@@ -168,7 +168,7 @@ public record RollingRestartRule(RestartGate gate) implements PlanningRule {
    */
   public static List<Blocker> findVersionMismatches(PlanInput input) {
     return input.state().members().values().stream()
-        .filter(member -> member.runsDesiredRevision(input.desired().revisions()))
+        .filter(input::runsDesiredRevision)
         .flatMap(member -> findVersionMismatch(input, member).stream())
         .toList();
   }

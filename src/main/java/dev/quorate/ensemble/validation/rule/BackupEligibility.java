@@ -6,6 +6,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.Violation;
 import dev.quorate.model.RestoreSource;
+import dev.quorate.model.Timestamps;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -32,7 +33,7 @@ public record BackupEligibility(String name, Optional<ZookeeperBackup> backupRes
         backupResource
             .map(resource -> resource.getStatus())
             .map(ZookeeperBackupStatus::taken)
-            .flatMap(BackupStorageRules::parseTime);
+            .flatMap(Timestamps::parse);
     if (taken.isEmpty()) {
       return Optional.of(
           new Violation(
@@ -62,7 +63,7 @@ public record BackupEligibility(String name, Optional<ZookeeperBackup> backupRes
               "remove that field to restore only the backup, or set it to a time"));
     }
     return Optional.ofNullable(restore.until())
-        .flatMap(BackupStorageRules::parseTime)
+        .flatMap(Timestamps::parse)
         .filter(until -> until.isBefore(taken.get()) || until.isAfter(now))
         .map(until ->
             new Violation(

@@ -9,9 +9,8 @@ import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.RestoreSource;
-import java.time.DateTimeException;
+import dev.quorate.model.Timestamps;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -75,16 +74,7 @@ public final class BackupStorageRules {
   public static Optional<Instant> parseTargetTime(String text) {
     return text.strip().equalsIgnoreCase("latest")
         ? Optional.of(RestoreSource.LATEST)
-        : parseTime(text);
-  }
-
-  /** Parses a time with a zone offset. Returns empty for any other text. */
-  public static Optional<Instant> parseTime(String text) {
-    try {
-      return Optional.of(OffsetDateTime.parse(text.strip().replace(' ', 'T')).toInstant());
-    } catch (DateTimeException _) {
-      return Optional.empty();
-    }
+        : Timestamps.parse(text);
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.quorate.api.RestoreMode;
 import dev.quorate.api.ZookeeperRestoreSpec;
 import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.Violation;
+import dev.quorate.model.Timestamps;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,7 +47,7 @@ public final class SubtreeRestoreRules {
   /** Returns why a target time cannot be used. */
   public static Optional<Violation> checkTime(String field, String text, Instant now) {
     var given = Objects.requireNonNullElse(text, "");
-    var time = BackupStorageRules.parseTime(given);
+    var time = Timestamps.parse(given);
     if (time.isEmpty()) {
       return Optional.of(
           new Violation(

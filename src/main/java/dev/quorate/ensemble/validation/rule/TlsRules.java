@@ -9,11 +9,8 @@ import dev.quorate.ensemble.validation.context.ValidationReport;
 import dev.quorate.model.HostName;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.Timestamps;
 import dev.quorate.model.ZooKeeperVersion;
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -146,20 +143,11 @@ public final class TlsRules {
 
   public static void checkCaRenewalAnnotation(ValidationInput input, ValidationReport report) {
     var text = SpecValues.sortedMapOrEmpty(input.metadata().getAnnotations()).get(Labels.RENEW_CAS);
-    if (text != null && parseTime(text).isEmpty()) {
+    if (text != null && Timestamps.parse(text).isEmpty()) {
       report.reject(
           "metadata.annotations." + Labels.RENEW_CAS,
           MessageValues.quote(text) + " is not a timestamp with a time zone",
           "use a value such as 2026-01-31T12:00:00Z");
-    }
-  }
-
-  /** Parses a time with any zone offset. Returns empty for null or invalid text. */
-  public static Optional<Instant> parseTime(String text) {
-    try {
-      return Optional.ofNullable(text).map(t -> OffsetDateTime.parse(t.strip()).toInstant());
-    } catch (DateTimeException _) {
-      return Optional.empty();
     }
   }
 }
