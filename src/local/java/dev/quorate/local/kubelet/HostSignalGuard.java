@@ -53,7 +53,9 @@ final class HostSignalGuard {
           -*) targets=("${@:2}") ;;
         esac
         for word in "${targets[@]}"; do
-          if [[ $word != -- && $word != %* && $own != *" $word "* ]]; then
+          # A subshell does not list the jobs of its shell.
+          if [[ $word != -- && $word != %* && $own != *" $word "* ]] &&
+            ! grep -qsx "PPid:.$$" "/proc/$word/status"; then
             echo "kill: REFUSAL $HOSTNAME" >&2
             return 1
           fi

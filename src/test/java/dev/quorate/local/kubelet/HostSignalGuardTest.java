@@ -92,6 +92,7 @@ class HostSignalGuardTest {
         "sleep 600 & kill -s TERM $(jobs -p); wait $!",
         "sleep 600 & kill %1; wait $!",
         "(kill $$); sleep 600",
+        "sleep 600 & job=$!; { kill $job; } & wait $! || kill -KILL $job; wait $job",
       })
   void podCanSignalItsOwnProcesses(String script, @TempDir Path nodeDirectory) throws IOException {
     run(nodeDirectory, script, outcome -> assertThat(outcome).endsWith("exit code 143"));
