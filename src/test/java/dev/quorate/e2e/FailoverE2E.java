@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FailoverE2E {
   private static final String PRIMARY = "e2e-primary";
   private static final String SECONDARY = "e2e-secondary";
+  private static final long MAX_LOST_MILLIS = 15_000;
 
   @TempDir Path folder;
 
@@ -71,12 +72,14 @@ class FailoverE2E {
       long lastWrite;
       try (var client = env.newClient("zk-client")) {
         client.create().forPath("/clock");
+        // A shorter series of writes could be lost completely without exceeding the limit.
+        long writeUntil = System.currentTimeMillis() + 2 * MAX_LOST_MILLIS;
         secondary.apply(resource("ZookeeperRestore", "check", "mode: Check, storage: " + storage));
         cluster.await(
             "a passed check",
             SECONDARY,
             () ->
-                client.setData().forPath("/clock") != null
+                client.setData().forPath("/clock").getMtime() > writeUntil
                     && cluster
                         .kubectlIn(SECONDARY, "get", "zkrestore/check", "-o", "yaml")
                         .contains("DataRestorable"));
@@ -106,7 +109,7 @@ class FailoverE2E {
       reporter.publishEntry(
           "failover",
           "%d ms of writes lost, ready after %d s".formatted(lostMillis, failover.toSeconds()));
-      assertThat(lostMillis).isLessThanOrEqualTo(15_000);
+      assertThat(lostMillis).isLessThanOrEqualTo(MAX_LOST_MILLIS);
 
       env.zk().delete();
       env.zk().deleteVolumes();
