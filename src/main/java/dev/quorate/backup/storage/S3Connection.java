@@ -18,7 +18,7 @@ import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttribute;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -35,11 +35,9 @@ final class S3Connection implements AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Some services respond only after a large file is written to all of their disks. */
-  private static final Duration SOCKET_TIMEOUT = Duration.ofMinutes(5);
-
   private final S3Bucket bucket;
   private final BackoffStrategy backoff;
+  private final Duration socketTimeout;
   private final Optional<MountedS3Secret> secret;
   private final AwsCredentialsProvider credentials;
 
@@ -51,9 +49,10 @@ final class S3Connection implements AutoCloseable {
    *
    * @param backoff the backoff between attempts
    */
-  S3Connection(S3Bucket bucket, BackoffStrategy backoff) {
+  S3Connection(S3Bucket bucket, BackoffStrategy backoff, Duration socketTimeout) {
     this.bucket = bucket;
     this.backoff = backoff;
+    this.socketTimeout = socketTimeout;
     this.secret = bucket.secretDir().map(MountedS3Secret::new);
     var defaultProvider = DefaultCredentialsProvider.builder().build();
     this.credentials =
@@ -96,9 +95,7 @@ final class S3Connection implements AutoCloseable {
 
   private S3Client buildClient(Optional<String> caPem) throws IOException {
     var http =
-        UrlConnectionHttpClient.builder()
-            .connectionTimeout(CONNECT_TIMEOUT)
-            .socketTimeout(SOCKET_TIMEOUT);
+        Apache5HttpClient.builder().connectionTimeout(CONNECT_TIMEOUT).socketTimeout(socketTimeout);
     if (caPem.isPresent()) {
       var trustManagers = S3TrustManagers.withAdditionalCas(caPem.get());
       http.tlsTrustManagersProvider(() -> trustManagers);

@@ -32,7 +32,15 @@ public final class S3Storage implements BackupStorageBackend {
   private static final BackoffStrategy DEFAULT_BACKOFF =
       BackoffStrategy.exponentialDelayHalfJitter(Duration.ofSeconds(1), Duration.ofSeconds(20));
 
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  /** Some services respond only after a large file is written to all of their disks. */
+  private static final Duration LARGE_UPLOAD_TIMEOUT = Duration.ofMinutes(5);
+
+  private static final long LARGE_UPLOAD_BYTES = 4 << 20;
+
   private final S3Connection connection;
+  private final S3Connection largeUploads;
   private final String bucket;
   private final String prefix;
   private final Optional<String> kmsKeyId;
@@ -40,6 +48,7 @@ public final class S3Storage implements BackupStorageBackend {
   /** An S3 operation, with the verb and the required IAM permission for error messages. */
   private enum Operation {
     WRITE("write", "s3:PutObject"),
+    WRITE_LARGE("write", "s3:PutObject"),
     /** Without the list permission, S3 reports a missing object as access denied. */
     READ("read", "s3:GetObject, and s3:ListBucket for objects that do not exist"),
     LIST("list", "s3:ListBucket"),
@@ -69,7 +78,8 @@ public final class S3Storage implements BackupStorageBackend {
    * @param backoff the backoff between attempts
    */
   S3Storage(S3Bucket bucket, String path, BackoffStrategy backoff) {
-    this.connection = new S3Connection(bucket, backoff);
+    this.connection = new S3Connection(bucket, backoff, TIMEOUT);
+    this.largeUploads = new S3Connection(bucket, backoff, LARGE_UPLOAD_TIMEOUT);
     this.bucket = bucket.name();
     this.prefix = path + "/";
     this.kmsKeyId = bucket.kmsKeyId();
@@ -87,7 +97,7 @@ public final class S3Storage implements BackupStorageBackend {
     kmsKeyId.ifPresent(
         id -> request.serverSideEncryption(ServerSideEncryption.AWS_KMS).ssekmsKeyId(id));
     execute(
-        Operation.WRITE,
+        Files.size(file) < LARGE_UPLOAD_BYTES ? Operation.WRITE : Operation.WRITE_LARGE,
         name,
         client -> client.putObject(request.build(), RequestBody.fromFile(file)));
   }
@@ -157,7 +167,7 @@ public final class S3Storage implements BackupStorageBackend {
 
   private <T> T execute(Operation operation, String name, Function<S3Client, T> call)
       throws IOException {
-    var client = connection.client();
+    var client = (operation == Operation.WRITE_LARGE ? largeUploads : connection).client();
     try {
       return call.apply(client);
     } catch (AwsServiceException e) {
@@ -167,7 +177,7 @@ public final class S3Storage implements BackupStorageBackend {
               .formatted(operation.verb, prefix + name, bucket, error);
       throw error.isStorageFull()
           ? new StorageFullException(message, e)
-          : new IOException(withUploadHint(message), e);
+          : new IOException(message, e);
     } catch (SdkException e) {
       throw new IOException("the request to S3 failed: " + describeFailure(e), e);
     }
@@ -180,19 +190,12 @@ public final class S3Storage implements BackupStorageBackend {
     return isUntrusted
         ? "the endpoint's TLS certificate is signed by an unknown CA; add the CA certificate as"
             + " ca.crt to the Secret in s3.secretName"
-        : withUploadHint(String.valueOf(e.getMessage()));
-  }
-
-  /** The HTTP client drops the body of a response that arrives before the end of an upload. */
-  private static String withUploadHint(String message) {
-    return message.matches(".*(Error writing request body|to write .*, no reason given).*")
-        ? message
-            + "; possible causes are the bucket's quota, a missing s3:PutObject permission and s3.kmsKeyId"
-        : message;
+        : e.getMessage();
   }
 
   @Override
   public void close() {
     connection.close();
+    largeUploads.close();
   }
 }

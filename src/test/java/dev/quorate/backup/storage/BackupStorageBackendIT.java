@@ -108,7 +108,7 @@ class BackupStorageBackendIT {
 
   private S3Connection connection(Vendor vendor) {
     return new S3Connection(
-        bucket(vendor, LOCKED, ownerSecret), BackoffStrategy.retryImmediately());
+        bucket(vendor, LOCKED, ownerSecret), BackoffStrategy.retryImmediately(), S3Storage.TIMEOUT);
   }
 
   private S3Storage store(Vendor vendor, String bucket, Path secret, String path) {

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.Map;
 import javax.net.ssl.TrustManager;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.sts.StsClient;
@@ -31,8 +31,7 @@ final class RestrictedS3Credentials {
             .endpointOverride(store.address())
             .region(Region.US_EAST_1)
             .credentialsProvider(owner)
-            .httpClientBuilder(
-                UrlConnectionHttpClient.builder().tlsTrustManagersProvider(() -> trusted))
+            .httpClientBuilder(Apache5HttpClient.builder().tlsTrustManagersProvider(() -> trusted))
             .build()) {
       var key =
           sts.assumeRole(request ->

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.quorate.model.S3SecretKey;
 import dev.quorate.testing.ExternalCa;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,9 +21,11 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.FutureTask;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,8 +67,15 @@ class S3StorageTest {
   }
 
   private S3Storage store(StubS3Server server) {
-    return new S3Storage(
-        bucket(server.address(), true), "team/zk", BackoffStrategy.retryImmediately());
+    return store(server.address());
+  }
+
+  private S3Storage store(ServerSocket listener) {
+    return store(URI.create("http://127.0.0.1:" + listener.getLocalPort()));
+  }
+
+  private S3Storage store(URI endpoint) {
+    return new S3Storage(bucket(endpoint, true), "team/zk", BackoffStrategy.retryImmediately());
   }
 
   /**
@@ -149,25 +160,51 @@ class S3StorageTest {
   }
 
   @Test
-  void uploadThatIsRejectedBeforeItsEndNamesThePossibleCauses() throws IOException {
+  void quotaErrorBeforeTheUploadMeansAFullStorage() throws IOException {
     Files.write(file, new byte[16 << 20]);
-    var impatient =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    impatient.createContext(
-        "/",
-        exchange -> {
-          try (exchange) {
-            exchange.sendResponseHeaders(403, -1);
-          }
-        });
-    impatient.start();
-    var address = URI.create("http://127.0.0.1:" + impatient.getAddress().getPort());
-    try (var store =
-        new S3Storage(bucket(address, true), "team/zk", BackoffStrategy.retryImmediately())) {
+    var error = "<Error><Code>QuotaExceeded</Code></Error>";
+    try (var listener = listen();
+        var store = store(listener)) {
+      Thread.startVirtualThread(() -> answerAfterHeaders(listener, "403 Forbidden", error));
       assertThatThrownBy(() -> store.put("one.snapshot.gz", file))
-          .hasMessageContainingAll("quota", "s3:PutObject");
-    } finally {
-      impatient.stop(0);
+          .isInstanceOf(StorageFullException.class);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void unansweredRequestIsRepeatedWithinAMinute() throws Exception {
+    try (var listener = listen();
+        var store = store(listener)) {
+      var deletion =
+          new FutureTask<>(() -> {
+            store.delete("one.json");
+            return true;
+          });
+      Thread.startVirtualThread(deletion);
+      try (var _ = listener.accept()) {
+        answerAfterHeaders(listener, "200 OK", "");
+      }
+      assertThat(deletion.get()).isTrue();
+    }
+  }
+
+  private static ServerSocket listen() throws IOException {
+    var listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+    listener.setSoTimeout(60_000);
+    return listener;
+  }
+
+  /** The JDK's HTTP server cannot do this, because it always sends 100 Continue. */
+  private static void answerAfterHeaders(ServerSocket listener, String status, String body) {
+    try (listener;
+        var socket = listener.accept()) {
+      var request = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+      assertThat(request.lines().anyMatch(String::isEmpty)).isTrue();
+      var headers = "HTTP/1.1 " + status + "\r\nContent-Length: " + body.length() + "\r\n\r\n";
+      socket.getOutputStream().write((headers + body).getBytes(UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -236,7 +273,8 @@ class S3StorageTest {
   private String address(boolean pathStyle) throws IOException {
     var endpoint = URI.create("https://oss.example.com");
     try (var connection =
-        new S3Connection(bucket(endpoint, pathStyle), BackoffStrategy.retryImmediately())) {
+        new S3Connection(
+            bucket(endpoint, pathStyle), BackoffStrategy.retryImmediately(), S3Storage.TIMEOUT)) {
       return connection
           .client()
           .utilities()
