@@ -1,8 +1,8 @@
 package dev.quorate.ensemble.certificate;
 
 import dev.quorate.ensemble.state.CertificateSwitchSchedule;
+import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceKeys;
-import dev.quorate.model.TlsSettings;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Collections;
@@ -32,14 +32,17 @@ public record ClientFacingCertificate(
    */
   public static ClientFacingCertificate withExternal(
       Map<String, String> memberSecret,
-      TlsSettings tls,
+      Ensemble ensemble,
       ExternalServerCertificate certificate,
       Instant tlsEnabledAt,
       Instant now)
       throws GeneralSecurityException {
+    var presented = CertificateReader.readPresented(memberSecret);
+    var service = ensemble.names().clientService();
+    var trust = certificate.assessClientTrust(memberSecret, now);
     var switchTime =
-        new CertificateSwitchSchedule(CertificateReader.readPresented(memberSecret), tlsEnabledAt)
-            .switchTime(certificate.assessClientTrust(memberSecret, now), tls, now);
+        new CertificateSwitchSchedule(presented, certificate.facts(), service, tlsEnabledAt)
+            .switchTime(trust, ensemble.tls().orElseThrow(), now);
     boolean isDue = !memberSecret.containsKey(ResourceKeys.MEMBER_PEM) || !switchTime.isAfter(now);
     var pem = isDue ? Optional.of(certificate.pem()) : currentExternalPem(memberSecret, now);
     var path = CertificateChain.read(pem.orElse(""));

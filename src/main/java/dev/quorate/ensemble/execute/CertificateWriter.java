@@ -160,7 +160,7 @@ record CertificateWriter(
     return Optional.of(
         external.isPresent()
             ? ClientFacingCertificate.withExternal(
-                previous, tls.orElseThrow(), external.get(), caCreatedAt, now)
+                previous, ensemble, external.get(), caCreatedAt, now)
             : ClientFacingCertificate.withCurrent(previous, now));
   }
 

@@ -11,9 +11,12 @@ import java.time.Instant;
  * was published to them. A certificate from a CA that they have long trusted is used immediately.
  *
  * @param current the certificate that clients currently see
+ * @param next the new certificate
+ * @param shortName the name of the client Service
  * @param tlsEnabledAt when the ensemble first got certificates
  */
-public record CertificateSwitchSchedule(CertificateFacts current, Instant tlsEnabledAt) {
+public record CertificateSwitchSchedule(
+    CertificateFacts current, CertificateFacts next, String shortName, Instant tlsEnabledAt) {
   /** Most applications are restarted for other reasons within this period. */
   static final Duration TRUST_GRACE_PERIOD = Duration.ofDays(30);
 
@@ -36,12 +39,20 @@ public record CertificateSwitchSchedule(CertificateFacts current, Instant tlsEna
     }
     var defaultTime = publishedAt.plus(TRUST_GRACE_PERIOD);
     var latestTime = current.isUsableAt(publishedAt) ? current.usableUntil() : defaultTime;
-    // Without the root CA, a restart does not help clients that are based on OpenSSL.
+
     var switchTime =
-        latestTime.isBefore(defaultTime) || !clientTrust.hasRootCa() ? latestTime : defaultTime;
+        latestTime.isBefore(defaultTime) || !isRestartEnough(clientTrust)
+            ? latestTime
+            : defaultTime;
     return desired
         .renewCasAt()
         .filter(time -> time.isAfter(publishedAt) && time.isBefore(switchTime))
         .orElse(switchTime);
+  }
+
+  /** Clients based on OpenSSL also need the root CA, and any client may use the short host name. */
+  public boolean isRestartEnough(ClientTrust clientTrust) {
+    return clientTrust.hasRootCa()
+        && (!current.matchesHost(shortName) || next.matchesHost(shortName));
   }
 }

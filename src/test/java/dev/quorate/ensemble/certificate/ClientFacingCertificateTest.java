@@ -6,6 +6,7 @@ import dev.quorate.api.TlsMetrics;
 import dev.quorate.model.CertificateSource;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.TlsSettings;
+import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ExternalCa;
 import dev.quorate.testing.ExternalCa.KeyFormat;
 import java.security.GeneralSecurityException;
@@ -66,7 +67,7 @@ class ClientFacingCertificateTest {
     var keys =
         external.isPresent()
             ? ClientFacingCertificate.withExternal(
-                memberSecret, tls, external.get(), tlsEnabledAt, now)
+                memberSecret, Ensembles.of(3).tls(tls).build(), external.get(), tlsEnabledAt, now)
             : ClientFacingCertificate.withCurrent(memberSecret, now);
     texts.putAll(keys.toSecretData(texts));
     memberSecret = texts;

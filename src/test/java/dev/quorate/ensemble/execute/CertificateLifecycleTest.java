@@ -214,6 +214,30 @@ class CertificateLifecycleTest extends ApiServerTestBase {
   }
 
   @Test
+  void newCaWithoutTheShortNameWaitsForARequestOrTheExpiry() throws Exception {
+    var first = provide(issue(company));
+    passDays(1);
+    hosts.remove("zk-client");
+    var next = provide(issue(new ExternalCa("EC")));
+    passDays(31);
+    assertPresented(first);
+    assertThat(blockers()).contains("serve it from " + inDays(58).minusSeconds(300));
+    requestStepAfter(Duration.ofMinutes(10));
+    assertPresented(next);
+  }
+
+  @Test
+  void operatorCertificateStaysIfItsReplacementLacksTheShortName() throws Exception {
+    provide(Map.of("tls.crt", ""));
+    passDays(1);
+    hosts.remove("zk-client");
+    provide(issue(company));
+    passDays(31);
+    assertOperatorCertificatePresented();
+    assertThat(blockers()).contains("only on request", "not valid for zk-client,");
+  }
+
+  @Test
   void renewalThatWaitsForApplicationsIsNotReportedAsMissing() throws Exception {
     provide(issue(company));
     passDays(70);

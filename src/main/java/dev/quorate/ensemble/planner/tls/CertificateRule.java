@@ -176,7 +176,9 @@ public final class CertificateRule implements PlanningRule {
     // A fixed time makes the command safe to repeat. A second, later time would start a rotation of
     // the operator's CA.
     var earliestSwitchTime = publishedAt.plusSeconds(1);
-    boolean isAutomatic = offered.trust().hasRootCa() || !certificates.usesFallbackCertificate();
+    boolean isAutomatic =
+        certificates.schedule(offered).isRestartEnough(offered.trust())
+            || !certificates.usesFallbackCertificate();
     return reportIf(
         due.isAfter(now) && !certificates.isServedToClients(offered.certificate()),
         Reason.CHANGING_AUTHORITIES,

@@ -131,10 +131,15 @@ public record CertificateState(PlanInput input) {
 
   /** Returns the time from which the provided certificate is served to clients. */
   Instant activationTime(ExternalCertificate.Usable offered) {
+    return schedule(offered).switchTime(offered.trust(), ensemble().tls().orElseThrow(), now());
+  }
+
+  CertificateSwitchSchedule schedule(ExternalCertificate.Usable offered) {
     return new CertificateSwitchSchedule(
-            tls().clientFacingCertificate().orElse(offered.certificate()),
-            tls().cas().map(CaFacts::createdAt).orElse(Instant.MIN))
-        .switchTime(offered.trust(), ensemble().tls().orElseThrow(), now());
+        tls().clientFacingCertificate().orElse(offered.certificate()),
+        offered.certificate(),
+        names().clientService(),
+        tls().cas().map(CaFacts::createdAt).orElse(Instant.MIN));
   }
 
   ResourceNames names() {
