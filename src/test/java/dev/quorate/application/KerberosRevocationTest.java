@@ -9,6 +9,8 @@ import dev.quorate.model.KerberosSettings;
 import dev.quorate.model.Labels;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +76,23 @@ class KerberosRevocationTest {
     fixture.startOperator();
 
     assertRevokedUntilTheNextRotation("leaked");
+  }
+
+  /** A GitOps tool can revert the annotation to an earlier value. */
+  @Test
+  void rotationFromBeforeTheRevocationDoesNotEndIt() {
+    fixture.annotate(fixture.user("zoo", "app"), Labels.REVOKE_AT, "2026-02-01T12:00:00Z");
+    awaitReadyText("is revoked");
+    fixture.rotate("zoo", "app", "2026-02-01T13:00:00+02:00");
+    // The new message shows that the operator has also seen the annotation.
+    fixture
+        .client()
+        .resource(fixture.user("zoo", "app"))
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"login\":\"leaked/host\"}}");
+    awaitReadyText("leaked/host@EXAMPLE.COM is revoked");
+
+    fixture.rotate("zoo", "app", "2026-02-01T13:00:00Z");
+    awaitReadyText("True UserReady");
   }
 
   @Test

@@ -17,6 +17,7 @@ import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.SaslLogin;
 import dev.quorate.model.SaslLogin.State;
 import dev.quorate.model.SecretData;
+import dev.quorate.model.Timestamps;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Instant;
@@ -83,12 +84,12 @@ record LoginUpdate(
     if (ensemble.auth().kerberos().isEmpty()) {
       old = isRecreated(old) ? withoutPasswordsOfPredecessor(old) : old;
       password = Optional.of(choosePassword(old, passwordGenerator));
-    } else if (isPrincipalRevoked(old) && !isRotationRequested(old)) {
+    } else if (isPrincipalRevoked(old) && !isRotatedAfterRevocation(old)) {
       throw RejectedException.invalidCredentials(
           ("the principal %s is revoked; set spec.login to a principal that ACLs do not call"
                   + " sasl:%s, or change its"
                   + " key, wait until its tickets have expired, restart the members to close its"
-                  + " connections, and set the annotation %s")
+                  + " connections, and set the annotation %s to a time after the revocation")
               .formatted(spec.login(), spec.aclName(), Labels.ROTATE_AT));
     }
     boolean isUnchanged = old.isValid() && old.password().equals(password);
@@ -186,6 +187,13 @@ record LoginUpdate(
   private boolean isRotationRequested(SaslLogin old) {
     var id = requestId(user, Labels.ROTATE_AT);
     return !id.isEmpty() && !id.equals(SaslLogin.requestId(old.rotationId()));
+  }
+
+  /** Any new value counts unless both are times, because the annotations may have other text. */
+  private boolean isRotatedAfterRevocation(SaslLogin old) {
+    var revokedAt = Timestamps.parse(old.lifecycle().revocationId()).orElse(Instant.MIN);
+    var rotatedAt = Timestamps.parse(requestId(user, Labels.ROTATE_AT)).orElse(Instant.MAX);
+    return isRotationRequested(old) && !rotatedAt.isBefore(revokedAt);
   }
 
   private String choosePassword(SaslLogin old, Supplier<String> passwordGenerator)
