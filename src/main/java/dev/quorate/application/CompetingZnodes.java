@@ -2,6 +2,7 @@ package dev.quorate.application;
 
 import static dev.quorate.application.ZnodePath.wasProvisioned;
 
+import dev.quorate.api.Condition;
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.application.tree.DesiredSubtree;
 import dev.quorate.application.tree.OperatorZnodes;
@@ -11,8 +12,10 @@ import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.validation.NamespaceReference;
 import dev.quorate.ensemble.validation.NamespaceReference.Target;
 import dev.quorate.model.ConditionValue;
+import dev.quorate.model.Conditions;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
+import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.zookeeper.RequestFailedException;
 import dev.quorate.zookeeper.TreeSession;
 import dev.quorate.zookeeper.ZnodeBrowser;
@@ -54,6 +57,9 @@ record CompetingZnodes(
     String clusterNamespace,
     Map<String, List<String>> keptPaths,
     UserZnodeIndex index) {
+  private static final List<String> PENDING_REASONS =
+      List.of(Reason.WAITING_FOR_CLUSTER.text(), Reason.CLUSTER_MISSING.text());
+
   CompetingZnodes {
     candidates = List.copyOf(candidates);
     keptPaths = Map.copyOf(keptPaths);
@@ -223,6 +229,22 @@ record CompetingZnodes(
                     .formatted(ZnodePath.of(other), name(other))));
   }
 
+  /** Returns a new resource above this one, which would find its path in use if it came second. */
+  Optional<String> findPendingOuterZnode() {
+    return validCandidates()
+        .filter(other -> !index.hasPath(other) && !other.isMarkedForDeletion())
+        .filter(other -> !isTenant(other) && !isTenant(znode))
+        .filter(other -> ZnodePath.isBelow(ZnodePath.of(znode), ZnodePath.of(other)))
+        .filter(other -> readyReason(other).stream().allMatch(PENDING_REASONS::contains))
+        .map(other -> "ZookeeperZnode " + name(other))
+        .findFirst();
+  }
+
+  private static Optional<String> readyReason(ZookeeperZnode znode) {
+    return Conditions.find(ZnodeReconciler.conditionsOf(znode), StatusConditions.READY)
+        .map(Condition::reason);
+  }
+
   private boolean losesPathTo(ZookeeperZnode other, boolean isProvisioned) {
     var path = ZnodePath.of(znode);
     if (outranks(other, znode)) {
@@ -288,10 +310,7 @@ record CompetingZnodes(
   private boolean wasRefusedItsPath(ZookeeperZnode other) {
     return !index.hasPath(other)
         && !other.getMetadata().getNamespace().equals(znode.getMetadata().getNamespace())
-        && other.getStatus() != null
-        && other.getStatus().conditions() != null
-        && other.getStatus().conditions().stream()
-            .anyMatch(condition -> Reason.PATH_TAKEN.text().equals(condition.reason()));
+        && readyReason(other).equals(Optional.of(Reason.PATH_TAKEN.text()));
   }
 
   /** Returns the name of a resource that would lose its data if this path were deleted. */

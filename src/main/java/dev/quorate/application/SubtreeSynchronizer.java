@@ -86,7 +86,7 @@ record SubtreeSynchronizer(
    *
    * @param protection the Protected condition; empty while it is unknown
    * @param isProvisioned whether the path is provisioned, so that applications may be using it
-   * @param isPremature whether a referenced user has not been reconciled yet, so that the result
+   * @param isPremature whether a related resource has not been reconciled yet, so that the result
    *     may change shortly
    * @param events the warning about ACL entries that the spec does not grant, if they are new
    */
@@ -201,7 +201,7 @@ record SubtreeSynchronizer(
     var resolver = newResolver(state);
     return switch (resolver.resolve(state.now())) {
       case ZnodeSpecResolver.Result.Rejected(ConditionValue condition) -> reject(state, condition);
-      case ZnodeSpecResolver.Result.UserPending(ConditionValue condition) ->
+      case ZnodeSpecResolver.Result.Pending(ConditionValue condition) ->
           Result.premature(condition, state.isProvisioned());
       case ZnodeSpecResolver.Result.Resolved(var tree, var lostUser) ->
           provision(state, tree, lostUser);

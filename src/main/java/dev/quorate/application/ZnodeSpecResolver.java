@@ -62,8 +62,8 @@ record ZnodeSpecResolver(
     /** The spec is invalid or conflicts with another resource. */
     record Rejected(ConditionValue condition) implements Result {}
 
-    /** The spec names a user that has not been reconciled yet. */
-    record UserPending(ConditionValue condition) implements Result {}
+    /** A user in the spec, or a resource above the path, has not been reconciled yet. */
+    record Pending(ConditionValue condition) implements Result {}
   }
 
   Result resolve(Instant now) {
@@ -78,14 +78,15 @@ record ZnodeSpecResolver(
     }
     var cluster = EnsembleLookup.clusterId(znode, znode.getSpec().clusterRef());
     var users = UserReferences.all(znode);
-    for (var user : users) {
-      if (index.isAwaitingReconcile(user, cluster)) {
-        return new Result.UserPending(
-            ConditionValue.ofFalse(
-                Reason.WAITING_FOR_CLUSTER,
-                "waiting for the operator to reconcile ZookeeperUser "
-                    + EnsembleLookup.format(user)));
-      }
+    var awaited =
+        users.stream()
+            .filter(user -> index.isAwaitingReconcile(user, cluster))
+            .map(user -> "ZookeeperUser " + EnsembleLookup.format(user))
+            .findFirst()
+            .or(() -> competitors.findPendingOuterZnode().filter(_ -> !isProvisioned));
+    if (awaited.isPresent()) {
+      var message = "waiting for the operator to reconcile " + awaited.get();
+      return new Result.Pending(ConditionValue.ofFalse(Reason.WAITING_FOR_CLUSTER, message));
     }
     var problems = new ArrayList<ConditionValue>();
     for (var user : users) {

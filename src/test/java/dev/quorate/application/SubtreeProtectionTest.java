@@ -7,6 +7,7 @@ import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.zookeeper.AclEntry;
 import dev.quorate.zookeeper.Permission;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,6 +111,19 @@ class SubtreeProtectionTest extends UserZnodeTestBase {
     try (var session = fixture.server().superuserSession()) {
       assertThat(session.readAcl("/changed-type").orElseThrow().acl()).containsExactly(current);
     }
+  }
+
+  @Test
+  void nestedResourcesThatAreAppliedTogetherBecomeReady() {
+    var names = List.of("a", "b", "c", "d", "e");
+    fixture.stopOperator();
+    var path = new StringBuilder();
+    names
+        .reversed()
+        .forEach(name -> fixture.znode("zoo", name, "path: " + path.append("/together")));
+    fixture.startOperator();
+
+    names.forEach(name -> awaitCondition("zoo", name, "Ready", "True"));
   }
 
   @Test
