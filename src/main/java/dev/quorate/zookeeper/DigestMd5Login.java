@@ -39,8 +39,15 @@ public final class DigestMd5Login {
     this.password = password;
   }
 
-  /** Returns whether the server accepts the login on its plaintext port. */
-  public ParsedResponse<Boolean> tryAt(String host, int port, Duration timeout) {
+  /** The server's answer to a login. */
+  public enum Result {
+    ACCEPTED,
+    REJECTED,
+    NO_SASL
+  }
+
+  /** Tries the login on the plaintext port. A server with Kerberos rejects it. */
+  public ParsedResponse<Result> tryAt(String host, int port, Duration timeout) {
     int millis = Math.toIntExact(timeout.toMillis());
     try (var socket = new Socket()) {
       socket.connect(new InetSocketAddress(host, port), millis);
@@ -49,17 +56,17 @@ public final class DigestMd5Login {
       connect.setTimeOut(millis);
       connect.setPasswd(new byte[SESSION_PASSWORD_BYTES]);
       exchange(socket, connect);
-      boolean accepted = logIn(socket);
-      if (accepted) { // otherwise the server has closed the connection
+      var result = logIn(socket);
+      if (result != Result.REJECTED) { // otherwise the server has closed the connection
         exchange(socket, new RequestHeader(1, ZooDefs.OpCode.closeSession));
       }
-      return new ParsedResponse.Report<>(accepted);
+      return new ParsedResponse.Report<>(result);
     } catch (IOException e) {
       return AnonymousSession.unreadable("the result of a login", e.toString());
     }
   }
 
-  private boolean logIn(Socket socket) throws IOException {
+  private Result logIn(Socket socket) throws IOException {
     var client =
         Sasl.createSaslClient(
             new String[] {"DIGEST-MD5"}, name, "zookeeper", "zk-sasl-md5", Map.of(), this::answer);
@@ -74,15 +81,15 @@ public final class DigestMd5Login {
         challenge.deserialize(reply, "challenge");
       }
       if (challenge.getToken() == null) {
-        return false;
+        return header.getErr() == 0 && token.length == 0 ? Result.NO_SASL : Result.REJECTED;
       }
       try {
         token = client.evaluateChallenge(challenge.getToken());
       } catch (SaslException _) {
-        return false;
+        return Result.REJECTED;
       }
     }
-    return true;
+    return Result.ACCEPTED;
   }
 
   private void answer(Callback[] callbacks) {

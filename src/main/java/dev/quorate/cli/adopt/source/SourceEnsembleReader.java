@@ -114,13 +114,8 @@ public final class SourceEnsembleReader {
     return SourceCredentialsReader.read(
         servers,
         (login, password) ->
-            pods.query(
-                pod,
-                port,
-                (host, localPort) ->
-                    ServerFactsReader.toProbed(
-                        new DigestMd5Login(login, password)
-                            .tryAt(host, localPort, pods.timeout()))));
+            pods.query(pod, port, (host, local) -> logIn(login, password, host, local))
+                .map(DigestMd5Login.Result.ACCEPTED::equals));
   }
 
   private MemberScript.Target target(StatefulSet statefulSet, String pod) {
@@ -138,21 +133,32 @@ public final class SourceEnsembleReader {
     addresses.stream()
         .map(SourceEnsembleReader::parseAddress)
         .forEach(server -> members.put(server.address(), probe(server.host(), server.number())));
-    unread.add(
-        "External servers report only a few of their settings, and not whether clients log in with SASL. If any does, migrate offline. "
-            + COPY_BY_HAND);
-    var acls =
-        firstServing(members)
-            .map(SourceEnsembleReader::parseAddress)
-            .map(server -> readAcls(server.host(), server.number()));
+    unread.add("External servers report only a few of their settings. " + COPY_BY_HAND);
+    var serving = firstServing(members).map(SourceEnsembleReader::parseAddress);
     return build(
         name,
         SourceInstaller.MACHINES,
         ServerSettings.of(Map.of(), List.of()),
         Optional.empty(),
         members,
-        acls,
-        SourceCredentials.NONE);
+        serving.map(server -> readAcls(server.host(), server.number())),
+        SourceCredentials.unusable(serving.flatMap(this::findSasl).stream().toList()));
+  }
+
+  private Optional<String> findSasl(ServerLine.ClientPort server) {
+    return switch (logIn("quorate-adopt-check", "none", server.host(), server.number())) {
+      case Probed.Unknown<?>(String reason) ->
+          Optional.of("It is unknown whether the source uses SASL: " + reason + ". Try again.");
+      case Probed.Known<?>(var result) ->
+          Optional.of(
+                  "The source offers SASL. Disable it, or migrate offline (docs/how-to/migrate.md#migrate-offline).")
+              .filter(_ -> result != DigestMd5Login.Result.NO_SASL);
+    };
+  }
+
+  private Probed<DigestMd5Login.Result> logIn(String user, String password, String host, int port) {
+    var login = new DigestMd5Login(user, password);
+    return ServerFactsReader.toProbed(login.tryAt(host, port, pods.timeout()));
   }
 
   private static ServerLine.ClientPort parseAddress(String address) {
