@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests the outage metric while every reconciliation fails to write the status. */
+/** Tests the outage metric and events while every reconciliation fails to write the status. */
 @Tag("diagnosis")
 class RejectedStatusIT extends EnsembleTestBase {
   @BeforeAll
@@ -33,11 +33,13 @@ class RejectedStatusIT extends EnsembleTestBase {
       faults.freeze("zk-1");
       try {
         cluster.await(() -> assertThat(metrics.outageReasons()).containsExactly("QuorumUnknown"));
+        user.awaitEvents(ZK, "QuorumUnknown");
       } finally {
         faults.thaw("zk-0");
         faults.thaw("zk-1");
       }
       cluster.await(() -> assertThat(metrics.outageReasons()).isEmpty());
+      user.awaitEvents(ZK, "QuorumRestored");
       assertThat(rejection.hits()).isPositive();
     }
   }

@@ -8,10 +8,13 @@ import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.ensemble.status.RequestReport;
 import dev.quorate.ensemble.status.StatusEvents;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ResourceOperations;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.net.HttpURLConnection;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The last step of {@link ClusterReconciler}: computes the new status, writes it if it has changed,
@@ -24,10 +27,14 @@ final class StatusStep {
   private final PlannedElectionEventFilter elections;
   private final UndeclaredStatusFields undeclaredFields = new UndeclaredStatusFields();
 
+  /** The statuses whose write has failed, but whose events were published. */
+  private final Map<ResourceID, ZookeeperClusterStatus> rejected;
+
   StatusStep(
       ReconcilerComponents components, ClusterOwnershipTracker ownership, PerClusterState memory) {
     this.components = components;
     this.ownership = ownership;
+    this.rejected = memory.newMap();
     this.debouncer = new StatusDebouncer(memory, System::nanoTime);
     this.elections = new PlannedElectionEventFilter(memory);
   }
@@ -45,24 +52,36 @@ final class StatusStep {
       DiagnosisResult diagnosis,
       RequestReport requests,
       Context<ZookeeperCluster> context) {
+    var id = ResourceID.fromResource(cluster);
+    var before = rejected.getOrDefault(id, previous);
     var now = result.state().now();
     var computed =
         components
             .statusComputer()
             .compute(
-                previous, cluster.getMetadata().getGeneration(), result, diagnosis, requests, now);
+                before, cluster.getMetadata().getGeneration(), result, diagnosis, requests, now);
     var status = undeclaredFields.removeFrom(computed, now);
-    if (debouncer.shouldWrite(cluster, status)) {
-      undeclaredFields.write(status, now, declared -> write(cluster, declared, context));
-      ownership.recordOwnerIfAbsent(cluster, context);
-    }
+
     var events =
-        StatusEvents.of(previous, status, result.state(), completedActions(result)).stream()
+        StatusEvents.of(before, status, result.state(), completedActions(result)).stream()
             .filter(event -> !requests.explains(event))
             .toList();
-    components
-        .events()
-        .publish(cluster, elections.filter(ResourceID.fromResource(cluster), events, status, now));
+    try {
+      if (debouncer.shouldWrite(cluster, status)) {
+        undeclaredFields.write(status, now, declared -> write(cluster, declared, context));
+        ownership.recordOwnerIfAbsent(cluster, context);
+      }
+    } catch (KubernetesClientException e) {
+      // These two codes mean that the resource was deleted or replaced.
+      if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND
+          && e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+        rejected.put(id, status);
+        components.events().publish(cluster, elections.filter(id, events, status, now));
+      }
+      throw e;
+    }
+    rejected.remove(id);
+    components.events().publish(cluster, elections.filter(id, events, status, now));
     return status;
   }
 
