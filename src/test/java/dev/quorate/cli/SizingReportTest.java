@@ -37,7 +37,8 @@ class SizingReportTest {
             server.config(),
             Probed.known(load),
             server.totals(),
-            server.timings());
+            server.timings(),
+            false);
     var member = new MemberSize(new DataSize(znodes, 0, 0), measured, 10, 2000, MetricValues.NONE);
     return SizingReport.of(cluster.facts(), List.of(member), heapMebibytes).recommendations();
   }

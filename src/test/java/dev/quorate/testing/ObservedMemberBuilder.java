@@ -70,6 +70,7 @@ public final class ObservedMemberBuilder {
   public Probed<Load> load = Probed.unknown("not asked");
   public Probed<Totals> totals = Probed.unknown("not asked");
   public ServerFacts.Timings timings = ServerFacts.Timings.NONE;
+  public boolean hasSeparateLogDir;
   public boolean served;
   public Probed<Optional<WarningEvent>> warningEvent = Probed.known(Optional.empty());
   public boolean hasPvc;
@@ -347,7 +348,8 @@ public final class ObservedMemberBuilder {
             Probed.known(config),
             load,
             totals,
-            timings));
+            timings,
+            hasSeparateLogDir));
   }
 
   private Set<PodFacts.Flag> flags() {

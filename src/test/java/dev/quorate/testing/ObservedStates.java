@@ -137,6 +137,11 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
     return members.keySet().stream().map(id -> resourceNames.serverLine(id, Role.VOTER)).toList();
   }
 
+  public ObservedStates separateLogDirs() {
+    forEachMember(member -> member.hasSeparateLogDir = true);
+    return this;
+  }
+
   private void forEachMember(Consumer<ObservedMemberBuilder> change) {
     members.values().forEach(change);
   }

@@ -44,7 +44,8 @@ public final class ServerFactsReader {
         conf.flatMap(ServerFactsReader::config),
         mntr.map(m -> load(srvr, m)),
         mntr.map(ServerFactsReader::totals),
-        mntr.ifKnown().map(m -> timings(m, conf)).orElse(Timings.NONE));
+        mntr.ifKnown().map(m -> timings(m, conf)).orElse(Timings.NONE),
+        conf.ifKnown().filter(c -> !c.dataLogDir().equals(c.dataDir())).isPresent());
   }
 
   /**

@@ -45,6 +45,7 @@ public sealed interface ServerFacts {
    * @param sync the state of synchronization with the leader, from {@code mntr}
    * @param config the dynamic configuration that it has committed, from {@code conf}
    * @param totals statistics since the process started, from {@code mntr}
+   * @param hasSeparateLogDir whether {@code conf} shows a dataLogDir that is not the dataDir
    */
   record Serving(
       ServerMode mode,
@@ -54,7 +55,8 @@ public sealed interface ServerFacts {
       Probed<QuorumConfig> config,
       Probed<Load> load,
       Probed<Totals> totals,
-      Timings timings)
+      Timings timings,
+      boolean hasSeparateLogDir)
       implements ServerFacts {
     private static final long EPOCH_MASK = -1L << Integer.SIZE;
 
@@ -67,13 +69,14 @@ public sealed interface ServerFacts {
         Probed<QuorumConfig> config,
         Probed<Load> load,
         Probed<Totals> totals) {
-      this(mode, zxid, version, sync, config, load, totals, Timings.NONE);
+      this(mode, zxid, version, sync, config, load, totals, Timings.NONE, false);
     }
 
     /** Returns a copy with a different role and state in the quorum. */
     public Serving withQuorumState(
         ServerMode mode, Probed<Sync> sync, Probed<QuorumConfig> config) {
-      return new Serving(mode, zxid, version, sync, config, load, totals, timings);
+      return new Serving(
+          mode, zxid, version, sync, config, load, totals, timings, hasSeparateLogDir);
     }
 
     /**

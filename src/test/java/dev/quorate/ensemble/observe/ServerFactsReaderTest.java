@@ -42,6 +42,19 @@ class ServerFactsReaderTest {
   }
 
   @Test
+  void separateLogDirectoryIsRecognized() {
+    var conf = text("follower", "conf").replace("dataLogDir=/data", "dataLogDir=/data/log");
+    var facts =
+        ServerFactsReader.read(
+            new MemberReports(
+                SrvrReport.read(recordedResponse("follower", "srvr")),
+                MntrReport.read(recordedResponse("follower", "mntr")),
+                ConfReport.read(new FourLetterResponse.Text(conf))));
+    assertThat(serving(facts).hasSeparateLogDir()).isTrue();
+    assertThat(serving(readRecorded("follower")).hasSeparateLogDir()).isFalse();
+  }
+
+  @Test
   void totalsAreUnknownIfMntrTimesOut() {
     var timeout = new FourLetterResponse.Failed(FourLetterResponse.Cause.READ_TIMEOUT, "no answer");
     var facts =

@@ -225,7 +225,8 @@ class EphemeralDataLossTest {
             usual.config(),
             usual.load(),
             usual.totals(),
-            usual.timings());
+            usual.timings(),
+            false);
     var member = new ObservedMember(wiped.id(), wiped.pod(), wiped.pvc(), Probed.known(readOnly));
 
     assertThat(EphemeralData.isUnconfirmed(member)).isTrue();

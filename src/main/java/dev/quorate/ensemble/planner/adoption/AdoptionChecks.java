@@ -6,6 +6,7 @@ import dev.quorate.ensemble.planner.volume.PvcTemplates;
 import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.Adoption;
 import dev.quorate.model.Ensemble;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks whether the members of a previous operator can be adopted ({@code spec.adopt}), which
@@ -110,6 +112,7 @@ final class AdoptionChecks {
         .or(() -> checkNotStandalone(state))
         .or(() -> checkServerIds(ensemble.names(), reportedServers(state)))
         .or(() -> checkAllVotersSynced(state))
+        .or(() -> checkLogDirectory(state))
         .or(() -> checkMinVersion(state))
         .or(() -> checkNotStaticAndEphemeral(ensemble, state))
         .or(() -> checkMembersMatchSpec(ensemble, state));
@@ -160,12 +163,21 @@ final class AdoptionChecks {
                     .formatted(name, MIGRATION_ADVICE)));
   }
 
+  /** With one volume, a member would start from its last snapshot, without the later writes. */
+  private static Optional<Blocker> checkLogDirectory(ObservedState state) {
+    return state.statefulSet(Role.VOTER).orElseThrow().claimTemplates().size() == 1
+            && servingMembers(state).anyMatch(Serving::hasSeparateLogDir)
+        ? blocked("the servers have a dataLogDir that members would not read; " + MIGRATION_ADVICE)
+        : Optional.empty();
+  }
+
+  private static Stream<Serving> servingMembers(ObservedState state) {
+    return state.expectedMembers().flatMap(member -> member.serving().stream());
+  }
+
   /** A standalone server that is the only pod is observed as the leader of one voter. */
   private static Optional<Blocker> checkNotStandalone(ObservedState state) {
-    return state
-            .expectedMembers()
-            .flatMap(member -> member.serving().stream())
-            .anyMatch(serving -> serving.mode() == ServerMode.STANDALONE)
+    return servingMembers(state).anyMatch(serving -> serving.mode() == ServerMode.STANDALONE)
         ? blocked(
             "a server runs in standalone mode, so the pods do not share their data; scale the"
                 + " StatefulSet to 1, or import the data of one pod with kubectl zk adopt import")
@@ -173,9 +185,7 @@ final class AdoptionChecks {
   }
 
   private static List<ServerLine> reportedServers(ObservedState state) {
-    return state
-        .expectedMembers()
-        .flatMap(member -> member.serving().stream())
+    return servingMembers(state)
         .flatMap(serving -> serving.config().ifKnown().stream())
         .flatMap(config -> config.servers().stream())
         .toList();

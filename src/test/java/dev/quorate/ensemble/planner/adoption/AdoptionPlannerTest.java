@@ -148,6 +148,14 @@ class AdoptionPlannerTest {
   }
 
   @Test
+  void separateLogDirectoryWithoutALogVolumeBlocksTheAdoption() {
+    assertBlocked(
+        plan(PVCS_RELABELLED, ObservedStates.formedByOtherOperator(3).separateLogDirs()),
+        Reason.ADOPTION_HELD,
+        "dataLogDir");
+  }
+
+  @Test
   void differentReplicaCountBlocksTheAdoption() {
     assertBlocked(
         plan(PVCS_RELABELLED, ObservedStates.formedByOtherOperator(5)),
