@@ -11,12 +11,14 @@ import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Conditions;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -45,14 +47,8 @@ final class ApplicationReader {
     var schedules =
         listIn(namespace, ZookeeperBackupSchedule.class).stream()
             .filter(s -> s.getSpec() != null && refersTo(s.getSpec().clusterRef(), cluster, s))
-            .map(schedule -> {
-              var status = Optional.ofNullable(schedule.getStatus());
-              return toSummary(
-                  schedule,
-                  "zkschedule/",
-                  status.map(s -> s.lastTaken()).orElse(null),
-                  status.map(s -> s.conditions()).orElse(List.of()));
-            });
+            .map(schedule ->
+                toSummary(schedule, "zkschedule/", s -> s.lastTaken(), s -> s.conditions()));
     var backups =
         listIn(namespace, ZookeeperBackup.class).stream()
             .filter(b -> b.getSpec() != null && refersTo(b.getSpec().clusterRef(), cluster, b))
@@ -60,14 +56,7 @@ final class ApplicationReader {
                 Comparator.comparing((ZookeeperBackup b) -> b.getMetadata().getCreationTimestamp())
                     .reversed())
             .limit(NEWEST_BACKUPS)
-            .map(backup -> {
-              var status = Optional.ofNullable(backup.getStatus());
-              return toSummary(
-                  backup,
-                  "zkbackup/",
-                  status.map(s -> s.taken()).orElse(null),
-                  status.map(s -> s.conditions()).orElse(List.of()));
-            });
+            .map(backup -> toSummary(backup, "zkbackup/", s -> s.taken(), s -> s.conditions()));
     return Stream.of(schedules, backups, readUnfinishedRestores(cluster).stream())
         .flatMap(summaries -> summaries)
         .toList();
@@ -91,25 +80,13 @@ final class ApplicationReader {
     for (var user : list(ZookeeperUser.class, cluster)) {
       var spec = user.getSpec();
       if (spec != null && refersTo(spec.clusterRef(), cluster, user)) {
-        var status = Optional.ofNullable(user.getStatus());
-        applications.add(
-            toSummary(
-                user,
-                "zkuser/",
-                status.map(s -> s.identity()).orElse(null),
-                status.map(s -> s.conditions()).orElse(List.of())));
+        applications.add(toSummary(user, "zkuser/", s -> s.identity(), s -> s.conditions()));
       }
     }
     for (var znode : list(ZookeeperZnode.class, cluster)) {
       var spec = znode.getSpec();
       if (spec != null && refersTo(spec.clusterRef(), cluster, znode)) {
-        var status = Optional.ofNullable(znode.getStatus());
-        applications.add(
-            toSummary(
-                znode,
-                "zkznode/",
-                status.map(s -> s.path()).orElse(null),
-                status.map(s -> s.conditions()).orElse(List.of())));
+        applications.add(toSummary(znode, "zkznode/", s -> s.path(), s -> s.conditions()));
       }
     }
     applications.sort(
@@ -152,14 +129,18 @@ final class ApplicationReader {
     }
   }
 
-  private static ApplicationSummary toSummary(
-      HasMetadata resource, String kind, String subject, List<Condition> conditions) {
-    var ready = Conditions.find(conditions, ConditionType.READY);
+  private static <S> ApplicationSummary toSummary(
+      CustomResource<?, S> resource,
+      String kind,
+      Function<S, String> subject,
+      Function<S, List<Condition>> conditions) {
+    var status = Optional.ofNullable(resource.getStatus());
+    var ready = status.map(conditions).flatMap(all -> Conditions.find(all, ConditionType.READY));
     boolean isReady = ready.filter(Conditions::isTrue).isPresent();
     return new ApplicationSummary(
         resource.getMetadata().getNamespace(),
         kind + resource.getMetadata().getName(),
-        subject,
+        status.map(subject).orElse(null),
         isReady,
         ready.map(Condition::reason).orElse(null),
         isReady ? null : ready.map(Condition::message).orElse(null));

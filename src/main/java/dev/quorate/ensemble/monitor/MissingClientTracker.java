@@ -8,8 +8,6 @@ import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.PastSample;
 import dev.quorate.ensemble.state.ClientPod;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.ServerFacts.Load;
 import dev.quorate.model.HostName;
 import dev.quorate.model.MemberId;
@@ -235,7 +233,7 @@ final class MissingClientTracker {
   private static boolean hasLostClients(MemberSample earlier, MemberSample now) {
     return now == null
         || !now.mayBeRunning()
-        || now.observed().server().equals(Probed.known(new ServerFacts.NotServing()))
+        || now.observed().isElecting()
         || !earlier.podUid().equals(now.podUid())
         || earlier.restarts() != now.restarts()
         || now.metrics().increaseOf(DiagnosticMetric.SESSIONS_EXPIRED, earlier.metrics()).orElse(0)

@@ -7,10 +7,9 @@ import dev.quorate.ensemble.status.DiagnosisResult;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.ensemble.status.RequestReport;
 import dev.quorate.ensemble.status.StatusEvents;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import dev.quorate.runtime.resource.StatusReporter;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.javaoperatorsdk.operator.api.reconciler.ResourceOperations;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -87,24 +86,7 @@ final class StatusStep {
 
   private static void write(
       ZookeeperCluster cluster, ZookeeperClusterStatus status, Context<ZookeeperCluster> context) {
-    context
-        .resourceOperations()
-        .serverSideApplyPrimaryStatus(
-            statusPatch(cluster, status.withoutOperator()), ResourceOperations.Options.cacheOnly());
-  }
-
-  /** Builds a new object, because server-side apply takes ownership of every field in it. */
-  private static ZookeeperCluster statusPatch(
-      ZookeeperCluster cluster, ZookeeperClusterStatus status) {
-    var patch = new ZookeeperCluster();
-    patch.setMetadata(
-        new ObjectMetaBuilder()
-            .withNamespace(cluster.getMetadata().getNamespace())
-            .withName(cluster.getMetadata().getName())
-            .withUid(cluster.getMetadata().getUid())
-            .build());
-    patch.setStatus(status);
-    return patch;
+    StatusReporter.applyStatus(cluster, new ZookeeperCluster(), status.withoutOperator(), context);
   }
 
   /** The first record of the spec after an operator upgrade must not be reported as a repair. */

@@ -88,9 +88,7 @@ record SteadyStateResult(
   private static boolean dependsOnElapsedTime(ObservedState state) {
     return (!state.tls().outdatedMembers().isEmpty() && !state.tls().isReloadOverdue(state.now()))
         || VoterPlacement.hasWorsened(state)
-        || state.members().values().stream()
-            .flatMap(member -> member.pod().stream())
-            .anyMatch(pod -> PodReadiness.isUnreadyDespiteServer(pod, state.now()));
+        || state.pods().anyMatch(pod -> PodReadiness.isUnreadyDespiteServer(pod, state.now()));
   }
 
   private static ReconcileSummary.Planned toIdleResult(ReconcileSummary.Planned summary) {

@@ -73,6 +73,11 @@ public record ObservedMember(
         && pvc.filter(c -> c.beingDeleted() && c.records().leftVersion().isEmpty()).isPresent();
   }
 
+  /** Whether the server answers that it has no leader, or is still syncing with one. */
+  public boolean isElecting() {
+    return server.equals(Probed.known(new ServerFacts.NotServing()));
+  }
+
   public boolean isTerminating() {
     return pod.filter(PodFacts::terminating).isPresent();
   }

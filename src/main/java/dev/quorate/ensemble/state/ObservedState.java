@@ -223,6 +223,10 @@ public record ObservedState(
                 id, Optional.empty(), Optional.empty(), Probed.unknown("the member has no pod")));
   }
 
+  public Stream<DataPvcFacts> dataPvcs() {
+    return members.values().stream().flatMap(member -> member.pvc().stream());
+  }
+
   /** The existing pods, ordered by member ID. */
   public Stream<PodFacts> pods() {
     return members.values().stream().map(ObservedMember::pod).flatMap(Optional::stream);

@@ -103,7 +103,7 @@ public record QuorumView(
             .toList();
     Map<MemberId, Probed<Boolean>> reportedFollowing = new TreeMap<>(externalFollowing);
     members.stream()
-        .filter(m -> m.server().equals(Probed.known(new ServerFacts.NotServing())))
+        .filter(ObservedMember::isElecting)
         .forEach(m -> reportedFollowing.put(m.id(), Probed.known(false)));
     List<ServerReport> allReports =
         members.stream()

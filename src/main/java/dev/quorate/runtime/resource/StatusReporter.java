@@ -74,6 +74,12 @@ public record StatusReporter(EventPublisher events) {
     if (isDeleted || status.equals(resource.getStatus())) {
       return;
     }
+    applyStatus(resource, patch, status, context);
+  }
+
+  /** The patch is a new object, because server-side apply takes ownership of every field in it. */
+  public static <S, P extends CustomResource<?, S>> void applyStatus(
+      P resource, P patch, S status, Context<P> context) {
     patch.setMetadata(
         new ObjectMetaBuilder()
             .withNamespace(resource.getMetadata().getNamespace())

@@ -7,8 +7,6 @@ import dev.quorate.ensemble.diagnosis.sample.LogSignature;
 import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.model.ServerMode;
 import java.time.Duration;
 
@@ -88,7 +86,7 @@ final class GrayFailures {
 
   private static boolean isDetached(EnsembleSample now, MemberSample member) {
     return now.voters().contains(member.id())
-        && member.observed().server().equals(Probed.known(new ServerFacts.NotServing()))
+        && member.observed().isElecting()
         && member.observed().pod().filter(pod -> isOverdue(pod, now)).isPresent()
         && leaderHasNoOtherFollowers(now);
   }

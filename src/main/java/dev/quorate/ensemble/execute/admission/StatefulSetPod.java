@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.execute.admission;
 
 import dev.quorate.model.Labels;
+import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -23,9 +24,7 @@ final class StatefulSetPod {
     var template = set.getSpec().getTemplate();
     String setName = set.getMetadata().getName();
     return new PodBuilder()
-        .withNewMetadata()
-        .withNamespace(set.getMetadata().getNamespace())
-        .withName(name)
+        .withNewMetadataLike(OwnedObjectMetadata.metadata(set, name).build())
         .withGenerateName(setName + "-")
         .withLabels(template.getMetadata().getLabels())
         .addToLabels(Labels.POD_NAME, name)
@@ -33,12 +32,8 @@ final class StatefulSetPod {
         .addToLabels("controller-revision-hash", setName + "-dryrun")
         .withAnnotations(template.getMetadata().getAnnotations())
         .withFinalizers(template.getMetadata().getFinalizers())
-        .addNewOwnerReference()
-        .withApiVersion(set.getApiVersion())
-        .withKind(set.getKind())
-        .withName(setName)
-        .withUid(set.getMetadata().getUid())
-        .withController(true)
+        .editFirstOwnerReference()
+        .withBlockOwnerDeletion(null)
         .endOwnerReference()
         .endMetadata()
         .withNewSpecLike(template.getSpec())

@@ -5,8 +5,6 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
-import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.model.Reason;
 import java.util.Optional;
 
@@ -51,7 +49,7 @@ public final class AdoptionRule implements PlanningRule {
     return member
         .pod()
         .filter(pod -> pod.revision().isEmpty() && !pod.terminating())
-        .filter(_ -> member.server().equals(Probed.known(new ServerFacts.NotServing())))
+        .filter(_ -> member.isElecting())
         .map(pod -> {
           String message =
               pod.name()

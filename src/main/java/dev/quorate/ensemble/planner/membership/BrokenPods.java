@@ -6,8 +6,6 @@ import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.PodFacts.Exit;
-import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
@@ -111,15 +109,11 @@ public final class BrokenPods {
   private static boolean cannotRejoin(PlanInput input, MemberId id, PodFacts pod) {
     return input.quorum().canCommitWrites()
         && !pod.ready()
-        && isElecting(input, id)
+        && input.state().member(id).isElecting()
         && pod.serverUnreadySince()
             .filter(since -> since.plus(RESTART_GRACE_PERIOD).isBefore(input.state().now()))
             .isPresent()
         && (isSafeToRecreate(input, id) || isTemplateProven(input, id));
-  }
-
-  private static boolean isElecting(PlanInput input, MemberId id) {
-    return input.state().member(id).server().equals(Probed.known(new ServerFacts.NotServing()));
   }
 
   private static boolean isAnyPodTerminating(PlanInput input) {
@@ -162,7 +156,8 @@ public final class BrokenPods {
   private static boolean hasNeverServed(PlanInput input, MemberId id, PodFacts pod) {
     return !pod.ready()
         && !pod.process().wasReadySinceStart()
-        && (isElecting(input, id) || pod.container().equals(new ContainerState.Running(false)));
+        && (input.state().member(id).isElecting()
+            || pod.container().equals(new ContainerState.Running(false)));
   }
 
   /**

@@ -189,8 +189,8 @@ public final class TopologyResolver {
   }
 
   private static Optional<SortedSet<MemberId>> findBootstrapVoters(ObservedState state) {
-    return state.members().values().stream()
-        .flatMap(member -> member.pvc().stream())
+    return state
+        .dataPvcs()
         .filter(
             pvc -> !pvc.hasFormed() && !pvc.beingDeleted() && !pvc.records().members().isEmpty())
         .map(facts -> facts.records().members())

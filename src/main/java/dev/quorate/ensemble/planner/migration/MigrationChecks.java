@@ -33,11 +33,7 @@ public final class MigrationChecks {
     if (ensemble.names().origin().migration().isEmpty()) {
       return recorded.flatMap(record -> checkNotAbandoned(ensemble, record));
     }
-    boolean hasStarted =
-        recorded.isPresent()
-            || state.members().values().stream()
-                .flatMap(m -> m.pvc().stream())
-                .anyMatch(DataPvcFacts::hasFormed);
+    boolean hasStarted = recorded.isPresent() || state.dataPvcs().anyMatch(DataPvcFacts::hasFormed);
     return hasStarted
         ? recorded
             .filter(_ -> !state.source().isMigrating())

@@ -28,8 +28,9 @@ public final class BootstrapDecision {
   public static Optional<Action> answer(PlanInput input) {
     boolean formed = input.formationState().isFormed();
     SortedMap<String, String> waitingPods = new TreeMap<>();
-    input.state().members().values().stream()
-        .flatMap(member -> member.pod().stream())
+    input
+        .state()
+        .pods()
         .filter(pod -> pod.bootstrap().isAwaitingDecision() && !pod.terminating())
         .forEach(pod -> waitingPods.put(pod.name(), pod.uid()));
     return waitingPods.isEmpty() || (!formed && !isAllowed(input))

@@ -4,8 +4,6 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
-import dev.quorate.ensemble.state.Probed;
-import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.health.LeaderAbsence;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
@@ -41,7 +39,7 @@ final class LeaderlessRestart {
         input.topology().voterIds().stream().map(input.state()::member).toList();
     return mayAnyRestart(input, voters)
         ? voters.reversed().stream()
-            .filter(member -> !input.runsDesiredRevision(member) && isElecting(member))
+            .filter(member -> !input.runsDesiredRevision(member) && member.isElecting())
             .filter(member -> member.pvc().isPresent() && !member.losesPvcWithPod())
             .findFirst()
             .map(member -> restart(input, member))
@@ -55,11 +53,11 @@ final class LeaderlessRestart {
         && possibleVoters(input)
             .allMatch(member -> member.pod().filter(pod -> !pod.terminating()).isPresent())
         && voters.stream()
-            .filter(LeaderlessRestart::isElecting)
+            .filter(ObservedMember::isElecting)
             .allMatch(member -> isElectingTooLong(input, member))
         && possibleVoters(input)
             .filter(input::runsDesiredRevision)
-            .allMatch(LeaderlessRestart::isElecting);
+            .allMatch(ObservedMember::isElecting);
   }
 
   /** A member that is recorded as joining may have got its vote just before the leader was lost. */
@@ -67,10 +65,6 @@ final class LeaderlessRestart {
     return input.topology().servers().stream()
         .filter(server -> server.role() == Role.VOTER || server.id().isInRangeOf(Role.VOTER))
         .map(server -> input.state().member(server.id()));
-  }
-
-  private static boolean isElecting(ObservedMember member) {
-    return member.server().equals(Probed.known(new ServerFacts.NotServing()));
   }
 
   private static boolean isElectingTooLong(PlanInput input, ObservedMember member) {

@@ -110,7 +110,7 @@ public final class RestoreConflictCheck {
   }
 
   private static Stream<DataPvcFacts> pvcs(ObservedState state) {
-    return state.members().values().stream().flatMap(member -> member.pvc().stream());
+    return state.dataPvcs();
   }
 
   private static String describePvcs(Stream<DataPvcFacts> pvcs) {

@@ -84,8 +84,7 @@ public final class PvcRecords {
         .state()
         .member(member)
         .pvc()
-        .or(() ->
-            input.state().members().values().stream().flatMap(m -> m.pvc().stream()).findFirst())
+        .or(() -> input.state().dataPvcs().findFirst())
         .filter(_ -> !input.formationState().recordedVoters().equals(Set.of(member)))
         .map(pvc -> annotate(pvc, record, pvc.repair()));
   }
@@ -210,8 +209,9 @@ public final class PvcRecords {
    * policy sees only the PVC that is being deleted.
    */
   public static List<Action> forLogPvcs(PlanInput input) {
-    return input.state().members().values().stream()
-        .flatMap(member -> member.pvc().stream())
+    return input
+        .state()
+        .dataPvcs()
         .flatMap(data -> copyLeftAnnotation(input, data).stream())
         .toList();
   }

@@ -65,7 +65,7 @@ public record FormationState(
 
   /** If all PVCs are being deleted, their records describe data that no new pod can get. */
   private static List<DataPvcFacts> findPvcsWithValidRecords(ObservedState state) {
-    var pvcs = state.members().values().stream().flatMap(m -> m.pvc().stream()).toList();
+    var pvcs = state.dataPvcs().toList();
     return pvcs.stream().allMatch(DataPvcFacts::beingDeleted) ? List.of() : pvcs;
   }
 
