@@ -250,6 +250,12 @@
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>apache5-client</artifactId>
     </dependency>
+    <!-- The version is the one that ZooKeeper depends on. -->
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+      <version>2.17.0</version>
+    </dependency>
     <!-- ZooKeeper's shell parses its commands with this library. -->
     <dependency>
       <groupId>commons-cli</groupId>

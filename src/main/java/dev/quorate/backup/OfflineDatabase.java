@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.commons.io.output.CountingOutputStream;
 import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.server.DataTree;
@@ -37,12 +38,19 @@ public final class OfflineDatabase {
    * @throws IOException if the files cannot be read or do not form a consistent state
    */
   public static OfflineDatabase loadFromMember(Path directory) throws IOException {
+    return loadFromMember(directory, false);
+  }
+
+  /** The data of a divergent member is not compared with the leader's digests in its logs. */
+  public static OfflineDatabase loadFromMember(Path directory, boolean isDivergent)
+      throws IOException {
+    var origin = isDivergent ? SourceLoader.Origin.DIVERGENT_MEMBER : SourceLoader.Origin.MEMBER;
     var files = directory.resolve("version-2");
     var snapshots = TxnLogFiles.listByZxid(files, "snapshot.");
     var logs = TxnLogFiles.listLogs(files);
     try {
       return new OfflineDatabase(
-          SourceLoader.load(snapshots, logs, SourceLoader.Origin.MEMBER).snapshot().tree(),
+          SourceLoader.load(snapshots, logs, origin).snapshot().tree(),
           readEpoch(files.resolve("currentEpoch")));
     } catch (RejectedImportException e) {
       throw new IOException(e.problem().replace(files + File.separator, ""), e);
@@ -131,24 +139,9 @@ public final class OfflineDatabase {
 
   /** Returns the size in bytes of the snapshot that a member would store. */
   public long snapshotSize() throws IOException {
-    var countingOutputStream = new CountingOutputStream();
+    var countingOutputStream = new CountingOutputStream(OutputStream.nullOutputStream());
     writer().write(countingOutputStream, Optional.empty());
-    return countingOutputStream.bytes;
-  }
-
-  /** Counts the written bytes and discards them. */
-  private static final class CountingOutputStream extends OutputStream {
-    private long bytes;
-
-    @Override
-    public void write(int value) {
-      bytes++;
-    }
-
-    @Override
-    public void write(byte[] buffer, int offset, int length) {
-      bytes += length;
-    }
+    return countingOutputStream.getByteCount();
   }
 
   /** Returns the time of the last transaction that {@link #replay} has applied. */

@@ -33,12 +33,17 @@ final class SourceLoader {
   enum Origin {
     /** A member, which may be writing its newest log, and may have a snapshot but no log yet. */
     MEMBER,
-
+    /** A member whose data is known to differ from what the leader has logged. */
+    DIVERGENT_MEMBER,
     /** A user's copy of a stopped server's files, in which the newest logs may be missing. */
     COPY,
 
     /** A copy whose user accepts a snapshot without its log. */
-    SNAPSHOT_ONLY
+    SNAPSHOT_ONLY;
+
+    boolean isMember() {
+      return this == MEMBER || this == DIVERGENT_MEMBER;
+    }
   }
 
   /** The first zxid of an ensemble. A standalone server starts with 1. */
@@ -95,12 +100,12 @@ final class SourceLoader {
     replay(TxnLogFiles.logsFrom(logs, snapshot.startZxid()));
     requireUnusableSnapshotsCovered();
     boolean hasLog = checkLogCoversSnapshot();
-    var mismatch = tree.findMismatch();
-    if (mismatch.isPresent() && (hasLog || origin == Origin.MEMBER)) {
+    var mismatch = tree.findMismatch().filter(_ -> origin != Origin.DIVERGENT_MEMBER);
+    if (mismatch.isPresent() && (hasLog || origin.isMember())) {
       snapshot.file().ifPresent(file -> unusableSnapshots.put(file, MISMATCH));
       throw damaged("starting from %s, %s".formatted(snapshot.name(), mismatch.get()));
     }
-    var missing = tree.findMissingData();
+    var missing = tree.findMissingData().filter(_ -> origin != Origin.DIVERGENT_MEMBER);
     if (missing.isPresent()) {
       throw damaged(
           "neither %s nor a transaction log contains %s".formatted(snapshot.name(), missing.get()));
@@ -122,7 +127,7 @@ final class SourceLoader {
   }
 
   private void replay(List<Path> logs) throws IOException {
-    var log = new TxnLogReader(logs, 0, origin == Origin.MEMBER ? (_, _) -> {} : this::checkTail);
+    var log = new TxnLogReader(logs, 0, origin.isMember() ? (_, _) -> {} : this::checkTail);
     try (log) {
       for (var entry = log.next(); entry != null; entry = log.next()) {
         accept(entry, log.currentFile());
@@ -148,7 +153,7 @@ final class SourceLoader {
   private void accept(TxnLogEntry entry, Path file) throws IOException {
     var header = entry.getHeader();
     long zxid = header.getZxid();
-    if (snapshot.contradicts(header)) {
+    if (origin != Origin.DIVERGENT_MEMBER && snapshot.contradicts(header)) {
       throw new IOException(
           ReplayedDataTree.describeMismatch(zxid, "the snapshot has a different write"));
     }
@@ -221,7 +226,7 @@ final class SourceLoader {
       var problem = unusable.getKey() + " " + unusable.getValue();
       // No log contains the start of an epoch, and the member itself would use the older files.
       boolean isExempt =
-          origin == Origin.MEMBER && (int) zxid == 0 && !unusable.getValue().equals(MISMATCH);
+          origin.isMember() && (int) zxid == 0 && !unusable.getValue().equals(MISMATCH);
       if (zxid != snapshot.startZxid() && awaitedZxids.contains(zxid) && !isExempt) {
         throw damaged(
             "%s, and no transaction log contains its transaction 0x%x".formatted(problem, zxid));
@@ -243,12 +248,12 @@ final class SourceLoader {
     if (snapshot.file().isEmpty()) {
       throw damaged("there is no complete snapshot, and no transaction in a log");
     }
-    if (origin == Origin.MEMBER ? isFuzzy : lastLoggedZxid > snapshot.startZxid()) {
+    if (origin.isMember() ? isFuzzy : lastLoggedZxid > snapshot.startZxid()) {
       throw damaged(
           "%s was written during transaction 0x%x, which no transaction log contains"
               .formatted(snapshot.name(), snapshot.endZxid()));
     }
-    if (origin != Origin.MEMBER) {
+    if (!origin.isMember()) {
       acceptWithoutLog(isFuzzy);
     }
     return false;

@@ -108,6 +108,17 @@ class DigestCheckTest {
   }
 
   @Test
+  void dataOfADivergentMemberIsSavedDespiteTheLeadersDigests() throws Exception {
+    source.writeLog(commit(createTxn(3, "/a/c", 2), 1));
+    assertFilesRejected("digest mismatch");
+
+    var file = output.resolve("divergent.gz");
+    BackupFile.verify(file, OfflineDatabase.loadFromMember(input, true).writeBackup(file));
+
+    assertThat(Znodes.of(OfflineDatabase.loadFromBackup(file).tree())).isEqualTo(Znodes.of(server));
+  }
+
+  @Test
   void previousSnapshotReplacesOneThatTheLogCannotComplete() throws Exception {
     var lock = new CreateTxn("/a/lock", null, Ids.OPEN_ACL_UNSAFE, true, 2);
     source.writeLog(

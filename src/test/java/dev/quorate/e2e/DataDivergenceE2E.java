@@ -2,6 +2,7 @@ package dev.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.backup.OfflineDatabase;
 import dev.quorate.cli.CliRunner;
 import dev.quorate.scenario.DivergentData;
 import dev.quorate.scenario.load.ClientLoad;
@@ -50,6 +51,8 @@ class DataDivergenceE2E extends NodeTestBase {
     var saved =
         cli.run("backup", "zk", "-n", namespace(), "--from", victim, "--file", copy + "/saved.gz");
     assertThat(saved.exitCode()).as(saved.err()).isZero();
+    assertThat(OfflineDatabase.loadFromBackup(copy.resolve("saved.gz")).children("/"))
+        .contains("never-written");
     var replaced = cli.run("replace", "zk", "-n", namespace(), "--member", victim, "--yes");
     assertThat(replaced.exitCode()).as(replaced.err()).isZero();
     zk.awaitReady();

@@ -1,6 +1,5 @@
 package dev.quorate.cli.command.backup;
 
-import dev.quorate.api.ProblemStatus;
 import dev.quorate.backup.BackupFile;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.CommandContext;
@@ -63,9 +62,10 @@ public final class BackupCommand extends ClusterCommand {
         throw new CommandException(
             "The file %s already exists. Choose a different name with --file.".formatted(target));
       }
-      // The database is not kept in a variable, so that only one copy is in memory when the file is
-      // read back.
-      var summary = chooseDatabase(facts).download(api()).writeBackup(target.toAbsolutePath());
+      var source = chooseDatabase(facts);
+      boolean isDivergent = isInDoubt(facts) || isDivergent(facts, source.pod());
+      // The data is not kept in a variable, so that the verification has its memory.
+      var summary = source.download(api(), isDivergent).writeBackup(target.toAbsolutePath());
       var warnings = BackupFile.verify(target, summary);
       context
           .out()
@@ -92,27 +92,35 @@ public final class BackupCommand extends ClusterCommand {
     return database;
   }
 
+  private static boolean isInDoubt(ClusterFacts facts) {
+    return facts.blocked().stream()
+        .anyMatch(blocked -> Reason.DATA_IN_DOUBT.text().equals(blocked.reason()));
+  }
+
+  private static boolean isDivergent(ClusterFacts facts, String pod) {
+    return facts.problems().stream()
+            .anyMatch(
+                problem -> "DataDivergence".equals(problem.rule()) && pod.equals(problem.member()))
+        || facts.blocked().stream()
+            .anyMatch(
+                b -> Reason.DATA_DIVERGED.text().equals(b.reason()) && pod.equals(b.member()));
+  }
+
   /**
    * Chooses a ready member whose data is not divergent, preferably a follower, because the leader
    * has the highest load.
    */
   private String chooseSourcePod(ClusterFacts facts) {
-    if (facts.blocked().stream()
-        .anyMatch(blocked -> Reason.DATA_IN_DOUBT.text().equals(blocked.reason()))) {
+    if (isInDoubt(facts)) {
       throw new CommandException(
           "The members of %s have different data, and no majority agrees. Choose a member with --from POD."
               .formatted(name));
     }
-    var divergent =
-        facts.problems().stream()
-            .filter(problem -> "DataDivergence".equals(problem.rule()))
-            .map(ProblemStatus::member)
-            .toList();
     var leader = facts.reportedLeader().orElse("");
     return facts.requirePods().stream()
         .filter(PodSummary::ready)
         .map(PodSummary::name)
-        .filter(pod -> !divergent.contains(pod))
+        .filter(pod -> !isDivergent(facts, pod))
         .min(
             Comparator.comparing((String pod) -> pod.equals(leader))
                 .thenComparing(Comparator.naturalOrder()))

@@ -79,6 +79,10 @@ record MemberDatabase(String pod, Optional<String> setAside) {
 
   /** Downloads the files and loads them, which needs no running server. */
   OfflineDatabase download(ApiConnection apiConnection) throws IOException {
+    return download(apiConnection, false);
+  }
+
+  OfflineDatabase download(ApiConnection apiConnection, boolean isDivergent) throws IOException {
     var folder = Files.createTempDirectory("quorate-backup");
     try {
       var script = MemberScript.load(MemberDatabase.class, "send-data-files.sh");
@@ -86,7 +90,7 @@ record MemberDatabase(String pod, Optional<String> setAside) {
           target(apiConnection, pod),
           stdout -> MemberFileReceiver.receive(stdout, folder),
           setAside.orElse(CURRENT));
-      return OfflineDatabase.loadFromMember(folder);
+      return OfflineDatabase.loadFromMember(folder, isDivergent);
     } finally {
       Directories.deleteRecursively(folder);
     }

@@ -28,9 +28,8 @@ public final class BootstrapDecision {
   public static Optional<Action> answer(PlanInput input) {
     boolean formed = input.formationState().isFormed();
     SortedMap<String, String> waitingPods = new TreeMap<>();
-    input
-        .state()
-        .pods()
+    input.state().members().values().stream()
+        .flatMap(member -> member.pod().stream())
         .filter(pod -> pod.bootstrap().isAwaitingDecision() && !pod.terminating())
         .forEach(pod -> waitingPods.put(pod.name(), pod.uid()));
     return waitingPods.isEmpty() || (!formed && !isAllowed(input))
