@@ -11,7 +11,6 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -113,9 +112,8 @@ public final class OwnedObjectMetadata {
   }
 
   private static boolean containsAll(Map<String, String> actual, Map<String, String> desired) {
-    return desired.entrySet().stream()
-        .allMatch(entry ->
-            actual != null && Objects.equals(actual.get(entry.getKey()), entry.getValue()));
+    return desired.isEmpty()
+        || (actual != null && actual.entrySet().containsAll(desired.entrySet()));
   }
 
   /** Returns an informer that reconciles the owner when an object with the label changes. */
