@@ -241,7 +241,8 @@ record CompetingZnodes(
   }
 
   private static Optional<String> readyReason(ZookeeperZnode znode) {
-    return Conditions.find(ZnodeReconciler.conditionsOf(znode), StatusConditions.READY)
+    return Optional.ofNullable(znode.getStatus())
+        .flatMap(status -> Conditions.find(status.conditions(), StatusConditions.READY))
         .map(Condition::reason);
   }
 

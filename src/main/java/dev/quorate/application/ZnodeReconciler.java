@@ -138,7 +138,7 @@ record ZnodeReconciler(
     return StatusConditions.isReady(conditionsOf(znode), znode.getMetadata().getGeneration());
   }
 
-  static List<Condition> conditionsOf(ZookeeperZnode znode) {
+  private static List<Condition> conditionsOf(ZookeeperZnode znode) {
     return znode.getStatus() == null ? null : znode.getStatus().conditions();
   }
 

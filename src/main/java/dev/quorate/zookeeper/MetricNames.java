@@ -16,7 +16,7 @@ public final class MetricNames {
    * Since ZooKeeper 3.10, counters have this suffix on the Prometheus endpoint. In {@code mntr},
    * none has it.
    */
-  private static final String COUNTER_SUFFIX = "_total";
+  public static final String COUNTER_SUFFIX = "_total";
 
   /** The other renamed metrics, with their names since ZooKeeper 3.10. */
   private static final Map<String, String> RENAMED =
@@ -33,11 +33,6 @@ public final class MetricNames {
           "jvm_memory_pool_bytes_used", "jvm_memory_pool_used_bytes");
 
   private MetricNames() {}
-
-  /** Returns the names of a counter on the Prometheus endpoint, oldest first. */
-  public static List<String> ofCounter(String name) {
-    return name.endsWith(COUNTER_SUFFIX) ? List.of(name) : List.of(name, name + COUNTER_SUFFIX);
-  }
 
   /**
    * Returns the names of any metric other than a counter on the Prometheus endpoint, oldest first.

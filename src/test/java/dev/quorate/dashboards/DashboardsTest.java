@@ -202,7 +202,7 @@ class DashboardsTest {
   private static boolean areAliases(String one, String other) {
     return Stream.of(List.of(one, other), List.of(other, one))
         .anyMatch(pair ->
-            MetricNames.ofCounter(pair.getFirst()).contains(pair.getLast())
+            MemberPanels.counterNames(pair.getFirst()).contains(pair.getLast())
                 || MetricNames.ofGauge(pair.getFirst()).contains(pair.getLast()));
   }
 

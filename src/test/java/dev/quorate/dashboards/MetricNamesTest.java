@@ -40,16 +40,16 @@ class MetricNamesTest {
         .allSatisfy(name ->
             assertThat(
                     counters.contains(name)
-                        ? MetricNames.ofCounter(name)
+                        ? MemberPanels.counterNames(name)
                         : MetricNames.ofGauge(name))
                 .containsAnyElementsOf(present));
   }
 
   @Test
   void oldestNameComesFirst() {
-    assertThat(MetricNames.ofCounter("commit_count"))
+    assertThat(MemberPanels.counterNames("commit_count"))
         .isEqualTo(List.of("commit_count", "commit_count_total"));
-    assertThat(MetricNames.ofCounter("process_cpu_seconds_total"))
+    assertThat(MemberPanels.counterNames("process_cpu_seconds_total"))
         .isEqualTo(List.of("process_cpu_seconds_total"));
   }
 

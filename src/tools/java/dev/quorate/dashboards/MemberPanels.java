@@ -23,7 +23,13 @@ record MemberPanels(String selector) {
   }
 
   private String rateOfCounter(String counter) {
-    return rate(MetricNames.ofCounter(counter));
+    return rate(counterNames(counter));
+  }
+
+  /** Returns the names of a counter on the Prometheus endpoint, oldest first. */
+  static List<String> counterNames(String name) {
+    var suffix = MetricNames.COUNTER_SUFFIX;
+    return name.endsWith(suffix) ? List.of(name) : List.of(name, name + suffix);
   }
 
   private String rate(List<String> names) {
@@ -212,8 +218,8 @@ record MemberPanels(String selector) {
                 + " sent a full snapshot (SNAP).",
             "if there are SNAP syncs although no member was added or repaired. They put load on the"
                 + " leader's disk and network.")
-        .withSeries("DIFF " + POD_LEGEND, increase(MetricNames.ofCounter("diff_count")))
-        .withSeries("SNAP " + POD_LEGEND, increase(MetricNames.ofCounter("snap_count")));
+        .withSeries("DIFF " + POD_LEGEND, increase(counterNames("diff_count")))
+        .withSeries("SNAP " + POD_LEGEND, increase(counterNames("snap_count")));
   }
 
   Panel syncTime() {
@@ -443,9 +449,9 @@ record MemberPanels(String selector) {
                 + " docs/runbooks/UnrecoverableError.md).")
         .withSeries(
             "digest mismatches " + POD_LEGEND,
-            anyOf(MetricNames.ofCounter("digest_mismatches_count"), INSTANT_QUERY))
+            anyOf(counterNames("digest_mismatches_count"), INSTANT_QUERY))
         .withSeries(
             "unrecoverable errors " + POD_LEGEND,
-            anyOf(MetricNames.ofCounter("unrecoverable_error_count"), INSTANT_QUERY));
+            anyOf(counterNames("unrecoverable_error_count"), INSTANT_QUERY));
   }
 }

@@ -1,10 +1,9 @@
 package dev.quorate.cli.cluster;
 
-import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import dev.quorate.model.Timestamps;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -19,10 +18,8 @@ public final class WriteTimes {
     var fields = Optional.ofNullable(metadata.getManagedFields()).orElse(List.of());
     return fields.stream()
         .filter(f -> f.getSubresource() == null || f.getSubresource().isEmpty())
-        .map(ManagedFieldsEntry::getTime)
-        .filter(Objects::nonNull)
-        .max(String::compareTo)
-        .or(() -> Optional.ofNullable(metadata.getCreationTimestamp()))
-        .map(Instant::parse);
+        .flatMap(entry -> Timestamps.parse(entry.getTime()).stream())
+        .max(Instant::compareTo)
+        .or(() -> Timestamps.parse(metadata.getCreationTimestamp()));
   }
 }

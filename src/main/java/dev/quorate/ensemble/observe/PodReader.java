@@ -12,6 +12,7 @@ import dev.quorate.model.AdminServerAddress;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.Timestamps;
 import dev.quorate.model.TlsStage;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -293,8 +294,7 @@ final class PodReader {
   static Optional<Instant> runningSince(ContainerStatus container) {
     return Optional.ofNullable(container.getState())
         .flatMap(s -> Optional.ofNullable(s.getRunning()))
-        .flatMap(r -> Optional.ofNullable(r.getStartedAt()))
-        .map(Instant::parse);
+        .flatMap(r -> Timestamps.parse(r.getStartedAt()));
   }
 
   /**
@@ -312,8 +312,7 @@ final class PodReader {
     return Optional.ofNullable(pod.getStatus()).stream()
         .flatMap(s -> s.getConditions().stream())
         .filter(c -> type.equals(c.getType()) && value.equals(c.getStatus()))
-        .flatMap(c -> Optional.ofNullable(c.getLastTransitionTime()).stream())
-        .map(Instant::parse)
+        .flatMap(c -> Timestamps.parse(c.getLastTransitionTime()).stream())
         .findFirst();
   }
 
@@ -326,7 +325,7 @@ final class PodReader {
         terminated.getExitCode(),
         NullSafe.text(terminated.getReason()),
         NullSafe.text(terminated.getMessage()),
-        Optional.ofNullable(terminated.getFinishedAt()).map(Instant::parse));
+        Timestamps.parse(terminated.getFinishedAt()));
   }
 
   private static Optional<String> problem(Pod pod) {

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.observe;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.Timestamps;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -10,7 +11,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -65,8 +65,7 @@ final class SecretCheckCache {
     return Stream.concat(
             Stream.of(secret.getCreationTimestamp()),
             secret.getManagedFields().stream().map(ManagedFieldsEntry::getTime))
-        .filter(Objects::nonNull)
-        .map(Instant::parse)
+        .flatMap(time -> Timestamps.parse(time).stream())
         .max(Instant::compareTo)
         .orElse(Instant.MIN);
   }

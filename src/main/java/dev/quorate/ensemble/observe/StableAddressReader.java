@@ -6,13 +6,12 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
+import dev.quorate.model.Timestamps;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BiPredicate;
@@ -71,9 +70,7 @@ public record StableAddressReader(boolean enabled, BiPredicate<String, String> r
     return Stream.of(objects)
         .flatMap(object -> object.getMetadata().getManagedFields().stream())
         .filter(entry -> Labels.MANAGER.equals(entry.getManager()))
-        .map(ManagedFieldsEntry::getTime)
-        .filter(Objects::nonNull)
-        .map(Instant::parse)
+        .flatMap(entry -> Timestamps.parse(entry.getTime()).stream())
         .max(Comparator.naturalOrder());
   }
 }

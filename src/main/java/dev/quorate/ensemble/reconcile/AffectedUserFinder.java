@@ -1,6 +1,5 @@
 package dev.quorate.ensemble.reconcile;
 
-import dev.quorate.api.Condition;
 import dev.quorate.api.TlsClients;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperUser;
@@ -15,6 +14,7 @@ import dev.quorate.model.Conditions;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.model.Timestamps;
 import dev.quorate.model.TlsStage;
 import dev.quorate.runtime.resource.StatusConditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -77,8 +77,7 @@ record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
     return Optional.ofNullable(cluster.getStatus())
         .flatMap(status -> Conditions.find(status.conditions(), StatusConditions.READY))
         .filter(ready -> !Conditions.isTrue(ready))
-        .map(Condition::lastTransitionTime)
-        .map(Instant::parse)
+        .flatMap(ready -> Timestamps.parse(ready.lastTransitionTime()))
         .orElse(state.now());
   }
 

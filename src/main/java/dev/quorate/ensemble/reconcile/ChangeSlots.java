@@ -1,6 +1,5 @@
 package dev.quorate.ensemble.reconcile;
 
-import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.plan.ChangeSlot;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
@@ -106,12 +105,16 @@ final class ChangeSlots {
         ? ChangeSlot.granted()
         : new ChangeSlot.Queued(
             limit,
-            holders.keySet().stream().map(EnsembleLookup::format).sorted().toList(),
+            holders.keySet().stream().map(ChangeSlots::name).sorted().toList(),
             queuePosition(id) == 0);
   }
 
   private int queuePosition(ResourceID id) {
     List<ResourceID> order = new ArrayList<>(waiting.keySet());
     return order.indexOf(id);
+  }
+
+  private static String name(ResourceID id) {
+    return id.getNamespace().map(namespace -> namespace + "/").orElse("") + id.getName();
   }
 }

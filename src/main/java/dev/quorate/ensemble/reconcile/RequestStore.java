@@ -9,6 +9,7 @@ import dev.quorate.model.MemberMount;
 import dev.quorate.model.MergePatch;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.Timestamps;
 import dev.quorate.model.job.TaskJson;
 import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import dev.quorate.runtime.write.ObjectWriter;
@@ -21,7 +22,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -97,9 +97,7 @@ record RequestStore(
     return annotated
         .flatMap(object -> object.getMetadata().getManagedFields().stream())
         .filter(entry -> ownsAnnotation(entry, request.kind().annotation()))
-        .map(ManagedFieldsEntry::getTime)
-        .filter(Objects::nonNull)
-        .map(Instant::parse)
+        .flatMap(entry -> Timestamps.parse(entry.getTime()).stream())
         .max(Comparator.naturalOrder());
   }
 

@@ -300,7 +300,7 @@ public record QuorumView(
     };
   }
 
-  private static long countVotingFollowers(Serving leader) {
+  public static long countVotingFollowers(Serving leader) {
     return leader
         .sync()
         .ifKnown()

@@ -9,12 +9,12 @@ import dev.quorate.cli.adopt.source.SourcePreparation;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MergePatch;
 import dev.quorate.model.PravegaOperator;
-import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -130,7 +130,15 @@ record PravegaOwnership(Steps steps, StatefulSet statefulSet) {
           var owner =
               Objects.requireNonNullElseGet(
                   resource.get(), () -> resourceFor(saved.get()).create());
-          var reference = OwnedObjectMetadata.metadata(owner, name()).buildFirstOwnerReference();
+          var reference =
+              new OwnerReferenceBuilder()
+                  .withApiVersion(owner.getApiVersion())
+                  .withKind(owner.getKind())
+                  .withName(name())
+                  .withUid(owner.getMetadata().getUid())
+                  .withController(true)
+                  .withBlockOwnerDeletion(true)
+                  .build();
           Stream.concat(
                   leftovers().stream(),
                   existing(

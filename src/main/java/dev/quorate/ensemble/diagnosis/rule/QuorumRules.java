@@ -11,6 +11,7 @@ import dev.quorate.ensemble.diagnosis.sample.MetricValues;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.model.QuorumConfig;
@@ -284,8 +285,7 @@ public final class QuorumRules {
     long followers =
         now.leader()
             .flatMap(MemberSample::serving)
-            .flatMap(serving -> serving.sync().ifKnown())
-            .map(s -> s.syncedFollowers().orElse(0) - s.syncedNonVotingFollowers().orElse(0))
+            .map(QuorumView::countVotingFollowers)
             .orElse(0L);
     return followers + 1 == config.voters().size()
         && now.quorum().unsyncedVoters().stream()

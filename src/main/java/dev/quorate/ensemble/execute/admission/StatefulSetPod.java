@@ -1,7 +1,6 @@
 package dev.quorate.ensemble.execute.admission;
 
 import dev.quorate.model.Labels;
-import dev.quorate.runtime.resource.OwnedObjectMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -24,7 +23,9 @@ final class StatefulSetPod {
     var template = set.getSpec().getTemplate();
     String setName = set.getMetadata().getName();
     return new PodBuilder()
-        .withNewMetadataLike(OwnedObjectMetadata.metadata(set, name).build())
+        .withNewMetadata()
+        .withNamespace(set.getMetadata().getNamespace())
+        .withName(name)
         .withGenerateName(setName + "-")
         .withLabels(template.getMetadata().getLabels())
         .addToLabels(Labels.POD_NAME, name)
@@ -32,8 +33,12 @@ final class StatefulSetPod {
         .addToLabels("controller-revision-hash", setName + "-dryrun")
         .withAnnotations(template.getMetadata().getAnnotations())
         .withFinalizers(template.getMetadata().getFinalizers())
-        .editFirstOwnerReference()
-        .withBlockOwnerDeletion(null)
+        .addNewOwnerReference()
+        .withApiVersion(set.getApiVersion())
+        .withKind(set.getKind())
+        .withName(setName)
+        .withUid(set.getMetadata().getUid())
+        .withController(true)
         .endOwnerReference()
         .endMetadata()
         .withNewSpecLike(template.getSpec())
