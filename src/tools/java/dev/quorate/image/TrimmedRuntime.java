@@ -1,5 +1,6 @@
 package dev.quorate.image;
 
+import dev.quorate.backup.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,14 +35,13 @@ final class TrimmedRuntime {
           "jdk.httpserver",
           "jdk.jcmd",
           "jdk.management",
+          "jdk.net",
           "jdk.unsupported");
 
   private TrimmedRuntime() {}
 
   static void create(Path directory) throws IOException {
-    if (Files.exists(directory)) {
-      return;
-    }
+    Directories.deleteRecursively(directory);
     int exitCode =
         ToolProvider.findFirst("jlink")
             .orElseThrow(() -> new IllegalStateException("this JDK has no jlink"))
