@@ -10,13 +10,18 @@ import dev.quorate.local.LocalCluster;
 import dev.quorate.local.LocalClusterOptions;
 import dev.quorate.testing.Eventually;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -131,6 +136,35 @@ class OperatorImageIT {
   @Test
   void imageHasAUtf8Locale() throws IOException {
     assertThat(image.config().path("Env")).extracting(JsonNode::asText).contains("LANG=C.UTF-8");
+  }
+
+  /** Backup pods run code that the operator's start does not load, such as the S3 client. */
+  @Test
+  void runtimeHasTheModulesThatTheCodeUses() throws IOException {
+    var arguments =
+        new ArrayList<>(
+            List.of("-q", "--multi-release", "25", "--ignore-missing-deps", "--print-module-deps"));
+    arguments.addAll(List.of("-cp", String.join(":", listFiles("app/libs"))));
+    arguments.addAll(listFiles("app/classpath"));
+    var output = new StringWriter();
+    var writer = new PrintWriter(output);
+    int exitCode =
+        ToolProvider.findFirst("jdeps")
+            .orElseThrow()
+            .run(writer, writer, arguments.toArray(String[]::new));
+
+    assertThat(exitCode).as("%s", output).isZero();
+    var present = Files.readString(root.resolve("opt/quorate/release")).split("[\" ]", -1);
+    assertThat(output.toString().strip().split(",", -1))
+        .filteredOn(module -> !module.equals("java.desktop"))
+        .isNotEmpty()
+        .isSubsetOf(present);
+  }
+
+  private List<String> listFiles(String directory) throws IOException {
+    try (var files = Files.list(root.resolve(directory))) {
+      return files.map(Path::toString).toList();
+    }
   }
 
   @Test
