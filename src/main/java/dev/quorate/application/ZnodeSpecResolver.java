@@ -83,7 +83,7 @@ record ZnodeSpecResolver(
             .filter(user -> index.isAwaitingReconcile(user, cluster))
             .map(user -> "ZookeeperUser " + EnsembleLookup.format(user))
             .findFirst()
-            .or(() -> competitors.findPendingOuterZnode().filter(_ -> !isProvisioned));
+            .or(() -> isProvisioned ? Optional.empty() : competitors.findPendingOuterZnode());
     if (awaited.isPresent()) {
       var message = "waiting for the operator to reconcile " + awaited.get();
       return new Result.Pending(ConditionValue.ofFalse(Reason.WAITING_FOR_CLUSTER, message));

@@ -64,7 +64,8 @@ public final class BackupCommand extends ClusterCommand {
       }
       var source = chooseDatabase(facts);
       boolean isDivergent = isInDoubt(facts) || isDivergent(facts, source.pod());
-      // The data is not kept in a variable, so that the verification has its memory.
+      // The database is not kept in a variable, so that only one copy is in memory when the file is
+      // read back.
       var summary = source.download(api(), isDivergent).writeBackup(target.toAbsolutePath());
       var warnings = BackupFile.verify(target, summary);
       context

@@ -42,7 +42,7 @@ public final class RestoreConflictCheck {
                   + " earlier ensemble of this name has left data%s. To restore the backup, delete those"
                   + " PVCs (%s); to keep the existing data, remove spec.restoreFrom")
               .formatted(
-                  describePvcs(pvcs(state)),
+                  describePvcs(state.dataPvcs()),
                   ShellLine.format(
                       "kubectl delete pvc -l %s=%s -n %s",
                       Labels.CLUSTER, ensemble.owner().name(), ensemble.names().namespace())));
@@ -53,13 +53,15 @@ public final class RestoreConflictCheck {
             ("the operator starts no member, because the annotation %s would restore a"
                     + " backup over the data that an earlier ensemble of this name has left%s;"
                     + " to keep the existing data, remove the annotation")
-                .formatted(Labels.RESTORE, describePvcs(pvcs(state))));
+                .formatted(Labels.RESTORE, describePvcs(state.dataPvcs())));
   }
 
   /** Warns for as long as the data comes from earlier PVCs instead of the backup. */
   public static RuleResult warnIfRestoreSkipped(PlanInput input) {
     var inherited =
-        pvcs(input.state())
+        input
+            .state()
+            .dataPvcs()
             .filter(pvc ->
                 RestoreFromAnnotation.isInherited(input.ensemble(), pvc.records().restoreFrom()))
             .toList();
@@ -99,7 +101,8 @@ public final class RestoreConflictCheck {
   private static boolean isRecreatedWithSamePvcs(
       Ensemble ensemble, ObservedState state, FormationState formationState) {
     var kept =
-        pvcs(state)
+        state
+            .dataPvcs()
             .filter(pvc ->
                 !pvc.beingDeleted()
                     && RestoreFromAnnotation.matches(ensemble, pvc.records().restoreFrom()))
@@ -107,10 +110,6 @@ public final class RestoreConflictCheck {
             .toList();
     return !formationState.recordedVoters().isEmpty()
         && kept.containsAll(formationState.recordedVoters());
-  }
-
-  private static Stream<DataPvcFacts> pvcs(ObservedState state) {
-    return state.dataPvcs();
   }
 
   private static String describePvcs(Stream<DataPvcFacts> pvcs) {

@@ -93,7 +93,6 @@ public final class MemberHealthCheck {
   }
 
   private MemberHealth evaluate() {
-
     boolean confirmed = quorum.isSyncedOrObserving(member.id());
     if (confirmed && !member.isTerminating()) {
       return health(Reason.MEMBER_SYNCED, "");
