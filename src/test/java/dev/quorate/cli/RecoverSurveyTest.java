@@ -77,7 +77,17 @@ class RecoverSurveyTest implements PodRuntime {
         .doesNotContain("kubectl delete");
     assertThat(
             cli.run("backup", "zk", "--from", "zk-observer-0", "--file", folder + "/copy.gz").out())
-        .contains("verified");
+        .contains("verified")
+        .doesNotContain("Warning");
+  }
+
+  @Test
+  void backupOfDivergentDataNamesTheChecksThatItSkips() throws IOException {
+    writeSnapshot("zk-1", 1);
+    reportStatus("blocked: [{reason: DataDiverged, member: zk-1, message: m}]");
+
+    assertThat(cli.run("backup", "zk", "--from", "zk-1", "--file", folder + "/copy.gz").out())
+        .contains("Warning:", "digests and parent znodes were not checked");
   }
 
   @Test
@@ -113,18 +123,21 @@ class RecoverSurveyTest implements PodRuntime {
   }
 
   private void reportCondition(String type, String status, String reason) {
+    reportStatus(
+        "conditions: [{type: %s, status: '%s', reason: %s, message: '', lastTransitionTime: '2026-01-01T00:00:00Z'}]"
+            .formatted(type, status, reason));
+  }
+
+  private void reportStatus(String fields) {
     var cluster =
         Yaml.parse(
             ZookeeperCluster.class,
             """
             metadata: {name: zk, namespace: default, annotations: {zookeeper.quorate.dev/recover-from: zk-0}}
             spec: {storage: {type: Ephemeral, acknowledgeDataLoss: true}}
-            status:
-              conditions: [{type: %s, status: '%s', reason: %s, message: '', lastTransitionTime: '2026-01-01T00:00:00Z'}]
+            status: {%s}
             """,
-            type,
-            status,
-            reason);
+            fields);
     cluster.setMetadata(served.client().resource(cluster).update().getMetadata());
     served.client().resource(cluster).updateStatus();
   }

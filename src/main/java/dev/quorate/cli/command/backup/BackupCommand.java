@@ -64,16 +64,17 @@ public final class BackupCommand extends ClusterCommand {
       }
       var source = chooseDatabase(facts);
       boolean isDivergent = isInDoubt(facts) || isDivergent(facts, source.pod());
-      // The database is not kept in a variable, so that only one copy is in memory when the file is
-      // read back.
+      // No variable holds the database, so that only one copy is in memory during verification.
       var summary = source.download(api(), isDivergent).writeBackup(target.toAbsolutePath());
       var warnings = BackupFile.verify(target, summary);
-      context
-          .out()
-          .printf(
-              "Wrote %s: %d znodes, up to zxid 0x%x. The file was read back and verified.%n",
-              target, summary.znodeCount(), summary.zxid());
-      warnings.forEach(warning -> context.out().printf("Warning: %s.%n", warning));
+      var out = context.out();
+      out.printf(
+          "Wrote %s: %d znodes, up to zxid 0x%x. The file was read back and verified.%n",
+          target, summary.znodeCount(), summary.zxid());
+      warnings.forEach(warning -> out.printf("Warning: %s.%n", warning));
+      if (isDivergent) {
+        out.println("Warning: the members differ, so digests and parent znodes were not checked.");
+      }
       return ExitCode.OK;
     } catch (IOException e) {
       throw new CommandException("The backup failed: " + e.getMessage());
