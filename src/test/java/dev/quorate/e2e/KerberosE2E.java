@@ -3,6 +3,7 @@ package dev.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.SaslStatus;
+import dev.quorate.model.Labels;
 import dev.quorate.model.SecretData;
 import dev.quorate.model.ServerLine;
 import dev.quorate.scenario.load.ClientLoad;
@@ -122,6 +123,32 @@ class KerberosE2E extends NodeTestBase {
     int acknowledged = load.acknowledged();
     await("the clients write again", () -> load.acknowledged() > acknowledged + 50);
     load.assertGuaranteesKept(reporter);
+  }
+
+  @Test
+  @Order(4)
+  void revokedPrincipalRegainsAccessOnlyWithALaterRotation() {
+    annotateUser(Labels.REVOKE_AT + "=2026-02-01T12:00:00Z");
+    await(() -> assertThat(readOrders()).isEqualTo(KeeperException.Code.NOAUTH));
+
+    annotateUser(Labels.ROTATE_AT + "=2026-02-01T11:00:00Z");
+    // The new message shows that the operator has also seen the annotation.
+    kubectl("patch", "zkuser/orders", "--type=merge", "-p={\"spec\":{\"login\":\"orders/host\"}}");
+    await(() ->
+        assertThat(kubectl("get", "zkuser/orders", "-o=jsonpath={.status.conditions}"))
+            .contains("orders/host@" + Kdc.REALM + " is revoked"));
+
+    kubectl("patch", "zkuser/orders", "--type=merge", "-p={\"spec\":{\"login\":\"orders\"}}");
+    annotateUser(Labels.ROTATE_AT + "=2026-02-01T13:00:00Z");
+    await(this::assertNewClientLogsInAtEveryMember);
+  }
+
+  private void annotateUser(String annotation) {
+    kubectl("annotate", "--overwrite", "zkuser/orders", annotation);
+  }
+
+  private KeeperException.Code readOrders() throws Exception {
+    return SaslScenario.read(zk.addresses().get("zk-0"), orders, "/orders");
   }
 
   private void assertNewClientLogsInAtEveryMember() throws Exception {

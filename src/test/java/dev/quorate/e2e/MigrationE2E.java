@@ -56,6 +56,32 @@ class MigrationE2E {
     }
   }
 
+  @Test
+  void handWrittenAdoptionOfASeparateLogDirectoryChangesNothing(TestReporter reporter)
+      throws Exception {
+    var installation = SourceInstallation.withLogDirectoryOnDataVolume("zk");
+    try (var migration = new MigrationFixture(cluster, installation, "zk", false, reporter)) {
+      var source = migration.source();
+      var zk = migration.zk();
+      var pods = source.uids();
+      var objects = source.pvcAndServiceUids();
+      zk.apply(
+          """
+          apiVersion: zookeeper.quorate.dev/v1beta1
+          kind: ZookeeperCluster
+          metadata: {name: zk}
+          spec: {adopt: {from: StatefulSet}, storage: {data: {size: 1Gi}}}
+          """);
+      zk.awaitMessage("Ready", "dataLogDir", "kubectl zk adopt check");
+
+      assertThat(migration.runAdoptCheck("zk")).contains("dataLogDir /data/log", "new members");
+      source.kubectl("delete", "zkc", "zk", "--cascade=foreground");
+      assertThat(source.uids()).isEqualTo(pods);
+      assertThat(source.pvcAndServiceUids()).isEqualTo(objects);
+      migration.assertGuaranteesKept();
+    }
+  }
+
   /** The server IDs of this source start at 0, and its server lines have no client port. */
   @Test
   void inPlaceAdoptionSurvivesFullDiskAndOperatorFailover(TestReporter reporter) throws Exception {

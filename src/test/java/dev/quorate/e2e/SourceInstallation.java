@@ -35,6 +35,25 @@ record SourceInstallation(String label, String name, String service, Installer i
                 : chart(folder, namespace, kind.manifests(namespace, name)));
   }
 
+  /** Returns servers with one volume and the dataLogDir /data/log, which {@code conf} shows. */
+  static SourceInstallation withLogDirectoryOnDataVolume(String name) {
+    var kind = SourceKind.OFFICIAL_IMAGE;
+    return new SourceInstallation(
+        "log-directory",
+        name,
+        kind.service(name),
+        (folder, namespace) ->
+            chart(
+                folder,
+                namespace,
+                kind.manifests(namespace, name)
+                    .replace(", {name: datalog, mountPath: /datalog}", "")
+                    .replaceFirst(".*name: datalog.*\n", "")
+                    .replace(
+                        "env:", "env:\n            - {name: ZOO_DATA_LOG_DIR, value: /data/log}")
+                    .replace("srvr,", "conf,srvr,")));
+  }
+
   static String chart(Path folder, String namespace, String manifests) throws IOException {
     var chart = folder.resolve("chart");
     Files.writeString(

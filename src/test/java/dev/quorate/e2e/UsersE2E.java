@@ -72,6 +72,32 @@ class UsersE2E {
     }
   }
 
+  @Test
+  void nestedZnodesThatAreAppliedWithTheirEnsembleBecomeReady() throws Exception {
+    try (var env = TestEnvironment.inNamespace(ENSEMBLE_NAMESPACE)) {
+      for (int depth = 5; depth > 0; depth--) {
+        env.zk()
+            .apply(
+                """
+                apiVersion: zookeeper.quorate.dev/v1beta1
+                kind: ZookeeperZnode
+                metadata: {name: depth-%d}
+                spec: {clusterRef: {name: zk}, path: %s}
+                """
+                    .formatted(depth, "/nested".repeat(depth)));
+      }
+      env.zk().apply(TestEnvironment.threeMemberManifest());
+
+      cluster = env.cluster();
+      cluster.await(
+          ENSEMBLE_NAMESPACE,
+          () ->
+              assertThat(cluster.kubectlIn(ENSEMBLE_NAMESPACE, "get", "zkznode").lines())
+                  .filteredOn(line -> line.contains("ZnodeReady"))
+                  .hasSize(5));
+    }
+  }
+
   private void apply(String yaml) {
     cluster.kubectlWithInput(yaml, "apply", "-n", TEAM_NAMESPACE, "-f", "-");
   }
