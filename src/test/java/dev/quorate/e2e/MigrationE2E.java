@@ -49,9 +49,16 @@ class MigrationE2E {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"PRAVEGA", "CLOUD_PIRATES", "OFFICIAL_IMAGE", "BITNAMI", "STANDALONE"})
+  @EnumSource(names = {"PRAVEGA", "CLOUD_PIRATES", "OFFICIAL_IMAGE", "BITNAMI"})
   void inPlaceAdoptionCanBeRolledBack(SourceKind kind, TestReporter reporter) throws Exception {
     try (var migration = inPlace(kind, reporter)) {
+      new MigrationScenarios(migration).adoptInPlace("");
+    }
+  }
+
+  @Test
+  void standaloneServerKeepsTheSessionsOfServiceClients(TestReporter reporter) throws Exception {
+    try (var migration = inPlace(SourceKind.STANDALONE, reporter)) {
       new MigrationScenarios(migration).adoptInPlace("");
     }
   }

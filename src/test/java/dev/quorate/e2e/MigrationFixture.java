@@ -99,7 +99,7 @@ final class MigrationFixture implements AutoCloseable {
     zk = new EnsembleOnCluster(cluster, namespace, target);
     source.awaitServing();
     fill();
-    load = ClientLoad.start(this::addresses);
+    load = startLoad();
     if (label.equals("machines")) {
       var sourceAndTarget =
           Stream.concat(
@@ -108,12 +108,24 @@ final class MigrationFixture implements AutoCloseable {
       sequencers.add(new SequentialWriter(sourceAndTarget.toList()));
     } else {
       sequencers.add(new SequentialWriter(List.of(source.serviceAddress())));
-      if (source.replicas()
-          > 1) { // a client of one pod name has no other address while it caches the old one
+      // A client of one pod name has no other address while it caches the old one.
+      if (source.replicas() > 1) {
         sequencers.add(new SequentialWriter(source.podAddresses()));
       }
     }
     sequencers.forEach(SequentialWriter::awaitNextWrite);
+  }
+
+  /** A client that dials the deleted pod of a single server waits for its whole session timeout. */
+  private ClientLoad startLoad() throws Exception {
+    if (source.replicas() > 1) {
+      return ClientLoad.start(this::addresses);
+    }
+    var nameAndPort = source.service().split(":", -1);
+    var clusterIp =
+        source.kubectl("get", "service", nameAndPort[0], "-o=jsonpath={.spec.clusterIP}").strip();
+    return ClientLoad.startThroughService(
+        this::addresses, clusterIp, Integer.parseInt(nameAndPort[1]));
   }
 
   @SuppressWarnings("try") // ZooKeeper.close() declares InterruptedException

@@ -37,7 +37,7 @@ public final class ClientLoad implements AutoCloseable {
   private static final int BATCH_SIZE = 1_000;
 
   private final Supplier<? extends Map<String, String>> members;
-  private final ConnectionSettings access;
+  private final ConnectionSettings memberAccess;
   private final AcknowledgedWrites acknowledgedWrites = new AcknowledgedWrites();
   private final ConsistencyReader consistencyReader;
   private final WatchTrigger watchTrigger;
@@ -51,8 +51,16 @@ public final class ClientLoad implements AutoCloseable {
 
   private ClientLoad(Supplier<? extends Map<String, String>> members, ConnectionSettings access)
       throws KeeperException, InterruptedException {
+    this(members, access, access);
+  }
+
+  private ClientLoad(
+      Supplier<? extends Map<String, String>> members,
+      ConnectionSettings memberAccess,
+      ConnectionSettings access)
+      throws KeeperException, InterruptedException {
     this.members = members;
-    this.access = access;
+    this.memberAccess = memberAccess;
     var root = ROOT + "-" + Instant.now().toEpochMilli();
     try (var loadSession = new LoadSession(access)) {
       for (var path : List.of(root, root + READER_PATH, root + WATCHED_PATH)) {
@@ -111,6 +119,15 @@ public final class ClientLoad implements AutoCloseable {
     return new ClientLoad(
             members, new ConnectionSettings(() -> members.get().values(), port, config))
         .startActors(DEFAULT_PAUSE);
+  }
+
+  /** Starts clients that connect through a Service. Writes are still verified on each member. */
+  public static ClientLoad startThroughService(
+      Supplier<? extends Map<String, String>> members, String clusterIp, int port)
+      throws KeeperException, InterruptedException {
+    var direct = ConnectionSettings.plain(() -> members.get().values());
+    var service = new ConnectionSettings(() -> List.of(clusterIp), port, direct.config());
+    return new ClientLoad(members, direct, service).startActors(DEFAULT_PAUSE);
   }
 
   private ClientLoad startActors(Duration pause) {
@@ -225,7 +242,7 @@ public final class ClientLoad implements AutoCloseable {
   /** Returns the paths that the member does not have. Reads are retried after a connection loss. */
   private List<String> findMissingOn(String address, List<String> paths) {
     List<String> missing = new ArrayList<>();
-    try (var reconnectingClient = new ReconnectingClient(access.onlyTo(address))) {
+    try (var reconnectingClient = new ReconnectingClient(memberAccess.onlyTo(address))) {
       for (int from = 0; from < paths.size(); from += BATCH_SIZE) {
         missing.addAll(
             findMissingOn(
