@@ -32,6 +32,12 @@ final class MigrationFixture implements AutoCloseable {
   private static final int ZNODES = 20_000;
   private static final int BATCH = 1000;
 
+  /**
+   * How often the clients of a single server list its Service, as the migration guide advises. With
+   * one entry, a connection attempt that reaches the deleted pod takes the whole session timeout.
+   */
+  private static final int SERVICE_ENTRIES = 3;
+
   private final String label;
   private final String target;
   private final String installCommand;
@@ -106,17 +112,16 @@ final class MigrationFixture implements AutoCloseable {
               source.podAddresses().stream(),
               Stream.of("zk-client.%s.svc.cluster.local".formatted(namespace)));
       sequencers.add(new SequentialWriter(sourceAndTarget.toList()));
+    } else if (source.replicas() == 1) {
+      sequencers.add(
+          new SequentialWriter(Collections.nCopies(SERVICE_ENTRIES, source.serviceAddress())));
     } else {
       sequencers.add(new SequentialWriter(List.of(source.serviceAddress())));
-      // A client of one pod name has no other address while it caches the old one.
-      if (source.replicas() > 1) {
-        sequencers.add(new SequentialWriter(source.podAddresses()));
-      }
+      sequencers.add(new SequentialWriter(source.podAddresses()));
     }
     sequencers.forEach(SequentialWriter::awaitNextWrite);
   }
 
-  /** A client that dials the deleted pod of a single server waits for its whole session timeout. */
   private ClientLoad startLoad() throws Exception {
     if (source.replicas() > 1) {
       return ClientLoad.start(this::addresses);
@@ -125,7 +130,9 @@ final class MigrationFixture implements AutoCloseable {
     var clusterIp =
         source.kubectl("get", "service", nameAndPort[0], "-o=jsonpath={.spec.clusterIP}").strip();
     return ClientLoad.startThroughService(
-        this::addresses, clusterIp, Integer.parseInt(nameAndPort[1]));
+        this::addresses,
+        Collections.nCopies(SERVICE_ENTRIES, clusterIp),
+        Integer.parseInt(nameAndPort[1]));
   }
 
   @SuppressWarnings("try") // ZooKeeper.close() declares InterruptedException

@@ -123,10 +123,10 @@ public final class ClientLoad implements AutoCloseable {
 
   /** Starts clients that connect through a Service. Writes are still verified on each member. */
   public static ClientLoad startThroughService(
-      Supplier<? extends Map<String, String>> members, String clusterIp, int port)
+      Supplier<? extends Map<String, String>> members, List<String> clusterIps, int port)
       throws KeeperException, InterruptedException {
     var direct = ConnectionSettings.plain(() -> members.get().values());
-    var service = new ConnectionSettings(() -> List.of(clusterIp), port, direct.config());
+    var service = new ConnectionSettings(() -> clusterIps, port, direct.config());
     return new ClientLoad(members, direct, service).startActors(DEFAULT_PAUSE);
   }
 
