@@ -66,9 +66,9 @@ class CertificateSwitchE2E extends NodeTestBase {
 
   /** In the first hour of an ensemble, members switch to a new CA immediately. */
   private void endInitialSetupPeriod() {
-    var patch = "{\"stringData\":{\"first-created-at\":\"%s\"}}";
     var yesterday = Instant.now().minus(Duration.ofDays(1));
-    kubectl("patch", "secret", "zk-ca", "-p", patch.formatted(yesterday));
+    var patch = "{\"stringData\":{\"first-created-at\":\"%s\"}}".formatted(yesterday);
+    kubectl("patch", "secret", "zk-ca", "-p", patch);
   }
 
   private String newCaMessage() {

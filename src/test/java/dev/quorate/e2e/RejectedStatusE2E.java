@@ -56,8 +56,10 @@ class RejectedStatusE2E extends NodeTestBase {
   }
 
   private String tryStatusWrite() {
-    var command = "patch zkc zk -n %s --subresource=status --type=merge -p {} --dry-run=server";
-    return cluster.tryKubectl("", command.formatted(NAMESPACE).split(" ", -1)).text();
+    var command =
+        "patch zkc zk -n %s --subresource=status --type=merge -p {} --dry-run=server"
+            .formatted(NAMESPACE);
+    return cluster.tryKubectl("", command.split(" ", -1)).text();
   }
 
   private void awaitEvent(String reason) {
