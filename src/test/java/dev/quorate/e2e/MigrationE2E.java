@@ -49,16 +49,9 @@ class MigrationE2E {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"PRAVEGA", "CLOUD_PIRATES", "OFFICIAL_IMAGE", "BITNAMI"})
+  @EnumSource(names = {"PRAVEGA", "CLOUD_PIRATES", "OFFICIAL_IMAGE", "BITNAMI", "STANDALONE"})
   void inPlaceAdoptionCanBeRolledBack(SourceKind kind, TestReporter reporter) throws Exception {
     try (var migration = inPlace(kind, reporter)) {
-      new MigrationScenarios(migration).adoptInPlace("");
-    }
-  }
-
-  @Test
-  void standaloneServerKeepsTheSessionsOfServiceClients(TestReporter reporter) throws Exception {
-    try (var migration = inPlace(SourceKind.STANDALONE, reporter)) {
       new MigrationScenarios(migration).adoptInPlace("");
     }
   }
