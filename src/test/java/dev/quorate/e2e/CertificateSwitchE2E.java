@@ -55,7 +55,7 @@ class CertificateSwitchE2E extends NodeTestBase {
     load.assertGuaranteesKept(reporter);
   }
 
-  /** Returns the certificate of the CA. */
+  /** Stores a server certificate from a new CA in the Secret, and returns the CA's certificate. */
   private String storeCertificateOfNewCa(String... hosts) throws Exception {
     var files = new ExternalCa("EC").issueSecret(new TreeSet<>(List.of(hosts)));
     var secret = new SecretBuilder().withData(SecretData.encode(files));

@@ -132,7 +132,7 @@ class KerberosE2E extends NodeTestBase {
     await(() -> assertThat(readOrders()).isEqualTo(KeeperException.Code.NOAUTH));
 
     annotateUser(Labels.ROTATE_AT + "=2026-02-01T11:00:00Z");
-    // The new message shows that the operator has also seen the annotation.
+    // Once the status names the changed login, the operator has also seen the annotation.
     kubectl("patch", "zkuser/orders", "--type=merge", "-p={\"spec\":{\"login\":\"orders/host\"}}");
     await(() ->
         assertThat(kubectl("get", "zkuser/orders", "-o=jsonpath={.status.conditions}"))
