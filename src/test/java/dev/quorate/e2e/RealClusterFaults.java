@@ -44,11 +44,11 @@ final class RealClusterFaults {
           private final List<String> nodes = zk.nodes();
 
           @Override
-          public String inject() {
+          public Set<String> inject() {
             var follower = zk.followers().getFirst();
             cluster.cordon(nodes);
             zk.deletePod(follower);
-            return follower;
+            return Set.of(follower);
           }
 
           @Override
@@ -66,10 +66,10 @@ final class RealClusterFaults {
         Set.of("MemberMissing", "ContainerRestarted"),
         new Injection() {
           @Override
-          public String inject() {
+          public Set<String> inject() {
             var follower = zk.followers().getFirst();
             zk.corruptDataOf(follower);
-            return follower;
+            return Set.of(follower);
           }
 
           @Override
@@ -116,8 +116,8 @@ final class RealClusterFaults {
     private ConnectionFlood connectionFlood;
 
     @Override
-    public final String inject() throws IOException {
-      return startClients();
+    public final Set<String> inject() throws IOException {
+      return Set.of(startClients());
     }
 
     /** Starts the clients and returns the affected member. */
@@ -141,10 +141,10 @@ final class RealClusterFaults {
         Set.of(),
         new Injection() {
           @Override
-          public String inject() {
+          public Set<String> inject() {
             var leader = zk.leader();
             zk.exec(leader, "kill -TERM 1");
-            return leader;
+            return Set.of(leader);
           }
 
           @Override

@@ -90,10 +90,10 @@ final class GameDayFaults {
     private String pod;
 
     @Override
-    public final String inject() {
+    public final Set<String> inject() {
       pod = follower();
       injectInto(pod);
-      return pod;
+      return Set.of(pod);
     }
 
     @Override
@@ -214,11 +214,11 @@ final class GameDayFaults {
           private PipelinedLoad clients;
 
           @Override
-          public String inject() throws Exception {
+          public Set<String> inject() throws Exception {
             leader = liveMembers.awaitLeader();
             disk.delay(memberFaultInjector.serverPid(leader), SLOW_MILLIS);
             clients = new PipelinedLoad(() -> liveMembers.addresses().values(), 3);
-            return leader;
+            return Set.of(leader);
           }
 
           @Override
@@ -239,12 +239,12 @@ final class GameDayFaults {
           private ConnectionFlood connectionFlood;
 
           @Override
-          public String inject() throws Exception {
+          public Set<String> inject() throws Exception {
             var pod = follower();
             connectionFlood = new ConnectionFlood(address(pod));
             connectionFlood.openLiveSessions(Integer.parseInt(MAX_CONNECTIONS), "127.77.0.1");
             connectionFlood.keepOpeningAbandonedSessions(5, 30_000, () -> "127.77.0.1");
-            return pod;
+            return Set.of(pod);
           }
 
           @Override
@@ -264,12 +264,12 @@ final class GameDayFaults {
           private ConnectionFlood connectionFlood;
 
           @Override
-          public String inject() {
+          public Set<String> inject() {
             var leader = liveMembers.awaitLeader();
             connectionFlood = new ConnectionFlood(address(leader));
             connectionFlood.keepOpeningAbandonedSessions(
                 15, 4000, () -> "127.78.0." + (1 + host.incrementAndGet() % 250));
-            return leader;
+            return Set.of(leader);
           }
 
           @Override
@@ -288,12 +288,12 @@ final class GameDayFaults {
           private String leader;
 
           @Override
-          public String inject() throws Exception {
+          public Set<String> inject() throws Exception {
             leader = liveMembers.awaitLeader();
             try (var client = new HeavyClient(() -> List.of(address(leader)))) {
               client.createAndReadLargeZnode(LARGE_ZNODE_BYTES);
             }
-            return leader;
+            return Set.of(leader);
           }
 
           // The problem clears automatically some minutes after the last large packet.
@@ -309,11 +309,12 @@ final class GameDayFaults {
         Set.of("LeaderFlapping"),
         new Injection() {
           @Override
-          public String inject() {
+          public Set<String> inject() {
             var first = liveMembers.awaitLeader();
             killLeader(first);
-            killLeader(liveMembers.awaitLeader());
-            return first;
+            var second = liveMembers.awaitLeader();
+            killLeader(second);
+            return Set.of(first, second);
           }
 
           private void killLeader(String leader) {

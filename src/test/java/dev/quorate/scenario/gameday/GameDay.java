@@ -48,10 +48,8 @@ public final class GameDay {
 
   /** Injects and heals a fault. */
   public interface Injection {
-    /**
-     * Injects the fault and returns the affected member, or an empty string for the whole ensemble.
-     */
-    String inject() throws Exception;
+    /** Injects the fault and returns the affected members. */
+    Set<String> inject() throws Exception;
 
     void heal() throws Exception;
 
@@ -91,15 +89,21 @@ public final class GameDay {
   public Round play(Fault fault) throws Exception {
     awaitClear(fault, new LinkedHashSet<>());
     var start = Instant.now();
-    var member = fault.injection().inject();
+    var members = fault.injection().inject();
     Set<String> reportedEarlier = new LinkedHashSet<>();
     var report = new AtomicReference<DoctorRunner.Report>();
     waiter.until(
         "%s: %s is told first".formatted(fault.description(), fault.cause()),
         () -> isCauseReportedFirst(fault, report, reportedEarlier));
     var timeToDetect = Duration.between(start, Instant.now());
-    assertThat(report.get().causes().getFirst().member()).as(report.get().text()).isEqualTo(member);
+    assertThat(report.get().causes().getFirst().member()).as(report.get().text()).isIn(members);
     assertThat(report.get().text()).contains("next: kubectl ");
+    var causes =
+        members.stream().map(member -> new DoctorRunner.Cause(fault.cause(), member)).toList();
+    if (!report.get().causes().containsAll(causes)) {
+      waiter.until(
+          "the doctor reports " + causes, () -> doctorRunner.run().causes().containsAll(causes));
+    }
     var healed = Instant.now();
     fault.injection().heal();
     Set<String> reportedAfterHealing = new LinkedHashSet<>();
