@@ -71,7 +71,8 @@ class ScalingCrashIT extends EnsembleTestBase {
     int changes = Math.abs(voters - liveMembers.voters().size());
     int crashes = operators.applyWithCrashes(Manifests.ensemble(ZK, voters), nextCrash).size();
 
-    assertThat(operators.endState()).isEqualTo(expected);
+    // The PDB can still block evictions while clients reconnect.
+    cluster.await(() -> assertThat(operators.endState()).isEqualTo(expected));
     assertThat(liveMembers.voters()).hasSize(voters);
     assertThat(liveMembers.configVersions("zk-0")).hasSize(versions + changes);
     return crashes;
