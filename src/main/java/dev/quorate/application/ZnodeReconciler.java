@@ -118,7 +118,7 @@ record ZnodeReconciler(
         return reject(znode, ConditionValue.invalidSpec("spec.path: " + e.getMessage()), context);
       }
       var message = "a request to the ensemble failed: " + e.getMessage();
-      return wasReady(znode)
+      return StatusConditions.isReady(conditionsOf(znode), znode.getMetadata().getGeneration())
           ? requeueAfter(ResourceRequeueDelays.WHILE_WAITING)
           : reject(znode, ConditionValue.ofFalse(Reason.WAITING_FOR_CLUSTER, message), context);
     }
@@ -134,10 +134,6 @@ record ZnodeReconciler(
    * A provisioned subtree stays ready if a session fails. The ZookeeperCluster reports problems of
    * the ensemble.
    */
-  private static boolean wasReady(ZookeeperZnode znode) {
-    return StatusConditions.isReady(conditionsOf(znode), znode.getMetadata().getGeneration());
-  }
-
   private static List<Condition> conditionsOf(ZookeeperZnode znode) {
     return znode.getStatus() == null ? null : znode.getStatus().conditions();
   }

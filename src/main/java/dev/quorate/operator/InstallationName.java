@@ -38,12 +38,8 @@ final class InstallationName {
             ? lease.name()
             : lease
                 .identity()
-                .map(InstallationName::deploymentName)
+                .map(pod -> DEPLOYMENT_POD_NAME.matcher(pod).replaceFirst("$1"))
                 .orElseGet(() -> hostAndPort(config)));
-  }
-
-  private static String deploymentName(String pod) {
-    return DEPLOYMENT_POD_NAME.matcher(pod).replaceFirst("$1");
   }
 
   /** Two processes on one machine have different ports, unless both are configured with port 0. */
