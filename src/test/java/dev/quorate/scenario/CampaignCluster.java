@@ -77,6 +77,10 @@ final class CampaignCluster implements AutoCloseable {
     try (var run = new CampaignRun(cluster, sequence.spec())) {
       last = run.perform(sequence.steps());
     }
+    // The PDB can block evictions until the operator has seen the clients leave.
+    var pdb = cluster.client().policy().v1().podDisruptionBudget().withName(ZK);
+    cluster.await(
+        () -> assertThat(pdb.get().getSpec().getMaxUnavailable().getIntVal()).isPositive());
     var state = describe();
     delete();
     if (!FRESH_STATES.containsKey(manifest(last))) {
