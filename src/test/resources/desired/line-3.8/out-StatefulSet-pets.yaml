@@ -98,6 +98,11 @@ spec:
             \ -Dznode.container.maxNeverUsedIntervalMs=300000"
         - name: "ZOOCFGDIR"
           value: "/tmp/quorate-tools"
+        - name: "QUORATE_HISTORY"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.annotations['zookeeper.quorate.dev/history']"
         image: "docker.io/library/zookeeper:3.8.6"
         livenessProbe:
           exec:

@@ -100,6 +100,11 @@ spec:
           value: "true"
         - name: "ZOOCFGDIR"
           value: "/tmp/quorate-tools"
+        - name: "QUORATE_HISTORY"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.annotations['zookeeper.quorate.dev/history']"
         - name: "QUORATE_BOOTSTRAP_DIR"
           value: "/quorate/bootstrap"
         image: "docker.io/library/zookeeper:3.9.5"
@@ -229,6 +234,11 @@ spec:
           value: "true"
         - name: "ZOOCFGDIR"
           value: "/tmp/quorate-tools"
+        - name: "QUORATE_HISTORY"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.annotations['zookeeper.quorate.dev/history']"
         image: "docker.io/library/zookeeper:3.9.5"
         name: "quorate-volumes"
         resources:

@@ -101,6 +101,11 @@ spec:
             \ -Dznode.container.maxNeverUsedIntervalMs=300000"
         - name: "ZOOCFGDIR"
           value: "/tmp/quorate-tools"
+        - name: "QUORATE_HISTORY"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.annotations['zookeeper.quorate.dev/history']"
         - name: "TZ"
           value: "Europe/Berlin"
         image: "docker.io/library/zookeeper:3.9.5"

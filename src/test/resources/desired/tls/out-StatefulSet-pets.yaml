@@ -102,6 +102,11 @@ spec:
           value: "/quorate/tls"
         - name: "ZOOCFGDIR"
           value: "/tmp/quorate-tools"
+        - name: "QUORATE_HISTORY"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.annotations['zookeeper.quorate.dev/history']"
         image: "docker.io/library/zookeeper:3.9.5"
         livenessProbe:
           exec:

@@ -51,6 +51,9 @@ public final class Labels {
   /** Pod annotation: present if the server runs with the guard against ZOOKEEPER-2846. */
   public static final String SYNC_GUARD = GROUP + "/sync-guard";
 
+  /** Pod annotation: the restore or recovery that the pod expects in the membership ConfigMap. */
+  public static final String HISTORY = GROUP + "/history";
+
   /** PVC annotation: the record of {@link PvcSettings}. */
   public static final String PVC_SETTINGS = GROUP + "/settings";
 

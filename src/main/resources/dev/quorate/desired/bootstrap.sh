@@ -88,6 +88,19 @@ desired_history() {
   first_line "$QUORATE_MEMBERSHIP_DIR/history"
 }
 
+# The kubelet mounts ConfigMaps from a cache, so a new pod can get the membership list from before a recovery. The ConfigMap
+# can also be newer than the pod. So each pod waits only once, for longer than the kubelet needs to update a volume.
+wait_for_current_history() {
+  local expected checked=$QUORATE_RUN_DIR/quorate-history-checked deadline=$((SECONDS + 180))
+  IFS= read -r expected <<<"${QUORATE_HISTORY:-}"
+  [[ -n $expected && ! -e $checked ]] || return 0
+  [[ $(desired_history) == "$expected" ]] || say "waiting for the kubelet to update the membership list for '$expected'"
+  while [[ $(desired_history) != "$expected" ]] && ((SECONDS < deadline)); do
+    sleep 0.5
+  done
+  write_atomically "$checked" <<<"$expected"
+}
+
 is_of_another_history() {
   local desired
   desired=$(desired_history)

@@ -475,6 +475,7 @@ main() {
   read_environment
   check_mounts
   check_access
+  wait_for_current_history
   give_id_to_standalone_volume
   check_identity
   wait_for_own_name

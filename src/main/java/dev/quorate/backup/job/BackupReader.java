@@ -179,7 +179,7 @@ public record BackupReader(
             "the transaction log archive has a gap after zxid 0x%x, so its end cannot be restored; wait until the storage has all files, or set spec.restoreFrom.until to a time before the gap"
                 .formatted(database.zxid()));
       }
-      pause();
+      pause(sleeper, POLL_INTERVAL);
     }
     // The log files of earlier releases do not record where they end.
     if (Long.compareUnsigned(database.zxid(), candidates.getFirst().zxid()) < 0) {
@@ -240,19 +240,19 @@ public record BackupReader(
   /** Each attempt loads the backup again, which costs far more than a listing. */
   private void awaitChange(BackupStorageBackend store, Set<String> files) throws IOException {
     for (int i = 0; i < MAX_POLLS_PER_ATTEMPT; i++) {
-      pause();
+      pause(sleeper, POLL_INTERVAL);
       if (!files.equals(Set.copyOf(store.list()))) {
         return;
       }
     }
   }
 
-  private void pause() throws IOException {
+  static void pause(Sleeper sleeper, Duration duration) throws IOException {
     try {
-      sleeper.sleep(POLL_INTERVAL);
+      sleeper.sleep(duration);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted while waiting for the transaction log archive", e);
+      throw new IOException("the restore was interrupted", e);
     }
   }
 

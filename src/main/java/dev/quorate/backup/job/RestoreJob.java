@@ -12,6 +12,7 @@ import dev.quorate.model.job.TaskJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -36,6 +37,7 @@ import org.slf4j.LoggerFactory;
 public record RestoreJob(
     RestoreTask task, Optional<BackupKey> key, Path podDir, InstantSource clock, Sleeper sleeper) {
   private static final Logger LOG = LoggerFactory.getLogger(RestoreJob.class);
+  private static final int CONFIG_MAP_WAIT_SECONDS = 180;
   private static final String DATABASE_DIR = "version-2";
   private static final String CONF_DIR = "conf";
   private static final String HISTORY_FILE = "history";
@@ -60,6 +62,7 @@ public record RestoreJob(
     // First, so that an interrupted cleanup does not look like an interrupted move.
     Directories.deleteRecursively(work.resolve(CONF_DIR));
     Directories.deleteRecursively(work);
+    awaitPublishedHistory();
     var skipReason = findSkipReason(data);
     if (skipReason.isPresent()) {
       LOG.info("skipping the restore: {}", skipReason.get());
@@ -106,6 +109,18 @@ public record RestoreJob(
         .filter(json -> isCurrent && !json.isEmpty());
   }
 
+  /** The kubelet can mount an outdated ConfigMap. The start script waits in the same way. */
+  private void awaitPublishedHistory() throws IOException {
+    for (int seconds = 0; seconds < CONFIG_MAP_WAIT_SECONDS && !isHistoryPublished(); seconds++) {
+      BackupReader.pause(sleeper, Duration.ofSeconds(1));
+    }
+  }
+
+  private boolean isHistoryPublished() throws IOException {
+    return task.history() == null
+        || readFirstLine(Path.of(task.membership(), HISTORY_FILE)).equals(task.history());
+  }
+
   private Optional<String> findSkipReason(Path data) throws IOException {
     if (!readFirstLine(Path.of(task.membership(), "servers")).equals(task.server())
         || Files.readAllLines(Path.of(task.membership(), "servers")).size() != 1) {
@@ -114,8 +129,7 @@ public record RestoreJob(
     if (task.history() != null) {
       boolean isDone =
           readFirstLine(data.resolve(CONF_DIR).resolve(HISTORY_FILE)).equals(task.history());
-      return readFirstLine(Path.of(task.membership(), HISTORY_FILE)).equals(task.history())
-              && !isDone
+      return isHistoryPublished() && !isDone
           ? Optional.empty()
           : Optional.of("the restore has already finished or has not started yet");
     }

@@ -1,7 +1,10 @@
 package dev.quorate.backup.job;
 
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
 import dev.quorate.backup.Directories;
 import dev.quorate.backup.storage.BackupKey;
+import dev.quorate.model.Sleeper;
 import dev.quorate.model.job.RestoreParameters;
 import dev.quorate.model.job.RestoreTask;
 import dev.quorate.model.job.StorageLocation;
@@ -22,6 +25,7 @@ final class RestoreJobFixture {
   private final StorageLocation location;
   private Instant until;
   private InstantSource clock = InstantSource.system();
+  private Sleeper sleeper = _ -> {};
   private final Path volume;
   private final Path pod;
   private final Path membership;
@@ -51,6 +55,17 @@ final class RestoreJobFixture {
     Files.writeString(membership.resolve("history"), historyId);
   }
 
+  /** Lets the kubelet update the membership files only once the job waits. */
+  void publishHistoryLate(String historyId) {
+    sleeper =
+        _ ->
+            assertThatNoException()
+                .isThrownBy(() -> {
+                  setMemberCount(1);
+                  publishHistory(historyId);
+                });
+  }
+
   /** Restores into a new ensemble. */
   void restore(Optional<BackupKey> key) throws IOException {
     run(key, null);
@@ -77,7 +92,7 @@ final class RestoreJobFixture {
             volume.toString(),
             membership.toString(),
             history);
-    new RestoreJob(task, key, pod, clock, _ -> {}).run();
+    new RestoreJob(task, key, pod, clock, sleeper).run();
   }
 
   void wipe() throws IOException {

@@ -30,6 +30,8 @@ import org.apache.zookeeper.txn.CreateTxn;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a restore uses the requested data, or explains why it is not available. */
 @RequiresPosix
@@ -214,6 +216,20 @@ class RestoreJobTest {
         .singleElement()
         .satisfies(
             aside -> assertThat(aside.resolve("version-2/snapshot.1")).hasContent("previous"));
+  }
+
+  /** Otherwise the member starts with its previous data, which an only voter would then serve. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void restoreWaitsForAnOutdatedConfigMap(int voters) throws IOException {
+    server.backUp(backupRepository, "nightly", "team/zk", NIGHT);
+    var member = new RestoreJobFixture(folder, storageLocation());
+    member.setMemberCount(voters);
+    member.publishHistoryLate("restore nightly");
+
+    member.restoreInPlace("restore nightly");
+
+    assertThat(member.volume().resolve("conf/history")).hasContent("restore nightly");
   }
 
   @Test

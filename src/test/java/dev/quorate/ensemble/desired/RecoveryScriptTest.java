@@ -58,6 +58,35 @@ class RecoveryScriptTest extends MemberScriptTestBase {
     }
   }
 
+  /** With the previous membership list, the member would look for its lost peers indefinitely. */
+  @Test
+  void chosenMemberWaitsForAnOutdatedConfigMap() throws Exception {
+    MemberVolume.ofMember(member, "100000000", serverLines);
+    member.withEnv("QUORATE_HISTORY", member.podName() + " first");
+    var process = member.start();
+    process.awaitOutput("waiting for the kubelet to update the membership list");
+
+    recoverFrom(member, "first");
+
+    process.awaitOutput("starts as the only member");
+    assertThat(process.awaitExitCode()).isZero();
+  }
+
+  /** Pods with ephemeral storage survive a recovery, and keep their annotation. */
+  @Test
+  void podDoesNotWaitForItsHistoryAfterALaterRecovery() throws Exception {
+    MemberVolume.ofMember(member, "100000000", serverLines);
+    member.withEnv("QUORATE_HISTORY", member.podName() + " first");
+    recoverFrom(member, "first");
+    assertThat(member.start().awaitExitCode()).isZero();
+
+    recoverFrom(member, "second");
+    var process = member.start();
+
+    assertThat(process.awaitExitCode()).isZero();
+    assertThat(process.output()).contains("starts as the only member").doesNotContain("kubelet");
+  }
+
   @Test
   void intactMemberKeepsItsDataUntilTheChosenMemberServes() throws Exception {
     recoverFrom(chosen, "first");

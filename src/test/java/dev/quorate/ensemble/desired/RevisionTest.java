@@ -9,7 +9,9 @@ import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.desired.object.PropertiesText;
 import dev.quorate.model.ClientServiceSettings;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.Labels;
 import dev.quorate.model.LoggingSettings;
+import dev.quorate.model.PodDnsMode;
 import dev.quorate.model.PvcSettings;
 import dev.quorate.model.StorageSettings;
 import dev.quorate.model.Topology;
@@ -79,6 +81,37 @@ class RevisionTest {
     assertThat(forming.revisions().voters()).isEqualTo(formed.revisions().voters());
     assertThat(forming.configuration()).isEqualTo(formed.configuration());
     assertThat(forming.voters()).isNotEqualTo(formed.voters());
+  }
+
+  @Test
+  void historyReachesThePodsAndKeepsTheRevision() {
+    var ensemble = Ensembles.three();
+    var formed = Topologies.formed(ensemble);
+    var data =
+        new Topology.StoredData(
+            Optional.of("zk-1 first"),
+            false,
+            formed.data().lastRunningVersion(),
+            false,
+            formed.data().memberRecords());
+
+    var recovered =
+        desired(
+            ensemble,
+            new Topology(
+                3,
+                0,
+                formed.servers(),
+                true,
+                1,
+                formed.addresses(),
+                formed.security(),
+                data,
+                PodDnsMode.POD_ADDRESS));
+
+    assertThat(recovered.voters().getSpec().getTemplate().getMetadata().getAnnotations())
+        .containsEntry(Labels.HISTORY, "zk-1 first");
+    assertThat(recovered.revisions().voters()).isEqualTo(revision(ensemble));
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.Labels;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
@@ -45,6 +46,21 @@ class RecoveryTest {
         .asString()
         .startsWith("2 pods for server.2=zk-1.")
         .doesNotContain("server.1", "server.3");
+  }
+
+  /** The annotation lets a pod recognize an outdated membership ConfigMap. */
+  @Test
+  void firstPodsKnowTheirHistory() {
+    var begin =
+        (Action.BeginHistory)
+            steps.plan(RECOVERY_REQUESTED, stopped()).actions().stream()
+                .filter(Action::isDisruptive)
+                .findFirst()
+                .orElseThrow();
+
+    assertThat(begin.statefulSet().getSpec().getTemplate().getMetadata().getAnnotations())
+        .containsEntry(
+            Labels.HISTORY, RECOVERY_REQUESTED.requests().newHistory().orElseThrow().marker());
   }
 
   /** A decision based on the number of pods would consider two members lost. */

@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param revision a hash of the template and the files that it mounts. It omits what must not
  *     restart members: the additions for the first bootstrap, host aliases and DNS options, the
  *     probes, the configuration folder of the image's tools, the default selectors of placement
- *     rules, the default AdminServer address, the sync guard, and some of the scripts
+ *     rules, the default AdminServer address, the sync guard, the history, and some of the scripts
  */
 public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
   /**
@@ -42,7 +42,7 @@ public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
     String revision = Fingerprint.of(withOverlay(ensemble, hashed));
     var pod = baseTemplate(ensemble, role, files.configMapName(ensemble), topology, !formed);
     pod = AdminServerTemplate.applyTo(pod, ensemble, topology);
-    pod = ServerEnvironment.withToolConfiguration(pod);
+    pod = ServerEnvironment.withUnhashedVariables(pod);
     pod = KubeletProbes.applyTo(pod, ensemble);
     pod = HostAliasesTemplate.applyTo(pod, resourceNames, topology.addresses());
     var tree = withOverlay(ensemble, pod);
@@ -50,6 +50,8 @@ public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
     var annotations = tree.withObject("/metadata/annotations");
     annotations.put(Labels.REVISION, revision);
     annotations.put(Labels.SYNC_GUARD, "true");
+    topology.data().history().ifPresent(marker -> annotations.put(Labels.HISTORY, marker));
+
     if (!annotations.has(SAFE_TO_EVICT_VOLUMES)) {
       annotations.put(
           SAFE_TO_EVICT_VOLUMES, MemberMount.TMP.volume() + "," + MemberMount.LOGS.volume());

@@ -4,6 +4,7 @@ import static dev.quorate.ensemble.desired.object.PodParts.envVar;
 
 import dev.quorate.ensemble.desired.object.PodParts;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.Role;
@@ -60,14 +61,17 @@ final class ServerEnvironment {
   }
 
   /**
-   * Points {@code zkServer.sh} and {@code zkCli.sh}, when a user runs them in the container, at the
-   * folder that {@code tools.sh} prepares. The variable does not enter the revision hash.
+   * Adds the variables that do not enter the revision hash. {@code ZOOCFGDIR} points a user's
+   * {@code zkServer.sh} and {@code zkCli.sh} at the folder that {@code tools.sh} prepares.
    */
-  static PodTemplateSpec withToolConfiguration(PodTemplateSpec template) {
+  static PodTemplateSpec withUnhashedVariables(PodTemplateSpec template) {
     return new PodTemplateSpecBuilder(template)
         .editSpec()
         .editMatchingContainer(ServerContainer::isServer)
         .addToEnv(envVar("ZOOCFGDIR", MemberMount.TMP.path() + "/quorate-tools"))
+        .addToEnv(
+            fieldRefEnvVar(
+                "QUORATE_HISTORY", "metadata.annotations['%s']".formatted(Labels.HISTORY)))
         .endContainer()
         .endSpec()
         .build();

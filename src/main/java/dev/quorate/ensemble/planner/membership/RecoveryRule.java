@@ -221,13 +221,17 @@ public final class RecoveryRule implements PlanningRule {
             .formatted(
                 input.podName(request.member()),
                 request.backup().map(RestoreSource::displayName).orElse("its own data"));
+    var voters = StatefulSetScaling.withReplicas(Role.VOTER, input, replicas);
+    var podAnnotations = voters.getSpec().getTemplate().getMetadata().getAnnotations();
+    podAnnotations.put(Labels.HISTORY, request.marker());
+
     return new RuleResult.Act(
         stage(message),
         new Action.BeginHistory(
             request.member(),
             PvcRecords.forNewHistory(input, request.member()),
             singleMemberConfigMap(input, request),
-            StatefulSetScaling.withReplicas(Role.VOTER, input, replicas),
+            voters,
             message));
   }
 
