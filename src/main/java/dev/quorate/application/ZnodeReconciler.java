@@ -118,6 +118,8 @@ record ZnodeReconciler(
         return reject(znode, ConditionValue.invalidSpec("spec.path: " + e.getMessage()), context);
       }
       var message = "a request to the ensemble failed: " + e.getMessage();
+      // A provisioned subtree stays ready if a session fails. The ZookeeperCluster reports problems
+      // of the ensemble.
       return StatusConditions.isReady(conditionsOf(znode), znode.getMetadata().getGeneration())
           ? requeueAfter(ResourceRequeueDelays.WHILE_WAITING)
           : reject(znode, ConditionValue.ofFalse(Reason.WAITING_FOR_CLUSTER, message), context);
@@ -130,10 +132,6 @@ record ZnodeReconciler(
     return clock.instant().isBefore(created.plus(ResourceRequeueDelays.WHILE_WAITING));
   }
 
-  /**
-   * A provisioned subtree stays ready if a session fails. The ZookeeperCluster reports problems of
-   * the ensemble.
-   */
   private static List<Condition> conditionsOf(ZookeeperZnode znode) {
     return znode.getStatus() == null ? null : znode.getStatus().conditions();
   }
