@@ -221,7 +221,7 @@ class RestoreJobTest {
   /** Otherwise the member starts with its previous data, which an only voter would then serve. */
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void restoreWaitsForAnOutdatedConfigMap(int voters) throws IOException {
+  void restoreWaitsForTheCurrentConfigMap(int voters) throws IOException {
     server.backUp(backupRepository, "nightly", "team/zk", NIGHT);
     var member = new RestoreJobFixture(folder, storageLocation());
     member.setMemberCount(voters);

@@ -60,7 +60,7 @@ class RecoveryScriptTest extends MemberScriptTestBase {
 
   /** With the previous membership list, the member would look for its lost peers indefinitely. */
   @Test
-  void chosenMemberWaitsForAnOutdatedConfigMap() throws Exception {
+  void chosenMemberWaitsForTheCurrentConfigMap() throws Exception {
     MemberVolume.ofMember(member, "100000000", serverLines);
     member.withEnv("QUORATE_HISTORY", member.podName() + " first");
     var process = member.start();

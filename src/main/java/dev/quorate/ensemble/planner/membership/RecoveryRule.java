@@ -222,6 +222,7 @@ public final class RecoveryRule implements PlanningRule {
                 input.podName(request.member()),
                 request.backup().map(RestoreSource::displayName).orElse("its own data"));
     var voters = StatefulSetScaling.withReplicas(Role.VOTER, input, replicas);
+    // The desired pod template gets the new history only after the ConfigMap has it.
     var podAnnotations = voters.getSpec().getTemplate().getMetadata().getAnnotations();
     podAnnotations.put(Labels.HISTORY, request.marker());
 
