@@ -4,9 +4,12 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.ExecutionResult;
 import dev.quorate.ensemble.reconcile.ReconcilerComponents;
+import dev.quorate.ensemble.state.AuthFacts;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
+import dev.quorate.ensemble.state.SourceEnsembleFacts;
+import dev.quorate.ensemble.state.StableAddressFacts;
 import dev.quorate.ensemble.state.SuperuserFacts;
 import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.ensemble.status.ReconcileSummary;
@@ -14,6 +17,7 @@ import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.ServerIdMapping;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
 import java.util.List;
@@ -73,6 +77,10 @@ record WarmUp(
         SuperuserFacts.ABSENT,
         TlsFacts.NONE,
         new TreeMap<>(),
-        QuorumView.of(resourceNames, List.of()));
+        QuorumView.of(resourceNames, List.of()),
+        ServerIdMapping.DEFAULT,
+        SourceEnsembleFacts.NONE,
+        StableAddressFacts.DISABLED,
+        AuthFacts.NONE);
   }
 }

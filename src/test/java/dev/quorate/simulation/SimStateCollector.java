@@ -1,5 +1,6 @@
 package dev.quorate.simulation;
 
+import dev.quorate.ensemble.state.AuthFacts;
 import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedMember;
@@ -13,6 +14,8 @@ import dev.quorate.ensemble.state.PodReadinessIssue;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.ensemble.state.ServerFacts;
+import dev.quorate.ensemble.state.SourceEnsembleFacts;
+import dev.quorate.ensemble.state.StableAddressFacts;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.SuperuserFacts;
 import dev.quorate.ensemble.state.TlsFacts;
@@ -120,7 +123,11 @@ record SimStateCollector(
         superuser(),
         hasCertificates ? spec.certificates() : TlsFacts.NONE,
         members,
-        view.apply(members.values(), servers));
+        view.apply(members.values(), servers),
+        ServerIdMapping.DEFAULT,
+        SourceEnsembleFacts.NONE,
+        StableAddressFacts.DISABLED,
+        AuthFacts.NONE);
   }
 
   private SortedMap<MemberId, ObservedMember> members(
@@ -450,7 +457,9 @@ record SimStateCollector(
             Probed.known(sync),
             Probed.known(config(resourceNames, member.disk().config())),
             Probed.unknown("not asked"),
-            Probed.unknown("not asked")));
+            Probed.unknown("not asked"),
+            ServerFacts.Timings.NONE,
+            false));
   }
 
   /** Returns the zxid of the last transaction, which is from this epoch or an earlier one. */

@@ -177,7 +177,11 @@ public final class VolumeStateBuilder {
         state.superuser(),
         state.tls(),
         state.members(),
-        state.quorum());
+        state.quorum(),
+        state.numbering(),
+        state.source(),
+        state.podNames(),
+        state.auth());
   }
 
   private static StatefulSetFacts withVolumes(

@@ -59,36 +59,6 @@ public record ObservedState(
     members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
   }
 
-  /** Creates the state of an ensemble that the operator bootstraps itself, without migration. */
-  @SuppressWarnings("checkstyle:ParameterNumber")
-  public ObservedState(
-      Instant now,
-      List<LiveObject> objects,
-      boolean formedInStatus,
-      List<String> publishedOutline,
-      Probed<Optional<RecordedMembership>> membership,
-      Map<Role, StatefulSetFacts> statefulSets,
-      SuperuserFacts superuser,
-      TlsFacts tls,
-      SortedMap<MemberId, ObservedMember> members,
-      QuorumView quorum) {
-    this(
-        now,
-        objects,
-        formedInStatus,
-        publishedOutline,
-        membership,
-        statefulSets,
-        superuser,
-        tls,
-        members,
-        quorum,
-        ServerIdMapping.DEFAULT,
-        SourceEnsembleFacts.NONE,
-        StableAddressFacts.DISABLED,
-        AuthFacts.NONE);
-  }
-
   /**
    * Returns a copy without the values that change while the ensemble is idle: time, transaction
    * counters and load.

@@ -27,7 +27,9 @@ public sealed interface ServerFacts {
               serving.sync(),
               serving.config(),
               serving.load().map(Load::withOnlyCoarseSize),
-              serving.totals().map(_ -> Totals.NONE));
+              serving.totals().map(_ -> Totals.NONE),
+              Timings.NONE,
+              false);
     };
   }
 
@@ -59,18 +61,6 @@ public sealed interface ServerFacts {
       boolean hasSeparateLogDir)
       implements ServerFacts {
     private static final long EPOCH_MASK = -1L << Integer.SIZE;
-
-    /** Creates the facts of a server that reports no timings. */
-    public Serving(
-        ServerMode mode,
-        long zxid,
-        String version,
-        Probed<Sync> sync,
-        Probed<QuorumConfig> config,
-        Probed<Load> load,
-        Probed<Totals> totals) {
-      this(mode, zxid, version, sync, config, load, totals, Timings.NONE, false);
-    }
 
     /** Returns a copy with a different role and state in the quorum. */
     public Serving withQuorumState(

@@ -40,27 +40,6 @@ public record ValidationContext(
     Optional<String> lastRestartAt) {
 
   /** Creates a context for a cluster that has no Services yet. */
-  public ValidationContext(
-      OperatorDefaults defaults,
-      Optional<ZooKeeperVersion> runningVersion,
-      Optional<ZooKeeperVersion> lastRunningVersion,
-      Optional<ZooKeeperVersion> recordedVersion,
-      OptionalLong requestLimit,
-      UsersByAuthMethod users,
-      Optional<Violation> restoreViolation) {
-    this(
-        defaults,
-        runningVersion,
-        lastRunningVersion,
-        recordedVersion,
-        requestLimit,
-        users,
-        restoreViolation,
-        _ -> Optional.empty(),
-        AppliedConfig.NONE,
-        Optional.empty());
-  }
-
   public ValidationContext(OperatorDefaults defaults, Optional<ZooKeeperVersion> runningVersion) {
     this(
         defaults,
@@ -69,6 +48,9 @@ public record ValidationContext(
         runningVersion,
         OptionalLong.empty(),
         UsersByAuthMethod.NONE,
+        Optional.empty(),
+        _ -> Optional.empty(),
+        AppliedConfig.NONE,
         Optional.empty());
   }
 }

@@ -8,6 +8,7 @@ import dev.quorate.ensemble.state.RecordedMembership;
 import dev.quorate.ensemble.validation.EnsembleValidator;
 import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
+import dev.quorate.ensemble.validation.context.AppliedConfig;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.UsersByAuthMethod;
 import dev.quorate.ensemble.validation.context.ValidationTables;
@@ -111,6 +112,9 @@ public record DesiredResourcesCase(Path folder) {
                 Optional.of(RecordedMembership.FALLBACK_VERSION),
                 OptionalLong.empty(),
                 UsersByAuthMethod.NONE,
+                Optional.empty(),
+                _ -> Optional.empty(),
+                AppliedConfig.NONE,
                 Optional.empty()));
     assertThat(validationResult).isInstanceOf(ValidationResult.Valid.class);
     return ((ValidationResult.Valid) validationResult).ensemble();

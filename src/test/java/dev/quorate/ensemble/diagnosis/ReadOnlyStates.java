@@ -1,12 +1,16 @@
 package dev.quorate.ensemble.diagnosis;
 
+import dev.quorate.ensemble.state.AuthFacts;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
+import dev.quorate.ensemble.state.SourceEnsembleFacts;
+import dev.quorate.ensemble.state.StableAddressFacts;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerMode;
 import dev.quorate.testing.Ensembles;
 import java.util.TreeMap;
@@ -30,7 +34,9 @@ final class ReadOnlyStates {
                 Probed.unknown("mntr reports no peer state"),
                 serving.config(),
                 serving.load(),
-                serving.totals()));
+                serving.totals(),
+                ServerFacts.Timings.NONE,
+                false));
     var members = new TreeMap<>(state.members());
     members.put(member.id(), new ObservedMember(member.id(), member.pod(), member.pvc(), readOnly));
     return new ObservedState(
@@ -43,6 +49,10 @@ final class ReadOnlyStates {
         state.superuser(),
         state.tls(),
         members,
-        QuorumView.of(Ensembles.three().names(), members.values()));
+        QuorumView.of(Ensembles.three().names(), members.values()),
+        ServerIdMapping.DEFAULT,
+        SourceEnsembleFacts.NONE,
+        StableAddressFacts.DISABLED,
+        AuthFacts.NONE);
   }
 }

@@ -42,7 +42,9 @@ class StandaloneServerTest {
             Probed.unknown("no"),
             Probed.unknown("no"),
             Probed.unknown("no"),
-            Probed.unknown("no"));
+            Probed.unknown("no"),
+            ServerFacts.Timings.NONE,
+            false);
     var reports =
         StandaloneServer.asOnlyVoter(
             NAMES, replicas, Map.of(ID, pod), Map.of(ID, Probed.known(report)));

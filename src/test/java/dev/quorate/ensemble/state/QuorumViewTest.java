@@ -43,7 +43,9 @@ class QuorumViewTest {
         ownLeader.sync(),
         ownLeader.config().map(config -> withHostNames(resourceNames, config)),
         ownLeader.load(),
-        ownLeader.totals());
+        ownLeader.totals(),
+        ServerFacts.Timings.NONE,
+        false);
   }
 
   private static QuorumConfig withHostNames(ResourceNames resourceNames, QuorumConfig config) {

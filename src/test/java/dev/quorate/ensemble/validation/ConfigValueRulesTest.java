@@ -5,6 +5,7 @@ import static dev.quorate.ensemble.validation.ValidationFixture.violations;
 import static dev.quorate.ensemble.validation.ValidationFixture.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.ensemble.validation.context.AppliedConfig;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.UsersByAuthMethod;
 import java.util.Optional;
@@ -97,6 +98,9 @@ class ConfigValueRulesTest {
             Optional.empty(),
             OptionalLong.of(4_194_304),
             UsersByAuthMethod.NONE,
+            Optional.empty(),
+            _ -> Optional.empty(),
+            AppliedConfig.NONE,
             Optional.empty());
     var validationResult =
         ValidationFixture.VALIDATOR.validate(

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.ensemble.validation.context.AppliedConfig;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.UsersByAuthMethod;
 import java.util.List;
@@ -30,6 +31,9 @@ class UserLockoutValidationTest {
                 Optional.empty(),
                 OptionalLong.empty(),
                 users,
+                Optional.empty(),
+                _ -> Optional.empty(),
+                AppliedConfig.NONE,
                 Optional.empty()));
     return validationResult instanceof ValidationResult.Invalid invalid
         ? invalid.violations().stream().map(Object::toString).toList()

@@ -3,6 +3,7 @@ package dev.quorate.ensemble.validation;
 import static dev.quorate.ensemble.validation.ValidationFixture.STORAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.ensemble.validation.context.AppliedConfig;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.UsersByAuthMethod;
 import dev.quorate.ensemble.validation.context.Violation;
@@ -88,6 +89,9 @@ class VersionRulesTest {
                 Optional.empty(),
                 OptionalLong.empty(),
                 UsersByAuthMethod.NONE,
+                Optional.empty(),
+                _ -> Optional.empty(),
+                AppliedConfig.NONE,
                 Optional.empty()));
     return validationResult instanceof ValidationResult.Invalid invalid
         ? invalid.violations()

@@ -142,6 +142,8 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
                 Probed.unknown("imagined"),
                 Probed.unknown("imagined"),
                 Probed.unknown("imagined"),
-                Probed.unknown("imagined"))));
+                Probed.unknown("imagined"),
+                ServerFacts.Timings.NONE,
+                false)));
   }
 }

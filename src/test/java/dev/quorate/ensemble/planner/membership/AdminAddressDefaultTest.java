@@ -61,7 +61,11 @@ class AdminAddressDefaultTest {
         state.superuser(),
         state.tls(),
         state.members(),
-        state.quorum());
+        state.quorum(),
+        state.numbering(),
+        state.source(),
+        state.podNames(),
+        state.auth());
   }
 
   @Test

@@ -100,7 +100,9 @@ class MigrationTest {
                   Probed.known(sync),
                   Probed.known(config),
                   Probed.unknown("-"),
-                  Probed.unknown("-"))));
+                  Probed.unknown("-"),
+                  ServerFacts.Timings.NONE,
+                  false)));
     }
     return new SourceEnsembleFacts(SOURCE_SERVERS, responses);
   }
