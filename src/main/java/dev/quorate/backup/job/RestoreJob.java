@@ -111,6 +111,9 @@ public record RestoreJob(
 
   /** The kubelet can mount an outdated ConfigMap. The start script waits in the same way. */
   private void awaitPublishedHistory() throws IOException {
+    if (!isHistoryPublished()) {
+      LOG.info("waiting for the kubelet to update the membership list for '{}'", task.history());
+    }
     for (int seconds = 0; seconds < CONFIG_MAP_WAIT_SECONDS && !isHistoryPublished(); seconds++) {
       BackupReader.pause(sleeper, Duration.ofSeconds(1));
     }
