@@ -133,49 +133,17 @@ public record Ensemble(
   public Ensemble forRole(Role role) {
     return role == Role.VOTER
         ? this
-        : new Ensemble(
-            names,
-            owner,
-            version,
-            image,
-            voters,
-            observers,
-            config,
-            jvm,
-            logging,
-            observers.storage().orElse(storage),
-            access,
-            tls,
-            requests,
-            observers.pod().orElse(pod),
-            rollout,
-            diagnosis,
-            paused,
-            approval,
-            auth);
+        : copyWith(voters, observers.storage().orElse(storage), observers.pod().orElse(pod));
   }
 
   public Ensemble withVoters(int voterCount) {
+    return copyWith(voterCount, storage, pod);
+  }
+
+  private Ensemble copyWith(int voters, StorageSettings storage, PodSettings pod) {
     return new Ensemble(
-        names,
-        owner,
-        version,
-        image,
-        voterCount,
-        observers,
-        config,
-        jvm,
-        logging,
-        storage,
-        access,
-        tls,
-        requests,
-        pod,
-        rollout,
-        diagnosis,
-        paused,
-        approval,
-        auth);
+        names, owner, version, image, voters, observers, config, jvm, logging, storage, access, tls,
+        requests, pod, rollout, diagnosis, paused, approval, auth);
   }
 
   /**
