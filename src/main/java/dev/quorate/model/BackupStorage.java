@@ -22,6 +22,13 @@ public record BackupStorage(
   /** The entry of the key Secret that holds the encryption key. */
   public static final String ENCRYPTION_KEY_ENTRY = "key";
 
+  /** Ignores the credentials and the endpoint, because several can lead to the same files. */
+  public boolean hasSameFilesAs(BackupStorage other) {
+    return path.equals(other.path)
+        && pvcName.equals(other.pvcName)
+        && bucket.map(Bucket::name).equals(other.bucket.map(Bucket::name));
+  }
+
   /**
    * An S3 bucket.
    *

@@ -165,15 +165,15 @@ public final class BackupControllers implements AutoCloseable {
   }
 
   /**
-   * Requeues unfinished backups and all schedules. A log archive belongs to one history, so its
-   * pods must follow every change of the ensemble.
+   * Requeues the namespace's unfinished backups, whose storage the ensemble may restore from, and
+   * all schedules. A log archive belongs to one history, so its pods must follow every change of
+   * the ensemble.
    */
   private void requeueResourcesOf(ResourceID cluster) {
     cachedBackups()
         .filter(backup -> !BackupPhase.of(backup).isFinished())
-        .filter(backup -> backup.getSpec() != null)
-        .filter(backup -> EnsembleLookup.refersTo(cluster, backup, backup.getSpec().clusterRef()))
         .map(ResourceID::fromResource)
+        .filter(backup -> backup.getNamespace().equals(cluster.getNamespace()))
         .forEach(backups::requestReconcile);
     boolean mayWaitForLog = uploads.hasRecentTarget(cluster, clock.instant());
     cachedSchedules()

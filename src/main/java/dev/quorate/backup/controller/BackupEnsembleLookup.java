@@ -1,11 +1,15 @@
 package dev.quorate.backup.controller;
 
 import dev.quorate.api.ClusterReferenceSpec;
+import dev.quorate.api.ZookeeperBackup;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.lookup.EnsembleLookup.Result;
 import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
+import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.ConditionValue;
+import dev.quorate.model.NewHistoryRequest;
+import dev.quorate.model.ResourceNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 
@@ -45,6 +49,30 @@ record BackupEnsembleLookup(EnsembleLookup ensembles) {
     return ensembles.findCached(resource, reference).isPresent()
         ? ensembles.ensembles().dataVerdict(EnsembleLookup.clusterId(resource, reference))
         : Verdict.PENDING;
+  }
+
+  /** If its backup expired, a restore would fail, possibly after it has stopped the members. */
+  boolean awaitsRestore(ZookeeperBackup backup, CachedEnsemble source) {
+    var data = source.topology().data();
+    var requested = source.ensemble().requests().newHistory().map(NewHistoryRequest::marker);
+    return data.restoring()
+        || (requested.isPresent() && !requested.equals(data.history()))
+        || isReadByNewEnsemble(backup, source.ensemble().names());
+  }
+
+  /** Other namespaces are ignored, because a tenant could otherwise fill the storage. */
+  private boolean isReadByNewEnsemble(ZookeeperBackup backup, ResourceNames source) {
+    var spec = backup.getSpec();
+    if (BackupSpecValidator.validate(spec.unreadable(), spec.storage()).isPresent()) {
+      return false;
+    }
+    var storage = BackupStorageRules.toBackupStorage(spec.storage(), source.qualifiedName());
+    return ensembles.ensembles().ids().stream()
+        .flatMap(id -> ensembles.ensembles().find(id).stream())
+        .filter(cached -> cached.ensemble().names().namespace().equals(source.namespace()))
+        .filter(cached -> !cached.topology().formed())
+        .flatMap(cached -> cached.ensemble().requests().restore().stream())
+        .anyMatch(restore -> restore.storage().hasSameFilesAs(storage));
   }
 
   /** Returns why no pod may copy the leader's data now (invariant I16). */

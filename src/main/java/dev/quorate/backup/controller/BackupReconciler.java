@@ -11,7 +11,6 @@ import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Labels;
-import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
 import dev.quorate.model.job.BackupStep;
 import dev.quorate.runtime.resource.ResourceRequeueDelays;
@@ -88,7 +87,8 @@ record BackupReconciler(
     var verdict = ensembles.dataVerdict(backup, backup.getSpec().clusterRef());
     var cached = ensembles.ensembles().findCached(backup, backup.getSpec().clusterRef());
     boolean keepsAll =
-        verdict == Verdict.MEMBER_DIVERGED || cached.filter(this::awaitsRestore).isPresent();
+        verdict == Verdict.MEMBER_DIVERGED
+            || cached.filter(source -> ensembles.awaitsRestore(backup, source)).isPresent();
     ownedPods.unfinished().stream()
         .filter(pod -> !pod.isMarkedForDeletion())
         .filter(pod ->
@@ -96,13 +96,6 @@ record BackupReconciler(
                 || cached.filter(now -> BackupPodLauncher.isOutdated(pod, now)).isPresent()
                 || (keepsAll && BackupPodLauncher.appliesRetention(pod)))
         .forEach(pods::delete);
-  }
-
-  /** If its backup expired after the trial, a restore would stop the members and then fail. */
-  private boolean awaitsRestore(CachedEnsemble cached) {
-    var data = cached.topology().data();
-    var requested = cached.ensemble().requests().newHistory().map(NewHistoryRequest::marker);
-    return data.restoring() || (requested.isPresent() && !requested.equals(data.history()));
   }
 
   private ConditionValue createPodUnlessBlocked(
@@ -116,7 +109,8 @@ record BackupReconciler(
     }
     boolean isConsistent =
         ensembles.dataVerdict(backup, backup.getSpec().clusterRef()) == Verdict.CONSISTENT;
-    var launcher = isConsistent && !awaitsRestore(ensemble) ? pods : pods.withoutRetention();
+    var launcher =
+        isConsistent && !ensembles.awaitsRestore(backup, ensemble) ? pods : pods.withoutRetention();
     return launcher.create(backup, ensemble, ownedPods);
   }
 

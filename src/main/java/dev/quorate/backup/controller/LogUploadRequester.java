@@ -10,7 +10,6 @@ import dev.quorate.model.RestoreSource;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -53,15 +52,7 @@ record LogUploadRequester(EnsembleCache ensembles, Consumer<CachedEnsemble> send
   private boolean isRestoredFrom(BackupStorage storage, Instant now) {
     return ensembles.ids().stream()
         .flatMap(cluster -> findRecentRestore(cluster, now).stream())
-        .anyMatch(restore -> locationOf(restore.storage()).equals(locationOf(storage)));
-  }
-
-  /**
-   * A restore may reach the same files with different credentials or through a different endpoint.
-   */
-  private static List<Object> locationOf(BackupStorage storage) {
-    return List.of(
-        storage.path(), storage.pvcName(), storage.bucket().map(BackupStorage.Bucket::name));
+        .anyMatch(restore -> restore.storage().hasSameFilesAs(storage));
   }
 
   private Optional<RestoreSource> findRecentRestore(ResourceID cluster, Instant now) {

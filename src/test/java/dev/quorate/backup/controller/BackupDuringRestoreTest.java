@@ -7,6 +7,7 @@ import dev.quorate.ensemble.monitor.ClusterMeters;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.local.api.ApiServer;
 import dev.quorate.model.JobImage;
+import dev.quorate.model.RestoreSource;
 import dev.quorate.runtime.loop.LoopSettings;
 import dev.quorate.runtime.metrics.OperatorMeters;
 import dev.quorate.runtime.resource.ControllerGroup;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a scheduled backup whose pod has not finished when the ensemble is restored. */
 @Tag("slow")
@@ -111,6 +114,36 @@ class BackupDuringRestoreTest {
             .singleElement()
             .asString()
             .contains("restore nightly"));
+  }
+
+  private void reconcileCopy(String namespace, String path, ObservedStates states) {
+    var source =
+        new RestoreSource(
+            new JobImage("quorate:1", List.of()),
+            Optional.of("nightly"),
+            Optional.empty(),
+            EnsembleCacheFixture.readOnlyBucket(path));
+    var copy = Ensembles.of(3).inNamespace(namespace).withName("copy").restore(source).build();
+    EnsembleCacheFixture.reconcile(ensembles, copy, states);
+  }
+
+  @Test
+  void nothingExpiresUntilANewEnsembleHasRestoredFromThePath() {
+    reconcileCopy("ns", "ns/zk", ObservedStates.justCreated(3));
+    awaitRetention(false);
+
+    reconcileCopy("ns", "ns/zk", ObservedStates.healthy(3));
+    client.pods().inNamespace("ns").delete();
+    awaitRetention(true);
+  }
+
+  /** Another tenant could otherwise fill the storage, only by naming it. */
+  @ParameterizedTest
+  @CsvSource({"ns, ns/other", "other, ns/zk"})
+  void restoreFromAnotherPathOrNamespaceDoesNotPauseRetention(String namespace, String path) {
+    reconcileCopy(namespace, path, ObservedStates.justCreated(3));
+    client.pods().inNamespace("ns").delete();
+    awaitRetention(true);
   }
 
   @Test
