@@ -8,12 +8,15 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +31,7 @@ public final class AdminServerClient {
 
   private static final String PLAINTEXT_CONNECTIONS = "connections";
   private static final String SECURE_CONNECTIONS = "secure_connections";
+  private static final Pattern DIRECTORY = Pattern.compile("\"data_(?:log_)?dir\" *: *\"([^\"]*)");
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   /** Returns the client connections that have a session. */
@@ -54,6 +58,18 @@ public final class AdminServerClient {
     return List.of("none", "anonymous").contains(connection.path("tls").asText("none"));
   }
 
+  /** Returns whether the server has a dataLogDir that is not its dataDir. */
+  public ParsedResponse<Boolean> hasSeparateLogDir(String host, int port, Duration timeout) {
+    return fetch(
+        host,
+        port,
+        "configuration",
+        timeout,
+        body ->
+            new ParsedResponse.Report<>(
+                DIRECTORY.matcher(body).results().map(m -> m.group(1)).distinct().count() > 1));
+  }
+
   /** Returns the JSON response to any command, such as {@code monitor}. */
   public ParsedResponse<String> query(String host, int port, String command, Duration timeout) {
     return fetch(host, port, command, timeout, ParsedResponse.Report::new);
@@ -74,7 +90,11 @@ public final class AdminServerClient {
           : new ParsedResponse.Unreadable<>(
               "the member's AdminServer returned HTTP status " + response.statusCode());
     } catch (IOException e) {
-      return new ParsedResponse.Unreadable<>("the member's AdminServer does not respond");
+      var message = "the member's AdminServer does not respond";
+      return e instanceof HttpTimeoutException && !(e instanceof HttpConnectTimeoutException)
+          ? new ParsedResponse.Unanswered<>(
+              new FourLetterResponse.Failed(FourLetterResponse.Cause.READ_TIMEOUT, message))
+          : new ParsedResponse.Unreadable<>(message);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return new ParsedResponse.Unreadable<>("interrupted");

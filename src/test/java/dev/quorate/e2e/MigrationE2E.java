@@ -17,6 +17,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Migrates ensembles of every source kind and rolls them back, with the {@code adopt} commands. */
 @Tag("migration")
@@ -56,10 +57,12 @@ class MigrationE2E {
     }
   }
 
-  @Test
-  void handWrittenAdoptionOfASeparateLogDirectoryChangesNothing(TestReporter reporter)
-      throws Exception {
-    var installation = SourceInstallation.withLogDirectoryOnDataVolume("zk");
+  /** By default, the official image forbids {@code conf} and has an AdminServer. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void handWrittenAdoptionOfASeparateLogDirectoryChangesNothing(
+      boolean allowsConf, TestReporter reporter) throws Exception {
+    var installation = SourceInstallation.withLogDirectoryOnDataVolume("zk", allowsConf);
     try (var migration = new MigrationFixture(cluster, installation, "zk", false, reporter)) {
       var source = migration.source();
       var zk = migration.zk();

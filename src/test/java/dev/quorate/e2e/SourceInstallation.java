@@ -36,10 +36,10 @@ record SourceInstallation(String label, String name, String service, Installer i
   }
 
   /** Returns servers with one volume and the dataLogDir /data/log, which {@code conf} shows. */
-  static SourceInstallation withLogDirectoryOnDataVolume(String name) {
+  static SourceInstallation withLogDirectoryOnDataVolume(String name, boolean allowsConf) {
     var kind = SourceKind.OFFICIAL_IMAGE;
     return new SourceInstallation(
-        "log-directory",
+        allowsConf ? "log-directory" : "log-directory-admin",
         name,
         kind.service(name),
         (folder, namespace) ->
@@ -51,7 +51,10 @@ record SourceInstallation(String label, String name, String service, Installer i
                     .replaceFirst(".*name: datalog.*\n", "")
                     .replace(
                         "env:", "env:\n            - {name: ZOO_DATA_LOG_DIR, value: /data/log}")
-                    .replace("srvr,", "conf,srvr,")));
+                    .replace(
+                        "ADMINSERVER_ENABLED, value: \"false",
+                        "ADMINSERVER_ENABLED, value: \"" + !allowsConf)
+                    .replace("srvr,", allowsConf ? "conf,srvr," : "srvr,")));
   }
 
   static String chart(Path folder, String namespace, String manifests) throws IOException {

@@ -2,6 +2,9 @@ package dev.quorate.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -68,6 +71,19 @@ class AdminServerClientTest {
   void unexpectedResponseBodyIsUnreadable(String body) {
     assertThat(AdminServerClient.parse(body, _ -> true))
         .isInstanceOf(ParsedResponse.Unreadable.class);
+  }
+
+  @Test
+  void serverThatAcceptsButDoesNotAnswerIsNotMistakenForAClosedPort() throws IOException {
+    try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      var response =
+          new AdminServerClient()
+              .hasSeparateLogDir(
+                  silent.getInetAddress().getHostAddress(),
+                  silent.getLocalPort(),
+                  Duration.ofSeconds(2));
+      assertThat(response.failedWith(FourLetterResponse.Cause.READ_TIMEOUT)).isTrue();
+    }
   }
 
   @ParameterizedTest

@@ -149,7 +149,7 @@ public final class LiveMemberReader {
 
   /** A failure of the route explains more than the missing response. */
   private static <T> Probed<T> toProbed(ParsedResponse<T> response, MemberRoutes.Route route) {
-    return response instanceof ParsedResponse.Unreadable && route.failure().isPresent()
+    return !(response instanceof ParsedResponse.Report) && route.failure().isPresent()
         ? Probed.unknown(route.failure().get())
         : ServerFactsReader.toProbed(response);
   }

@@ -7,6 +7,7 @@ import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.TlsStage;
+import dev.quorate.zookeeper.AdminServerClient;
 import dev.quorate.zookeeper.ConfigZnodeReader;
 import dev.quorate.zookeeper.FourLetterResponse.Cause;
 import dev.quorate.zookeeper.HashReport;
@@ -127,7 +128,9 @@ public record FourLetterWordProbes(MemberProbe probe, ExecutorService executor, 
     return pod.revision().isPresent()
         ? ServerFactsReader.read(reports)
         : ServerFactsReader.readAdoptedMember(
-            reports, () -> ConfigZnodeReader.read(ip, ServerLine.CLIENT_PORT, timeout));
+            reports,
+            () -> ConfigZnodeReader.read(ip, ServerLine.CLIENT_PORT, timeout),
+            () -> new AdminServerClient().hasSeparateLogDir(ip, AdminServerClient.PORT, timeout));
   }
 
   /**

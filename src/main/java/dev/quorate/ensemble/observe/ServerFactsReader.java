@@ -75,20 +75,31 @@ public final class ServerFactsReader {
    *
    * @param configZnode reads the dynamic configuration through a client session; only needed for
    *     the leader
+   * @param separateLogDir asks the AdminServer whether the server has a separate dataLogDir
    */
   static Probed<ServerFacts> readAdoptedMember(
-      MemberReports reports, Supplier<ParsedResponse<QuorumConfig>> configZnode) {
+      MemberReports reports,
+      Supplier<ParsedResponse<QuorumConfig>> configZnode,
+      Supplier<ParsedResponse<Boolean>> separateLogDir) {
     var facts = read(reports);
     if (!(facts instanceof Probed.Known<ServerFacts>(ServerFacts.Serving serving))) {
       return facts;
     }
     boolean lacksMntr = reports.mntr().failedWith(Cause.NOT_ALLOWED);
     var sync = lacksMntr ? Probed.known(Sync.ASSUMED_FROM_SERVING) : serving.sync();
+    boolean lacksConf = reports.conf().failedWith(Cause.NOT_ALLOWED);
     var config =
-        reports.conf().failedWith(Cause.NOT_ALLOWED) && serving.mode() == ServerMode.LEADER
+        lacksConf && serving.mode() == ServerMode.LEADER
             ? toProbed("conf is not in 4lw.commands.whitelist: ", configZnode.get())
             : serving.config();
-    return Probed.known(serving.withQuorumState(serving.mode(), sync, config));
+    var adopted = serving.withQuorumState(serving.mode(), sync, config);
+    ParsedResponse<?> logDir = lacksConf ? separateLogDir.get() : reports.conf();
+    return switch (logDir) {
+      case ParsedResponse.Unanswered<?>(var failure) -> Probed.unknown(failure.message());
+      case ParsedResponse.Report<?>(Boolean isSeparate) when isSeparate ->
+          Probed.known(adopted.withSeparateLogDir());
+      default -> Probed.known(adopted); // Many charts disable the AdminServer.
+    };
   }
 
   /**

@@ -47,7 +47,7 @@ public sealed interface ServerFacts {
    * @param sync the state of synchronization with the leader, from {@code mntr}
    * @param config the dynamic configuration that it has committed, from {@code conf}
    * @param totals statistics since the process started, from {@code mntr}
-   * @param hasSeparateLogDir whether {@code conf} shows a dataLogDir that is not the dataDir
+   * @param hasSeparateLogDir whether it reports a dataLogDir that is not the dataDir
    */
   record Serving(
       ServerMode mode,
@@ -61,6 +61,10 @@ public sealed interface ServerFacts {
       boolean hasSeparateLogDir)
       implements ServerFacts {
     private static final long EPOCH_MASK = -1L << Integer.SIZE;
+
+    public Serving withSeparateLogDir() {
+      return new Serving(mode, zxid, version, sync, config, load, totals, timings, true);
+    }
 
     /** Returns a copy with a different role and state in the quorum. */
     public Serving withQuorumState(

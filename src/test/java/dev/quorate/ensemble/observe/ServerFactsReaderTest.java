@@ -10,11 +10,13 @@ import dev.quorate.zookeeper.ConfReport;
 import dev.quorate.zookeeper.FourLetterResponse;
 import dev.quorate.zookeeper.MemberReports;
 import dev.quorate.zookeeper.MntrReport;
+import dev.quorate.zookeeper.ParsedResponse;
 import dev.quorate.zookeeper.SrvrReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +54,40 @@ class ServerFactsReaderTest {
                 ConfReport.read(new FourLetterResponse.Text(conf))));
     assertThat(serving(facts).hasSeparateLogDir()).isTrue();
     assertThat(serving(readRecorded("follower")).hasSeparateLogDir()).isFalse();
+  }
+
+  private static Probed<ServerFacts> readAdopted(
+      FourLetterResponse.Cause confFailure, ParsedResponse<Boolean> adminServer) {
+    return ServerFactsReader.readAdoptedMember(
+        new MemberReports(
+            SrvrReport.read(recordedResponse("standalone", "srvr")),
+            MntrReport.read(recordedResponse("standalone", "mntr")),
+            ConfReport.read(new FourLetterResponse.Failed(confFailure, "no conf"))),
+        ParsedResponse.NotServing::new,
+        () -> adminServer);
+  }
+
+  @Test
+  void adminServerShowsTheLogDirectoryIfConfIsForbidden() {
+    assertThat(
+            List.<ParsedResponse<Boolean>>of(
+                new ParsedResponse.Report<>(true),
+                new ParsedResponse.Report<>(false),
+                new ParsedResponse.Unreadable<>("disabled")))
+        .map(response -> serving(readAdopted(FourLetterResponse.Cause.NOT_ALLOWED, response)))
+        .map(ServerFacts.Serving::hasSeparateLogDir)
+        .containsExactly(true, false, false);
+  }
+
+  /** One slow response must not release an adoption that a separate dataLogDir holds. */
+  @Test
+  void adoptedMemberIsUnknownIfTheQueryForItsLogDirectoryTimesOut() {
+    var timeout = FourLetterResponse.Cause.READ_TIMEOUT;
+    var slow =
+        new ParsedResponse.Unanswered<Boolean>(new FourLetterResponse.Failed(timeout, "slow"));
+    assertThat(readAdopted(timeout, slow)).isEqualTo(Probed.unknown("no conf"));
+    assertThat(readAdopted(FourLetterResponse.Cause.NOT_ALLOWED, slow))
+        .isEqualTo(Probed.unknown("slow"));
   }
 
   @Test
