@@ -48,6 +48,7 @@ public record Topology(
    *     PEM file
    * @param adminOnLoopback whether the AdminServer binds to loopback unless the spec overrides it
    * @param hasTlsOnlyMember whether an existing pod rejects plaintext clients
+   * @param keepsClientCas whether members still trust additional CAs while TLS is being disabled
    */
   public record Security(
       TlsStage tls,
@@ -55,9 +56,10 @@ public record Topology(
       boolean hasServerCertificate,
       boolean usesTrustStore,
       boolean adminOnLoopback,
-      boolean hasTlsOnlyMember) {
+      boolean hasTlsOnlyMember,
+      boolean keepsClientCas) {
     public static final Security NONE =
-        new Security(TlsStage.PLAIN, AuthStage.NONE, false, false, false, false);
+        new Security(TlsStage.PLAIN, AuthStage.NONE, false, false, false, false, false);
   }
 
   /**

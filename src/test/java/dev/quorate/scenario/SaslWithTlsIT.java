@@ -2,19 +2,27 @@ package dev.quorate.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.model.SecretData;
 import dev.quorate.model.ServerLine;
 import dev.quorate.scenario.login.SaslScenario;
+import dev.quorate.testing.ExternalCa;
 import dev.quorate.testing.Manifests;
 import dev.quorate.testing.SaslClientConfig;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.zookeeper.ClientCnxnSocketNetty;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.data.ClientInfo;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,7 +87,7 @@ class SaslWithTlsIT {
   void requiringTlsWaitsForAClientWithoutACertificate(@TempDir Path mount) throws Exception {
     try (var cluster = RunningCluster.withOperator("sasl-tls-changes");
         var scenario = new SaslScenario(cluster.local().client(), "default", Map::of, () -> {})) {
-      var client = connect(cluster, createEnsembleAndUser(cluster, scenario, mount));
+      var client = connect(cluster, createEnsembleAndUser(cluster, scenario, mount, ""));
       try {
         var members = cluster.liveMembers("zk");
         var pods = members.uids();
@@ -105,13 +113,8 @@ class SaslWithTlsIT {
   void disablingTlsWaitsForAClientThatUsesIt(@TempDir Path mount) throws Exception {
     try (var cluster = RunningCluster.withOperator("sasl-tls-removal");
         var scenario = new SaslScenario(cluster.local().client(), "default", Map::of, () -> {})) {
-      var config = createEnsembleAndUser(cluster, scenario, mount);
-      cluster.user().apply(withSasl(""));
-      // The only member is down during each restart, so a session might not last until this stage.
-      cluster.await(() ->
-          assertThat(cluster.user().status("zk").orElseThrow().tls().stage())
-              .isEqualTo("Accepting"));
-      cluster.await(() -> assertThat(blockers(cluster)).contains("disabling TLS would disconnect"));
+      var config = createEnsembleAndUser(cluster, scenario, mount, "");
+      removeTlsAndAwaitLastStage(cluster);
       var client = connect(cluster, config);
       try {
         cluster.await(() -> assertThat(blockers(cluster)).contains("1 on zk-0"));
@@ -124,10 +127,60 @@ class SaslWithTlsIT {
     }
   }
 
+  @Test
+  @Tag("tls")
+  void disablingTlsWaitsForAClientOfATrustedCa(@TempDir Path mount) throws Exception {
+    try (var cluster = RunningCluster.withOperator("trusted-ca-removal");
+        var scenario = new SaslScenario(cluster.local().client(), "default", Map::of, () -> {})) {
+      var secrets = cluster.local().client().secrets().inNamespace("default");
+      var issued =
+          new ExternalCa("EC")
+              .issueSecret(
+                  new TreeSet<>(Set.of("orders")),
+                  ExternalCa.KeyFormat.PKCS8,
+                  Instant.now(),
+                  KeyPurposeId.id_kp_clientAuth);
+      secrets
+          .resource(
+              new SecretBuilder()
+                  .withNewMetadata()
+                  .withName("company")
+                  .endMetadata()
+                  .withData(SecretData.encode(issued))
+                  .build())
+          .create();
+      var config =
+          createEnsembleAndUser(cluster, scenario, mount, "trustedCAs: [{secretName: company}]");
+      var keyStore =
+          Files.writeString(
+              mount.resolve("client.pem"), issued.get("tls.key") + issued.get("tls.crt"));
+      config.setProperty("zookeeper.ssl.keyStore.location", keyStore.toString());
+
+      removeTlsAndAwaitLastStage(cluster);
+      var client = connect(cluster, config);
+      try {
+        assertThat(client.whoAmI()).extracting(ClientInfo::getAuthScheme).contains("x509");
+        cluster.await(() -> assertThat(blockers(cluster)).contains("1 on zk-0"));
+      } finally {
+        client.close();
+      }
+      cluster.await(() -> assertThat(cluster.user().condition("zk", "Encrypted")).isEmpty());
+      cluster.await(() -> assertThat(secrets.withName("zk-member-auth").get().getData()).isEmpty());
+    }
+  }
+
+  private static void removeTlsAndAwaitLastStage(RunningCluster cluster) {
+    cluster.user().apply(withSasl(""));
+    // The only member is down during each restart, so a session might not last until this stage.
+    cluster.await(() ->
+        assertThat(cluster.user().status("zk").orElseThrow().tls().stage()).isEqualTo("Accepting"));
+    cluster.await(() -> assertThat(blockers(cluster)).contains("disabling TLS would disconnect"));
+  }
+
   /** Creates an ensemble that accepts TLS, and returns the TLS settings of a Sasl user. */
   private static ZKClientConfig createEnsembleAndUser(
-      RunningCluster cluster, SaslScenario scenario, Path mount) throws Exception {
-    cluster.user().apply(withSasl("tls: {clients: Accepted}"));
+      RunningCluster cluster, SaslScenario scenario, Path mount, String tls) throws Exception {
+    cluster.user().apply(withSasl("tls: {clients: Accepted, %s}".formatted(tls)));
     scenario.apply("ZookeeperUser", "orders", "type: Sasl");
     scenario.apply("ZookeeperZnode", "orders", "path: /orders, owner: orders");
     cluster.await(() -> assertThat(scenario.secret("orders")).containsKeys("jaas.conf", "ca.pem"));

@@ -180,7 +180,13 @@ final class SimOperator {
         ANY_TOPOLOGY.maxUnavailable(),
         ANY_TOPOLOGY.addresses(),
         new Topology.Security(
-            SimTemplate.tls(template), SimTemplate.auth(template), false, false, false, false),
+            SimTemplate.tls(template),
+            SimTemplate.auth(template),
+            false,
+            false,
+            false,
+            false,
+            false),
         Topology.StoredData.UNKNOWN,
         PodDnsMode.POD_ADDRESS);
   }

@@ -48,6 +48,7 @@ public final class Topologies {
             ensemble.tls().flatMap(TlsSettings::certificate).isPresent(),
             false,
             false,
+            false,
             false),
         Topology.StoredData.UNKNOWN,
         PodDnsMode.POD_ADDRESS);
@@ -81,7 +82,8 @@ public final class Topologies {
             topology.security().hasServerCertificate(),
             topology.security().usesTrustStore(),
             topology.security().adminOnLoopback(),
-            topology.security().hasTlsOnlyMember()),
+            topology.security().hasTlsOnlyMember(),
+            false),
         topology.data(),
         PodDnsMode.POD_ADDRESS);
   }

@@ -41,6 +41,14 @@ public final class MemberCredentials {
     Map<String, String> apply(Map<String, String> source) throws GeneralSecurityException;
   }
 
+  /**
+   * What the members still use, although the spec may no longer name it.
+   *
+   * @param stages the stages of all pods and pod templates
+   * @param clientCas whether members still serve TLS after {@code spec.tls} was removed
+   */
+  public record InUse(List<AuthStage> stages, boolean clientCas) {}
+
   private MemberCredentials(
       Function<String, Optional<Map<String, String>>> secrets, Map<String, String> current) {
     this.secrets = secrets;
@@ -52,8 +60,6 @@ public final class MemberCredentials {
    * Returns the desired content.
    *
    * @param secrets returns the data of a Secret by its name
-   * @param stages the stages of all pods and pod templates; an entry stays while one of them needs
-   *     it
    * @param revokeAt the value of the annotation that revokes replaced Kerberos keys, or empty
    * @param running the oldest ZooKeeper release that members run
    */
@@ -61,13 +67,13 @@ public final class MemberCredentials {
       ResourceNames names,
       AuthSettings settings,
       Function<String, Optional<Map<String, String>>> secrets,
-      List<AuthStage> stages,
+      InUse inUse,
       String revokeAt,
       Probed<ZooKeeperVersion> running,
       Instant now) {
     var copy =
         new MemberCredentials(secrets, secrets.apply(names.credentialsSecret()).orElse(Map.of()));
-    copy.data.keySet().removeIf(key -> !isNeeded(key, settings, stages));
+    copy.data.keySet().removeIf(key -> !isNeeded(key, settings, inUse));
     copy.addAll(settings, now);
     running.ifKnown().ifPresent(copy::checkClientCas);
     copy.addAllMemberCas(secrets.apply(names.tlsSecret()).orElse(Map.of()));
@@ -151,7 +157,8 @@ public final class MemberCredentials {
             add("spec.adopt.members.saslSecretName", secret, MemberCredentials::previousLogin));
   }
 
-  private static boolean isNeeded(String key, AuthSettings settings, List<AuthStage> stages) {
+  private static boolean isNeeded(String key, AuthSettings settings, InUse inUse) {
+    var stages = inUse.stages();
     var previous = settings.previousServers();
     return switch (key) {
       case ResourceKeys.KEYTAB,
@@ -164,8 +171,9 @@ public final class MemberCredentials {
       case ResourceKeys.PREVIOUS_LOGIN ->
           previous.isPresent() || stages.stream().anyMatch(AuthStage::acceptsPreviousLogin);
       default ->
-          settings.clientCaSecrets().stream()
-              .anyMatch(secret -> key.equals(ResourceKeys.CLIENT_CA_PREFIX + secret));
+          (inUse.clientCas() && key.startsWith(ResourceKeys.CLIENT_CA_PREFIX))
+              || settings.clientCaSecrets().stream()
+                  .anyMatch(secret -> key.equals(ResourceKeys.CLIENT_CA_PREFIX + secret));
     };
   }
 

@@ -59,9 +59,10 @@ public final class AuthReader {
   AuthFacts read(
       ResourceNames resourceNames,
       ObjectMeta cluster,
-      AuthSettings settings,
+      ObservationRequest request,
       LiveObjects live,
       ObservedState state) {
+    var settings = request.auth();
     Function<String, Optional<Map<String, String>>> secrets =
         name -> live.get(Secret.class, name).map(SuperuserReader::secretData);
     var owners = new TreeMap<String, String>();
@@ -83,7 +84,8 @@ public final class AuthReader {
             resourceNames,
             settings,
             secrets,
-            state.authStages(),
+            new MemberCredentials.InUse(
+                state.authStages(), request.tlsSettings().isEmpty() && state.servesTls()),
             revokeAt,
             version.orElse(Probed.unknown("no member has run yet")),
             state.now()),

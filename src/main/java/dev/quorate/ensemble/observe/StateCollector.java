@@ -97,7 +97,7 @@ public final class StateCollector {
             authReader.read(
                 resourceNames,
                 context.getPrimaryResource().getMetadata(),
-                request.auth(),
+                request,
                 live.withObjects(userSecrets),
                 state)),
         live.withObjects(certificateLookup.objects()));

@@ -15,7 +15,6 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
 import dev.quorate.model.Timestamps;
-import dev.quorate.model.TlsStage;
 import dev.quorate.runtime.resource.StatusConditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -29,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Finds the {@code ZookeeperUser}s that a change of the TLS or SASL settings would lock out, or
@@ -116,8 +114,7 @@ record AffectedUserFinder(KubernetesClient client, Set<String> namespaces) {
   private static boolean isPending(boolean wantsTls, ObservedState state) {
     return wantsTls
         ? state.pods().anyMatch(pod -> !pod.has(PodFacts.Flag.REJECTS_PLAINTEXT))
-        : Stream.concat(state.pods().map(PodFacts::tls), state.templateTlsStages())
-            .anyMatch(TlsStage::servesTls);
+        : state.servesTls();
   }
 
   private UsersByAuthMethod listUsers(ZookeeperCluster cluster, boolean isPending) {

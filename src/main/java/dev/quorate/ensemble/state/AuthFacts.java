@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.state;
 
 import dev.quorate.model.MemberId;
+import dev.quorate.model.ResourceKeys;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -55,4 +56,10 @@ public record AuthFacts(
    * @param names the pods or addresses of some of their clients
    */
   public record Clients(int sessions, List<String> names) {}
+
+  /** Whether the members' Secret has copies of {@code spec.tls.trustedCAs}. */
+  public boolean hasClientCas() {
+    return credentials.data().keySet().stream()
+        .anyMatch(key -> key.startsWith(ResourceKeys.CLIENT_CA_PREFIX));
+  }
 }

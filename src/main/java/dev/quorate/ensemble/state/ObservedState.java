@@ -66,21 +66,7 @@ public record ObservedState(
   public ObservedState withoutVolatileFields() {
     SortedMap<MemberId, ObservedMember> stableMembers = new TreeMap<>();
     members.forEach((id, member) -> stableMembers.put(id, member.withoutVolatileFields()));
-    return new ObservedState(
-        Instant.EPOCH,
-        objects,
-        formedInStatus,
-        publishedOutline,
-        membership,
-        statefulSets,
-        superuser,
-        tls,
-        stableMembers,
-        quorum,
-        numbering,
-        source.withoutVolatileFields(),
-        podNames,
-        auth);
+    return copyWith(Instant.EPOCH, stableMembers, quorum, source.withoutVolatileFields(), auth);
   }
 
   /**
@@ -103,24 +89,21 @@ public record ObservedState(
     var updatedSource = source.withProbeResults(sourceResults);
     updatedMembers.replaceAll(
         (id, member) -> sourceResults.containsKey(id) ? members.get(id) : member);
-    return new ObservedState(
-        time,
-        objects,
-        formedInStatus,
-        publishedOutline,
-        membership,
-        statefulSets,
-        superuser,
-        tls,
-        updatedMembers,
-        QuorumView.of(resourceNames, updatedMembers.values(), externalFollowing, updatedSource),
-        numbering,
-        updatedSource,
-        podNames,
-        auth);
+    var view =
+        QuorumView.of(resourceNames, updatedMembers.values(), externalFollowing, updatedSource);
+    return copyWith(time, updatedMembers, view, updatedSource, auth);
   }
 
   public ObservedState withAuth(AuthFacts facts) {
+    return copyWith(now, members, quorum, source, facts);
+  }
+
+  private ObservedState copyWith(
+      Instant now,
+      SortedMap<MemberId, ObservedMember> members,
+      QuorumView quorum,
+      SourceEnsembleFacts source,
+      AuthFacts auth) {
     return new ObservedState(
         now,
         objects,
@@ -135,7 +118,7 @@ public record ObservedState(
         numbering,
         source,
         podNames,
-        facts);
+        auth);
   }
 
   /** Finds an object among those with a name that the cluster needs. */
@@ -227,6 +210,12 @@ public record ObservedState(
    */
   public Stream<TlsStage> templateTlsStages() {
     return templatesInUse().map(ObservedPodTemplate::tlsStage);
+  }
+
+  /** Whether any pod or pod template has a TLS port. */
+  public boolean servesTls() {
+    return Stream.concat(pods().map(PodFacts::tls), templateTlsStages())
+        .anyMatch(TlsStage::servesTls);
   }
 
   /** Like {@link #templateTlsStages}, for the authentication stages. */

@@ -86,7 +86,7 @@ class MemberCredentialsTest {
             NAMES,
             SETTINGS,
             name -> Optional.ofNullable(secrets.get(name)),
-            List.of(),
+            new MemberCredentials.InUse(List.of(), false),
             revokeAt,
             Probed.unknown("no member has run yet"),
             now);
@@ -278,7 +278,7 @@ class MemberCredentialsTest {
             NAMES,
             settings,
             name -> Optional.ofNullable(secrets.get(name)),
-            List.of(),
+            new MemberCredentials.InUse(List.of(), false),
             "",
             Probed.known(ZooKeeperVersion.parse(version).orElseThrow()),
             now);

@@ -44,6 +44,7 @@ class AdminServerAddressTest {
                 formed.security().hasServerCertificate(),
                 formed.security().usesTrustStore(),
                 loopbackByDefault,
+                false,
                 false),
             formed.data(),
             PodDnsMode.POD_ADDRESS),

@@ -54,7 +54,8 @@ class ConnectionAddressesTest {
             topology.security().hasServerCertificate(),
             topology.security().usesTrustStore(),
             topology.security().adminOnLoopback(),
-            topology.security().hasTlsOnlyMember()),
+            topology.security().hasTlsOnlyMember(),
+            false),
         new Topology.StoredData(
             Optional.empty(),
             false,

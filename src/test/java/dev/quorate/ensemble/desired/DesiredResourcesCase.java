@@ -144,6 +144,7 @@ public record DesiredResourcesCase(Path folder) {
             ensemble().tls().flatMap(TlsSettings::certificate).isPresent(),
             formed.security().usesTrustStore(),
             Optional.ofNullable(read.adminOnLoopback()).orElse(false),
+            false,
             false),
         new Topology.StoredData(
             Optional.empty(), false, formed.data().lastRunningVersion(), false, MemberRecords.NONE),

@@ -28,7 +28,9 @@ public final class AuthTemplate {
 
   /** Returns whether new pods mount the Secret with the copies of the user's credentials. */
   public static boolean mountsCredentials(Ensemble ensemble, Topology topology) {
-    return !ensemble.auth().sourceSecrets().isEmpty() || usesPreviousCredentials(topology);
+    return !ensemble.auth().sourceSecrets().isEmpty()
+        || usesPreviousCredentials(topology)
+        || topology.security().keepsClientCas();
   }
 
   static boolean usesPreviousCredentials(Topology topology) {
@@ -77,6 +79,8 @@ public final class AuthTemplate {
     }
     if (!ensemble.auth().clientCaSecrets().isEmpty()) {
       variables.put("QUORATE_CLIENT_CAS", String.join(",", ensemble.auth().clientCaSecrets()));
+    } else if (topology.security().keepsClientCas()) {
+      variables.put("QUORATE_CLIENT_CAS", "kept");
     }
     ensemble.auth().previousTlsPort().stream()
         .filter(port -> port != ServerLine.TLS_CLIENT_PORT)

@@ -69,6 +69,7 @@ public final class TopologyResolver {
       MemberRecords records) {
     int voters = replicas(Role.VOTER, servers, ensemble, state);
     var addresses = VoterAddresses.of(ensemble, state);
+    var tls = NextTlsStage.of(ensemble, state);
     return new Topology(
         voters,
         replicas(Role.OBSERVER, servers, ensemble, state),
@@ -77,12 +78,13 @@ public final class TopologyResolver {
         maxUnavailable(ensemble, state),
         addresses,
         new Topology.Security(
-            NextTlsStage.of(ensemble, state),
+            tls,
             NextAuthStage.of(ensemble, state),
             hasServerCertificate(ensemble, state),
             state.tls().clientSecret().hasTrustStore(),
             AdminAddressDefault.isLoopback(state),
-            state.hasTlsOnlyMember()),
+            state.hasTlsOnlyMember(),
+            ensemble.tls().isEmpty() && tls.servesTls() && state.auth().hasClientCas()),
         new Topology.StoredData(
             // A member that bootstraps records no history, and would discard its data at its next
             // start.
