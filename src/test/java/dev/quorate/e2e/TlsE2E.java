@@ -3,8 +3,11 @@ package dev.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.scenario.load.ClientLoad;
+import dev.quorate.testing.ExternalCa;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -101,10 +104,13 @@ class TlsE2E extends NodeTestBase {
 
   @Test
   @Order(4)
-  void slowlyTerminatingPodCausesNoExtraRestart(TestReporter reporter) throws Exception {
+  void slowPodAndTrustedCaCauseNoExtraRestart(TestReporter reporter) throws Exception {
+    var ca = new ExternalCa("EC").issueSecret(new TreeSet<>(Set.of("orders"))).get("ca.crt");
+    kubectl("create", "secret", "generic", "company", "--from-literal=ca.crt=" + ca);
     try (var clients = ClientLoad.start(zk::addresses);
         var _ = new SlowlyTerminatingPod(cluster, NAMESPACE, zk.followers().getFirst())) {
-      var accepted = "{\"tls\":{\"clients\":\"Accepted\"}}";
+      var accepted =
+          "{\"tls\":{\"clients\":\"Accepted\",\"trustedCAs\":[{\"secretName\":\"company\"}]}}";
       applyAndAssertRestarts(
           "plain to Accepted, a pod is held", accepted, STAGES, ENCRYPTED, clients, reporter);
       applyAndAssertRestarts("back to plain", "{\"tls\":null}", STAGES, "", clients, reporter);
