@@ -165,9 +165,9 @@ public final class BackupControllers implements AutoCloseable {
   }
 
   /**
-   * Requeues the namespace's unfinished backups, whose storage the ensemble may restore from, and
-   * all schedules. A log archive belongs to one history, so its pods must follow every change of
-   * the ensemble.
+   * Requeues the ensemble's schedules, and all unfinished backups in its namespace, because it may
+   * restore from their storage. A log archive belongs to one history, so its pods must follow every
+   * change of the ensemble.
    */
   private void requeueResourcesOf(ResourceID cluster) {
     cachedBackups()

@@ -98,7 +98,8 @@ public final class ServerFactsReader {
       case ParsedResponse.Unanswered<?>(var failure) -> Probed.unknown(failure.message());
       case ParsedResponse.Report<?>(Boolean isSeparate) when isSeparate ->
           Probed.known(adopted.withSeparateLogDir());
-      default -> Probed.known(adopted); // Many charts disable the AdminServer.
+      // A closed port does not hold the adoption, because many charts disable the AdminServer.
+      default -> Probed.known(adopted);
     };
   }
 

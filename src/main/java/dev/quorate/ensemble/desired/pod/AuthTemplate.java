@@ -80,6 +80,7 @@ public final class AuthTemplate {
     if (!ensemble.auth().clientCaSecrets().isEmpty()) {
       variables.put("QUORATE_CLIENT_CAS", String.join(",", ensemble.auth().clientCaSecrets()));
     } else if (topology.security().keepsClientCas()) {
+      // With any value, the start script loads all CAs in the Secret.
       variables.put("QUORATE_CLIENT_CAS", "kept");
     }
     ensemble.auth().previousTlsPort().stream()
