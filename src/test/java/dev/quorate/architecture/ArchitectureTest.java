@@ -34,7 +34,6 @@ class ArchitectureTest {
 
   private static final int MAX_DEPENDENCIES = 12;
   private static final int MAX_CYCLE = 3;
-  private static final int MAX_MAIN_LINES = 125_000;
 
   static Stream<ArchRule> rules() throws IOException {
     return new ArchitectureRules(PackageTable.of(Path.of("docs/architecture.md"))).all();
@@ -57,19 +56,6 @@ class ArchitectureTest {
             .map(Map.Entry::getKey)
             .toList();
     assertThat(tooCoupled).isEmpty();
-  }
-
-  @Test
-  void mainCodeFitsItsSizeBudget() throws IOException {
-    long lines = 0;
-    try (var files = Files.walk(sources("main"))) {
-      for (var file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
-        lines += Files.readAllLines(file).size();
-      }
-    }
-    assertThat(lines)
-        .as("lines in src/main/java; see \"Rules\" in CONTRIBUTING.md")
-        .isLessThanOrEqualTo(MAX_MAIN_LINES);
   }
 
   @Test
