@@ -19,7 +19,7 @@ import dev.quorate.runtime.resource.StatusConditions;
 import dev.quorate.zookeeper.RequestFailedException;
 import dev.quorate.zookeeper.TreeSession;
 import dev.quorate.zookeeper.ZnodeBrowser;
-import io.fabric8.kubernetes.client.informers.cache.Cache;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -208,6 +208,10 @@ record CompetingZnodes(
         : recorded.stream().anyMatch(kept -> ZnodePath.isWithin(ZnodePath.of(inner), kept));
   }
 
+  private static String name(ZookeeperZnode znode) {
+    return EnsembleLookup.format(ResourceID.fromResource(znode));
+  }
+
   /**
    * Returns a PathTaken condition if another resource has priority for the path.
    *
@@ -222,7 +226,7 @@ record CompetingZnodes(
             ConditionValue.ofFalse(
                 Reason.PATH_TAKEN,
                 "path %s is already managed by ZookeeperZnode %s; choose a different spec.path"
-                    .formatted(ZnodePath.of(other), Cache.metaNamespaceKeyFunc(other))));
+                    .formatted(ZnodePath.of(other), name(other))));
   }
 
   /** Returns a new resource above this one, which would find its path in use if it came second. */
@@ -232,7 +236,7 @@ record CompetingZnodes(
         .filter(other -> !isTenant(other) && !isTenant(znode))
         .filter(other -> ZnodePath.isBelow(ZnodePath.of(znode), ZnodePath.of(other)))
         .filter(other -> readyReason(other).stream().allMatch(PENDING_REASONS::contains))
-        .map(other -> "ZookeeperZnode " + Cache.metaNamespaceKeyFunc(other))
+        .map(other -> "ZookeeperZnode " + name(other))
         .findFirst();
   }
 
@@ -314,7 +318,7 @@ record CompetingZnodes(
   Optional<String> findNestedZnode() {
     return nestedZnodes()
         .filter(other -> !other.isMarkedForDeletion())
-        .map(Cache::metaNamespaceKeyFunc)
+        .map(CompetingZnodes::name)
         .findFirst();
   }
 
@@ -344,6 +348,6 @@ record CompetingZnodes(
             ConditionValue.invalidSpec(
                 ("spec.quota: %s already has a quota (ZookeeperZnode %s), and ZooKeeper does not"
                         + " support nested quotas; remove one of the two quotas")
-                    .formatted(ZnodePath.of(other), Cache.metaNamespaceKeyFunc(other))));
+                    .formatted(ZnodePath.of(other), name(other))));
   }
 }

@@ -118,9 +118,7 @@ record ZnodeReconciler(
         return reject(znode, ConditionValue.invalidSpec("spec.path: " + e.getMessage()), context);
       }
       var message = "a request to the ensemble failed: " + e.getMessage();
-      // A provisioned subtree stays ready if a session fails. The ZookeeperCluster reports problems
-      // of the ensemble.
-      return StatusConditions.isReady(conditionsOf(znode), znode.getMetadata().getGeneration())
+      return wasReady(znode)
           ? requeueAfter(ResourceRequeueDelays.WHILE_WAITING)
           : reject(znode, ConditionValue.ofFalse(Reason.WAITING_FOR_CLUSTER, message), context);
     }
@@ -130,6 +128,14 @@ record ZnodeReconciler(
   private boolean isRecentlyCreated(ZookeeperZnode znode) {
     var created = Instant.parse(znode.getMetadata().getCreationTimestamp());
     return clock.instant().isBefore(created.plus(ResourceRequeueDelays.WHILE_WAITING));
+  }
+
+  /**
+   * A provisioned subtree stays ready if a session fails. The ZookeeperCluster reports problems of
+   * the ensemble.
+   */
+  private static boolean wasReady(ZookeeperZnode znode) {
+    return StatusConditions.isReady(conditionsOf(znode), znode.getMetadata().getGeneration());
   }
 
   private static List<Condition> conditionsOf(ZookeeperZnode znode) {

@@ -38,8 +38,12 @@ final class InstallationName {
             ? lease.name()
             : lease
                 .identity()
-                .map(pod -> DEPLOYMENT_POD_NAME.matcher(pod).replaceFirst("$1"))
+                .map(InstallationName::deploymentName)
                 .orElseGet(() -> hostAndPort(config)));
+  }
+
+  private static String deploymentName(String pod) {
+    return DEPLOYMENT_POD_NAME.matcher(pod).replaceFirst("$1");
   }
 
   /** Two processes on one machine have different ports, unless both are configured with port 0. */

@@ -2,6 +2,7 @@ package dev.quorate.backup.controller;
 
 import dev.quorate.backup.job.BackupResult;
 import dev.quorate.ensemble.observe.JobPodStatus;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,10 @@ final class BackupPodResults {
   private static Optional<BackupResult> reportedResult(Pod pod) {
     return JobPodStatus.result(pod, BackupResult.class)
         .filter(result -> result.manifest() != null || result.failure() != null);
+  }
+
+  private static String terminationMessage(ContainerStateTerminated terminated) {
+    return Optional.ofNullable(terminated.getMessage()).orElse("").strip();
   }
 
   /**
@@ -55,7 +60,7 @@ final class BackupPodResults {
                         OwnedPods.name(pod),
                         terminated.getExitCode(),
                         Optional.ofNullable(terminated.getReason()).orElse("no reason"),
-                        Optional.ofNullable(terminated.getMessage()).orElse("").strip())
+                        terminationMessage(terminated))
                     .strip()));
   }
 }

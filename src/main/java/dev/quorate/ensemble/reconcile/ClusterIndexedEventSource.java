@@ -29,13 +29,13 @@ final class ClusterIndexedEventSource<R extends HasMetadata>
     addIndexers(
         Map.of(
             BY_CLUSTER,
-            object -> owningCluster(object).map(ResourceID::toString).stream().toList()));
+            object -> owningCluster(object).map(ClusterIndexedEventSource::key).stream().toList()));
   }
 
   @Override
   public Set<R> getSecondaryResources(ZookeeperCluster cluster) {
     Set<R> objects = Collections.newSetFromMap(new IdentityHashMap<>());
-    objects.addAll(byIndex(BY_CLUSTER, ResourceID.fromResource(cluster).toString()));
+    objects.addAll(byIndex(BY_CLUSTER, key(ResourceID.fromResource(cluster))));
     return objects;
   }
 
@@ -45,5 +45,9 @@ final class ClusterIndexedEventSource<R extends HasMetadata>
     return Optional.ofNullable(labels)
         .map(l -> l.get(Labels.CLUSTER))
         .map(name -> new ResourceID(name, object.getMetadata().getNamespace()));
+  }
+
+  private static String key(ResourceID cluster) {
+    return cluster.getNamespace().orElse("") + "/" + cluster.getName();
   }
 }

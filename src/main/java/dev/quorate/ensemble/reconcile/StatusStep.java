@@ -60,6 +60,7 @@ final class StatusStep {
             .compute(
                 before, cluster.getMetadata().getGeneration(), result, diagnosis, requests, now);
     var status = undeclaredFields.removeFrom(computed, now);
+
     var events =
         StatusEvents.of(before, status, result.state(), completedActions(result)).stream()
             .filter(event -> !requests.explains(event))

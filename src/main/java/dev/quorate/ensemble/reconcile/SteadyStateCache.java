@@ -36,7 +36,7 @@ final class SteadyStateCache {
     var result = results.get(ResourceID.fromResource(cluster));
     if (result == null
         || result.remainingQuickChecks() == 0
-        || !result.resourceVersion().equals(cluster.getMetadata().getResourceVersion())
+        || !result.resourceVersion().equals(resourceVersion(cluster))
         || !result.diagnosisResult().equals(diagnosisResult)) {
       return Optional.empty();
     }
@@ -55,11 +55,14 @@ final class SteadyStateCache {
       ReconcileSummary reconcileSummary,
       DiagnosisResult diagnosisResult,
       ZookeeperClusterStatus status) {
-    SteadyStateResult.from(
-            reconcileSummary, diagnosisResult, cluster.getMetadata().getResourceVersion())
+    SteadyStateResult.from(reconcileSummary, diagnosisResult, resourceVersion(cluster))
         .filter(_ -> status.equals(cluster.getStatus()))
         .ifPresentOrElse(
             result -> results.put(ResourceID.fromResource(cluster), result),
             () -> results.remove(ResourceID.fromResource(cluster)));
+  }
+
+  private static String resourceVersion(ZookeeperCluster cluster) {
+    return cluster.getMetadata().getResourceVersion();
   }
 }

@@ -39,6 +39,7 @@ public record CertificateSwitchSchedule(
     }
     var defaultTime = publishedAt.plus(TRUST_GRACE_PERIOD);
     var latestTime = current.isUsableAt(publishedAt) ? current.usableUntil() : defaultTime;
+
     var switchTime =
         latestTime.isBefore(defaultTime) || !isRestartEnough(clientTrust)
             ? latestTime

@@ -27,9 +27,7 @@ public sealed interface ServerFacts {
               serving.sync(),
               serving.config(),
               serving.load().map(Load::withOnlyCoarseSize),
-              serving.totals().map(_ -> Totals.NONE),
-              Timings.NONE,
-              false);
+              serving.totals().map(_ -> Totals.NONE));
     };
   }
 
@@ -61,6 +59,18 @@ public sealed interface ServerFacts {
       boolean hasSeparateLogDir)
       implements ServerFacts {
     private static final long EPOCH_MASK = -1L << Integer.SIZE;
+
+    /** Creates the facts of a server that reports no timings. */
+    public Serving(
+        ServerMode mode,
+        long zxid,
+        String version,
+        Probed<Sync> sync,
+        Probed<QuorumConfig> config,
+        Probed<Load> load,
+        Probed<Totals> totals) {
+      this(mode, zxid, version, sync, config, load, totals, Timings.NONE, false);
+    }
 
     public Serving withSeparateLogDir() {
       return new Serving(mode, zxid, version, sync, config, load, totals, timings, true);

@@ -21,7 +21,7 @@ final class TextLogEncoder extends EncoderBase<ILoggingEvent> {
         .append(' ')
         .append(event.getLevel())
         .append(' ')
-        .append(event.getLoggerName().substring(event.getLoggerName().lastIndexOf('.') + 1))
+        .append(simpleName(event.getLoggerName()))
         .append(": ")
         .append(escapeLineBreaks(event.getFormattedMessage()));
     LogKeys.of(event)
@@ -35,6 +35,10 @@ final class TextLogEncoder extends EncoderBase<ILoggingEvent> {
       line.append(ThrowableProxyUtil.asString(event.getThrowableProxy()));
     }
     return line.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static String simpleName(String logger) {
+    return logger.substring(logger.lastIndexOf('.') + 1);
   }
 
   private static String escapeLineBreaks(String text) {

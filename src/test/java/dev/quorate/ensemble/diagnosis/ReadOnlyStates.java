@@ -34,9 +34,7 @@ final class ReadOnlyStates {
                 Probed.unknown("mntr reports no peer state"),
                 serving.config(),
                 serving.load(),
-                serving.totals(),
-                ServerFacts.Timings.NONE,
-                false));
+                serving.totals()));
     var members = new TreeMap<>(state.members());
     members.put(member.id(), new ObservedMember(member.id(), member.pod(), member.pvc(), readOnly));
     return new ObservedState(

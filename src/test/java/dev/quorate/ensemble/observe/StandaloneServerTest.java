@@ -42,9 +42,7 @@ class StandaloneServerTest {
             Probed.unknown("no"),
             Probed.unknown("no"),
             Probed.unknown("no"),
-            Probed.unknown("no"),
-            ServerFacts.Timings.NONE,
-            false);
+            Probed.unknown("no"));
     var reports =
         StandaloneServer.asOnlyVoter(
             NAMES, replicas, Map.of(ID, pod), Map.of(ID, Probed.known(report)));

@@ -43,9 +43,7 @@ class QuorumViewTest {
         ownLeader.sync(),
         ownLeader.config().map(config -> withHostNames(resourceNames, config)),
         ownLeader.load(),
-        ownLeader.totals(),
-        ServerFacts.Timings.NONE,
-        false);
+        ownLeader.totals());
   }
 
   private static QuorumConfig withHostNames(ResourceNames resourceNames, QuorumConfig config) {

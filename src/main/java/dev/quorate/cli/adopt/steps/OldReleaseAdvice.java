@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.quorate.cli.adopt.source.FluxRelease;
 import dev.quorate.cli.adopt.source.HelmRelease;
 import dev.quorate.cli.adopt.source.SourceOwner;
-import dev.quorate.model.JarResources;
 import dev.quorate.model.ShellLine;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.ArrayList;
@@ -102,7 +101,25 @@ record OldReleaseAdvice(
 
   /** Without its own ZooKeeper, Pulsar's chart gives only its init jobs an address. */
   private String pulsarValues() {
-    return JarResources.text(OldReleaseAdvice.class, "pulsar-values.yaml.txt")
+    return """
+    components:
+      zookeeper: false
+    pulsar_metadata:
+      userProvidedZookeepers: "%1$s"
+    broker:
+      configData:
+        metadataStoreUrl: "zk:%1$s%2$s"
+        bookkeeperMetadataServiceUri: "zk+hierarchical://%1$s%2$s/ledgers"
+    bookkeeper:
+      configData:
+        metadataServiceUri: "zk+hierarchical://%1$s%2$s/ledgers"
+    autorecovery:
+      configData:
+        metadataServiceUri: "zk+hierarchical://%1$s%2$s/ledgers"
+    toolset:
+      configData:
+        metadataServiceUri: "zk+hierarchical://%1$s%2$s/ledgers"
+    """
         .formatted(address(), at("/config/metadataPrefix").asText(""));
   }
 

@@ -74,11 +74,14 @@ public final class BenchCommand extends ClusterCommand {
       requireSafeToRun(facts, workload, guard.findBlockers());
       var access = SessionAccess.of(api(), facts);
       try (var sessions = new RouteCache(context.routes(), api(), access.port())) {
-        var id = UUID.randomUUID().toString().substring(0, ID_LENGTH);
         return measure(
-            new BenchRun(facts, workload, sessions, access.login(), guard, id), workload);
+            new BenchRun(facts, workload, sessions, access.login(), guard, newRunId()), workload);
       }
     }
+  }
+
+  private static String newRunId() {
+    return UUID.randomUUID().toString().substring(0, ID_LENGTH);
   }
 
   private void requireSafeToRun(

@@ -51,6 +51,7 @@ public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
     annotations.put(Labels.REVISION, revision);
     annotations.put(Labels.SYNC_GUARD, "true");
     topology.data().history().ifPresent(marker -> annotations.put(Labels.HISTORY, marker));
+
     if (!annotations.has(SAFE_TO_EVICT_VOLUMES)) {
       annotations.put(
           SAFE_TO_EVICT_VOLUMES, MemberMount.TMP.volume() + "," + MemberMount.LOGS.volume());

@@ -6,6 +6,7 @@ import dev.quorate.ensemble.diagnosis.rule.RuleCheck.PerMember;
 import dev.quorate.ensemble.diagnosis.sample.LogSignature;
 import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
+import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.health.CrashCause;
 import dev.quorate.ensemble.state.health.MemberExitCode;
 import java.util.List;
@@ -49,8 +50,8 @@ public final class NetworkRules {
   private NetworkRules() {}
 
   private static Evaluation checkOwnName(RecentSamples samples, MemberSample member) {
-    var crash = member.crash().filter(exit -> exit.code() == MemberExitCode.NAME_UNRESOLVED.code());
-    if (isWaitingForOwnName(member) || crash.isPresent()) {
+    if (isWaitingForOwnName(member)
+        || member.crash().filter(NetworkRules::isUnresolvedNameExit).isPresent()) {
       return Evaluation.match(
           Severity.WARNING, "the name does not resolve to the member's address");
     }
@@ -64,6 +65,10 @@ public final class NetworkRules {
    */
   private static boolean isWaitingForOwnName(MemberSample member) {
     return member.isStarting() && member.log().matchesOf(LogSignature.WAITS_FOR_NAME).isPresent();
+  }
+
+  private static boolean isUnresolvedNameExit(Exit exit) {
+    return exit.code() == MemberExitCode.NAME_UNRESOLVED.code();
   }
 
   /**

@@ -142,8 +142,6 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
                 Probed.unknown("imagined"),
                 Probed.unknown("imagined"),
                 Probed.unknown("imagined"),
-                Probed.unknown("imagined"),
-                ServerFacts.Timings.NONE,
-                false)));
+                Probed.unknown("imagined"))));
   }
 }

@@ -100,9 +100,7 @@ class MigrationTest {
                   Probed.known(sync),
                   Probed.known(config),
                   Probed.unknown("-"),
-                  Probed.unknown("-"),
-                  ServerFacts.Timings.NONE,
-                  false)));
+                  Probed.unknown("-"))));
     }
     return new SourceEnsembleFacts(SOURCE_SERVERS, responses);
   }
