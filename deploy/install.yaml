@@ -1334,8 +1334,8 @@ spec:
                     - message: invalid label or annotation key; use letters, digits
                         and - _ . with an optional prefix such as example.com/
                       rule: self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\W_]([-\w.]{0,61}[^\W_])?$'))
-                    - message: a key is reserved for the operator or Kubernetes; remove
-                        it or use a different key
+                    - message: 'remove the reserved keys: app.kubernetes.io/{name,component,managed-by},
+                        controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*'
                       rule: self.all(k,!k.matches(r'^((zookeeper\.quorate\.dev|(statefulset|apps|kubectl)\.kubernetes\.io)/.*|controller-revision-hash|app\.kubernetes\.io/(name|managed-by|component))$'))
                   externalTrafficPolicy:
                     description: 'Traffic policy of all NodePort and LoadBalancer
@@ -1368,8 +1368,8 @@ spec:
                     - message: invalid label value; use at most 63 letters, digits
                         and - _ . and start and end with a letter or digit
                       rule: self.all(k,self[k].matches(r'^([^\W_]([-\w.]{0,61}[^\W_])?)?$'))
-                    - message: a key is reserved for the operator or Kubernetes; remove
-                        it or use a different key
+                    - message: 'remove the reserved keys: app.kubernetes.io/{name,component,managed-by},
+                        controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*'
                       rule: self.all(k,!k.matches(r'^((zookeeper\.quorate\.dev|(statefulset|apps|kubectl)\.kubernetes\.io)/.*|controller-revision-hash|app\.kubernetes\.io/(name|managed-by|component))$'))
                   loadBalancerSourceRanges:
                     description: CIDR ranges that may connect through the load balancers,
@@ -2453,8 +2453,10 @@ spec:
                     - message: invalid label or annotation key; use letters, digits
                         and - _ . with an optional prefix such as example.com/
                       rule: self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\W_]([-\w.]{0,61}[^\W_])?$'))
-                    - message: a key is reserved for the operator or Kubernetes; remove
-                        it or use a different key
+                    - message: 'remove the reserved keys: app.kubernetes.io/{name,component,managed-by},
+                        controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*.
+                        To restart the members, set zookeeper.quorate.dev/restart-at
+                        in metadata.annotations'
                       rule: self.all(k,!k.matches(r'^((zookeeper\.quorate\.dev|(statefulset|apps|kubectl)\.kubernetes\.io)/.*|controller-revision-hash|app\.kubernetes\.io/(name|managed-by|component))$'))
                   imagePullSecrets:
                     description: 'Secrets for pulling the image from a private registry.
@@ -2490,8 +2492,8 @@ spec:
                     - message: invalid label value; use at most 63 letters, digits
                         and - _ . and start and end with a letter or digit
                       rule: self.all(k,self[k].matches(r'^([^\W_]([-\w.]{0,61}[^\W_])?)?$'))
-                    - message: a key is reserved for the operator or Kubernetes; remove
-                        it or use a different key
+                    - message: 'remove the reserved keys: app.kubernetes.io/{name,component,managed-by},
+                        controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*'
                       rule: self.all(k,!k.matches(r'^((zookeeper\.quorate\.dev|(statefulset|apps|kubectl)\.kubernetes\.io)/.*|controller-revision-hash|app\.kubernetes\.io/(name|managed-by|component))$'))
                   nodeSelector:
                     additionalProperties:
@@ -2667,7 +2669,7 @@ spec:
                     x-kubernetes-validations:
                     - message: 'pod.tolerations: effect must be NoSchedule, PreferNoSchedule
                         or NoExecute; omit effect to match all'
-                      rule: self.all(t,!has(t.effect)||t.effect in['NoSchedule','PreferNoSchedule','NoExecute'])
+                      rule: self.all(t,!has(t.effect)||t.effect in['','NoSchedule','PreferNoSchedule','NoExecute'])
                   topologySpreadConstraints:
                     description: How members are spread across zones and nodes. A
                       constraint without labelSelector selects the members. If unset,
@@ -3940,8 +3942,8 @@ spec:
                     - message: invalid label or annotation key; use letters, digits
                         and - _ . with an optional prefix such as example.com/
                       rule: self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\W_]([-\w.]{0,61}[^\W_])?$'))
-                    - message: a key is reserved for the operator or Kubernetes; remove
-                        it or use a different key
+                    - message: 'remove the reserved keys: app.kubernetes.io/{name,component,managed-by},
+                        controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*'
                       rule: self.all(k,!k.matches(r'^((zookeeper\.quorate\.dev|(statefulset|apps|kubectl)\.kubernetes\.io)/.*|controller-revision-hash|app\.kubernetes\.io/(name|managed-by|component))$'))
                   externalTrafficPolicy:
                     enum:
@@ -3969,8 +3971,8 @@ spec:
                     - message: invalid label value; use at most 63 letters, digits
                         and - _ . and start and end with a letter or digit
                       rule: self.all(k,self[k].matches(r'^([^\W_]([-\w.]{0,61}[^\W_])?)?$'))
-                    - message: a key is reserved for the operator or Kubernetes; remove
-                        it or use a different key
+                    - message: 'remove the reserved keys: app.kubernetes.io/{name,component,managed-by},
+                        controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*'
                       rule: self.all(k,!k.matches(r'^((zookeeper\.quorate\.dev|(statefulset|apps|kubectl)\.kubernetes\.io)/.*|controller-revision-hash|app\.kubernetes\.io/(name|managed-by|component))$'))
                   loadBalancerSourceRanges:
                     items:
@@ -4877,8 +4879,10 @@ spec:
                     - message: invalid label or annotation key; use letters, digits
                         and - _ . with an optional prefix such as example.com/
                       rule: self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\W_]([-\w.]{0,61}[^\W_])?$'))
-                    - message: a key is reserved for the operator or Kubernetes; remove
-                        it or use a different key
+                    - message: 'remove the reserved keys: app.kubernetes.io/{name,component,managed-by},
+                        controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*.
+                        To restart the members, set zookeeper.quorate.dev/restart-at
+                        in metadata.annotations'
                       rule: self.all(k,!k.matches(r'^((zookeeper\.quorate\.dev|(statefulset|apps|kubectl)\.kubernetes\.io)/.*|controller-revision-hash|app\.kubernetes\.io/(name|managed-by|component))$'))
                   imagePullSecrets:
                     items:
@@ -4909,8 +4913,8 @@ spec:
                     - message: invalid label value; use at most 63 letters, digits
                         and - _ . and start and end with a letter or digit
                       rule: self.all(k,self[k].matches(r'^([^\W_]([-\w.]{0,61}[^\W_])?)?$'))
-                    - message: a key is reserved for the operator or Kubernetes; remove
-                        it or use a different key
+                    - message: 'remove the reserved keys: app.kubernetes.io/{name,component,managed-by},
+                        controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*'
                       rule: self.all(k,!k.matches(r'^((zookeeper\.quorate\.dev|(statefulset|apps|kubectl)\.kubernetes\.io)/.*|controller-revision-hash|app\.kubernetes\.io/(name|managed-by|component))$'))
                   nodeSelector:
                     additionalProperties:
@@ -5058,7 +5062,7 @@ spec:
                     x-kubernetes-validations:
                     - message: 'pod.tolerations: effect must be NoSchedule, PreferNoSchedule
                         or NoExecute; omit effect to match all'
-                      rule: self.all(t,!has(t.effect)||t.effect in['NoSchedule','PreferNoSchedule','NoExecute'])
+                      rule: self.all(t,!has(t.effect)||t.effect in['','NoSchedule','PreferNoSchedule','NoExecute'])
                   topologySpreadConstraints:
                     items:
                       properties:

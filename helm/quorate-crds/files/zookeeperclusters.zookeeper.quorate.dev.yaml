@@ -109,7 +109,7 @@ spec:
                     x-kubernetes-validations:
                     - message: "invalid label or annotation key; use letters, digits and - _ . with an optional prefix such as example.com/"
                       rule: "self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\\W_]([-\\w.]{0,61}[^\\W_])?$'))"
-                    - message: "a key is reserved for the operator or Kubernetes; remove it or use a different key"
+                    - message: "remove the reserved keys: app.kubernetes.io/{name,component,managed-by}, controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*"
                       rule: "self.all(k,!k.matches(r'^((zookeeper\\.quorate\\.dev|(statefulset|apps|kubectl)\\.kubernetes\\.io)/.*|controller-revision-hash|app\\.kubernetes\\.io/(name|managed-by|component))$'))"
                   externalTrafficPolicy:
                     description: "Traffic policy of all NodePort and LoadBalancer Services: Cluster or Local. Local preserves client IP addresses, but only nodes that run a member accept traffic. Default: Cluster."
@@ -137,7 +137,7 @@ spec:
                       rule: "self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\\W_]([-\\w.]{0,61}[^\\W_])?$'))"
                     - message: "invalid label value; use at most 63 letters, digits and - _ . and start and end with a letter or digit"
                       rule: "self.all(k,self[k].matches(r'^([^\\W_]([-\\w.]{0,61}[^\\W_])?)?$'))"
-                    - message: "a key is reserved for the operator or Kubernetes; remove it or use a different key"
+                    - message: "remove the reserved keys: app.kubernetes.io/{name,component,managed-by}, controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*"
                       rule: "self.all(k,!k.matches(r'^((zookeeper\\.quorate\\.dev|(statefulset|apps|kubectl)\\.kubernetes\\.io)/.*|controller-revision-hash|app\\.kubernetes\\.io/(name|managed-by|component))$'))"
                   loadBalancerSourceRanges:
                     description: "CIDR ranges that may connect through the load balancers, for example 203.0.113.0/24, if your provider supports this. If unset, all addresses may connect."
@@ -1085,7 +1085,7 @@ spec:
                     x-kubernetes-validations:
                     - message: "invalid label or annotation key; use letters, digits and - _ . with an optional prefix such as example.com/"
                       rule: "self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\\W_]([-\\w.]{0,61}[^\\W_])?$'))"
-                    - message: "a key is reserved for the operator or Kubernetes; remove it or use a different key"
+                    - message: "remove the reserved keys: app.kubernetes.io/{name,component,managed-by}, controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*. To restart the members, set zookeeper.quorate.dev/restart-at in metadata.annotations"
                       rule: "self.all(k,!k.matches(r'^((zookeeper\\.quorate\\.dev|(statefulset|apps|kubectl)\\.kubernetes\\.io)/.*|controller-revision-hash|app\\.kubernetes\\.io/(name|managed-by|component))$'))"
                   imagePullSecrets:
                     description: "Secrets for pulling the image from a private registry. Default: none. Changing this field causes a rolling restart."
@@ -1116,7 +1116,7 @@ spec:
                       rule: "self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\\W_]([-\\w.]{0,61}[^\\W_])?$'))"
                     - message: "invalid label value; use at most 63 letters, digits and - _ . and start and end with a letter or digit"
                       rule: "self.all(k,self[k].matches(r'^([^\\W_]([-\\w.]{0,61}[^\\W_])?)?$'))"
-                    - message: "a key is reserved for the operator or Kubernetes; remove it or use a different key"
+                    - message: "remove the reserved keys: app.kubernetes.io/{name,component,managed-by}, controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*"
                       rule: "self.all(k,!k.matches(r'^((zookeeper\\.quorate\\.dev|(statefulset|apps|kubectl)\\.kubernetes\\.io)/.*|controller-revision-hash|app\\.kubernetes\\.io/(name|managed-by|component))$'))"
                   nodeSelector:
                     additionalProperties:
@@ -1267,7 +1267,7 @@ spec:
                     type: array
                     x-kubernetes-validations:
                     - message: "pod.tolerations: effect must be NoSchedule, PreferNoSchedule or NoExecute; omit effect to match all"
-                      rule: "self.all(t,!has(t.effect)||t.effect in['NoSchedule','PreferNoSchedule','NoExecute'])"
+                      rule: "self.all(t,!has(t.effect)||t.effect in['','NoSchedule','PreferNoSchedule','NoExecute'])"
                   topologySpreadConstraints:
                     description: "How members are spread across zones and nodes. A constraint without labelSelector selects the members. If unset, members are spread across zones where possible. Changing this field causes a rolling restart."
                     items:
@@ -2323,7 +2323,7 @@ spec:
                     x-kubernetes-validations:
                     - message: "invalid label or annotation key; use letters, digits and - _ . with an optional prefix such as example.com/"
                       rule: "self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\\W_]([-\\w.]{0,61}[^\\W_])?$'))"
-                    - message: "a key is reserved for the operator or Kubernetes; remove it or use a different key"
+                    - message: "remove the reserved keys: app.kubernetes.io/{name,component,managed-by}, controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*"
                       rule: "self.all(k,!k.matches(r'^((zookeeper\\.quorate\\.dev|(statefulset|apps|kubectl)\\.kubernetes\\.io)/.*|controller-revision-hash|app\\.kubernetes\\.io/(name|managed-by|component))$'))"
                   externalTrafficPolicy:
                     enum:
@@ -2349,7 +2349,7 @@ spec:
                       rule: "self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\\W_]([-\\w.]{0,61}[^\\W_])?$'))"
                     - message: "invalid label value; use at most 63 letters, digits and - _ . and start and end with a letter or digit"
                       rule: "self.all(k,self[k].matches(r'^([^\\W_]([-\\w.]{0,61}[^\\W_])?)?$'))"
-                    - message: "a key is reserved for the operator or Kubernetes; remove it or use a different key"
+                    - message: "remove the reserved keys: app.kubernetes.io/{name,component,managed-by}, controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*"
                       rule: "self.all(k,!k.matches(r'^((zookeeper\\.quorate\\.dev|(statefulset|apps|kubectl)\\.kubernetes\\.io)/.*|controller-revision-hash|app\\.kubernetes\\.io/(name|managed-by|component))$'))"
                   loadBalancerSourceRanges:
                     items:
@@ -3228,7 +3228,7 @@ spec:
                     x-kubernetes-validations:
                     - message: "invalid label or annotation key; use letters, digits and - _ . with an optional prefix such as example.com/"
                       rule: "self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\\W_]([-\\w.]{0,61}[^\\W_])?$'))"
-                    - message: "a key is reserved for the operator or Kubernetes; remove it or use a different key"
+                    - message: "remove the reserved keys: app.kubernetes.io/{name,component,managed-by}, controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*. To restart the members, set zookeeper.quorate.dev/restart-at in metadata.annotations"
                       rule: "self.all(k,!k.matches(r'^((zookeeper\\.quorate\\.dev|(statefulset|apps|kubectl)\\.kubernetes\\.io)/.*|controller-revision-hash|app\\.kubernetes\\.io/(name|managed-by|component))$'))"
                   imagePullSecrets:
                     items:
@@ -3257,7 +3257,7 @@ spec:
                       rule: "self.all(k,k.matches(r'^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[^\\W_]([-\\w.]{0,61}[^\\W_])?$'))"
                     - message: "invalid label value; use at most 63 letters, digits and - _ . and start and end with a letter or digit"
                       rule: "self.all(k,self[k].matches(r'^([^\\W_]([-\\w.]{0,61}[^\\W_])?)?$'))"
-                    - message: "a key is reserved for the operator or Kubernetes; remove it or use a different key"
+                    - message: "remove the reserved keys: app.kubernetes.io/{name,component,managed-by}, controller-revision-hash, zookeeper.quorate.dev/*, {apps,kubectl,statefulset}.kubernetes.io/*"
                       rule: "self.all(k,!k.matches(r'^((zookeeper\\.quorate\\.dev|(statefulset|apps|kubectl)\\.kubernetes\\.io)/.*|controller-revision-hash|app\\.kubernetes\\.io/(name|managed-by|component))$'))"
                   nodeSelector:
                     additionalProperties:
@@ -3400,7 +3400,7 @@ spec:
                     type: array
                     x-kubernetes-validations:
                     - message: "pod.tolerations: effect must be NoSchedule, PreferNoSchedule or NoExecute; omit effect to match all"
-                      rule: "self.all(t,!has(t.effect)||t.effect in['NoSchedule','PreferNoSchedule','NoExecute'])"
+                      rule: "self.all(t,!has(t.effect)||t.effect in['','NoSchedule','PreferNoSchedule','NoExecute'])"
                   topologySpreadConstraints:
                     items:
                       properties:

@@ -22,7 +22,9 @@ final class Cel {
           + " !k.matches(r'^((zookeeper\\.quorate\\.dev|(statefulset|apps|kubectl)\\.kubernetes\\.io)/.*"
           + "|controller-revision-hash|app\\.kubernetes\\.io/(name|managed-by|component))$'))";
   static final String NOT_OWNED_MESSAGE =
-      "a key is reserved for the operator or Kubernetes; remove it or use a different key";
+      "remove the reserved keys: app.kubernetes.io/{name,component,managed-by},"
+          + " controller-revision-hash, zookeeper.quorate.dev/*,"
+          + " {apps,kubectl,statefulset}.kubernetes.io/*";
 
   static final String EVEN = " voters tolerate no more failures than ";
 

@@ -45,7 +45,7 @@ public record PodSettingsSpec(
         @Size(max = 50)
         @ValidationRule(
             value =
-                "self.all(t, !has(t.effect) || t.effect in ['NoSchedule', 'PreferNoSchedule',"
+                "self.all(t, !has(t.effect) || t.effect in ['', 'NoSchedule', 'PreferNoSchedule',"
                     + " 'NoExecute'])",
             message =
                 "pod.tolerations: effect must be NoSchedule, PreferNoSchedule or NoExecute; omit"
@@ -103,7 +103,12 @@ public record PodSettingsSpec(
     @JsonPropertyDescription("Additional annotations of the pods. Default: none.")
         @Size(max = 50)
         @ValidationRule(value = Cel.KEYS, message = Cel.KEYS_MESSAGE)
-        @ValidationRule(value = Cel.NOT_OWNED, message = Cel.NOT_OWNED_MESSAGE)
+        @ValidationRule(
+            value = Cel.NOT_OWNED,
+            message =
+                Cel.NOT_OWNED_MESSAGE
+                    + ". To restart the members, set zookeeper.quorate.dev/restart-at in"
+                    + " metadata.annotations")
         @Change(Cost.ROLLING_RESTART)
         Map<String, String> annotations,
     @JsonPropertyDescription(

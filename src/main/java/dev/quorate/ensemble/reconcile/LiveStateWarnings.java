@@ -107,12 +107,16 @@ record LiveStateWarnings(
         additions,
         role == Role.VOTER ? "spec.pod" : "spec.observers.pod",
         ("StatefulSet %s differs from the spec, and members get the difference at their next"
-                + " restart: %s. Set it in the spec instead, or stop that program and remove it with %s")
+                + " restart: %s. Set it in the spec instead, or stop that program and remove it with %s"
+                + "; if it was meant to restart the members, run %s")
             .formatted(
                 name,
                 additions,
                 ShellLine.format(
-                    "kubectl edit statefulset %s -n %s", name, ensemble.names().namespace())));
+                    "kubectl edit statefulset %s -n %s", name, ensemble.names().namespace()),
+                ShellLine.format(
+                    "kubectl zk restart %s -n %s",
+                    ensemble.names().cluster(), ensemble.names().namespace())));
   }
 
   private Optional<SpecWarning> ignoredAttributesClass() {

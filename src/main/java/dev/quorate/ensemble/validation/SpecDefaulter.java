@@ -24,6 +24,7 @@ import dev.quorate.api.StorageSpec;
 import dev.quorate.api.StorageType;
 import dev.quorate.api.ZookeeperClusterSpec;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -183,7 +184,7 @@ final class SpecDefaulter {
         orDefault(spec.resources(), new ResourceRequirements()),
         sortedMapOrEmpty(spec.nodeSelector()),
         spec.affinity(),
-        listOrEmpty(spec.tolerations()),
+        listOrEmpty(spec.tolerations()).stream().map(SpecDefaulter::toleration).toList(),
         listOrEmpty(spec.topologySpreadConstraints()),
         emptyToNull(spec.priorityClassName()),
         emptyToNull(spec.serviceAccountName()),
@@ -193,5 +194,10 @@ final class SpecDefaulter {
         sortedMapOrEmpty(spec.labels()),
         sortedMapOrEmpty(spec.annotations()),
         spec.template());
+  }
+
+  /** Kubernetes reads an empty effect as all effects, and stores the toleration without it. */
+  private static Toleration toleration(Toleration toleration) {
+    return toleration.toBuilder().withEffect(emptyToNull(toleration.getEffect())).build();
   }
 }

@@ -10,11 +10,13 @@ import dev.quorate.ensemble.validation.ValidationContext;
 import dev.quorate.ensemble.validation.ValidationResult;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.ValidationTables;
+import dev.quorate.model.Labels;
 import dev.quorate.testing.TlsFactsBuilder;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -180,5 +182,28 @@ class LiveStateWarningsTest {
         .asString()
         .contains("ignores", "zk-observer-0", "zookeeper.quorate.dev/" + name)
         .doesNotContain("zk-0");
+  }
+
+  @Test
+  void redeployByAnotherToolNamesTheRestartCommand() {
+    objects.put(
+        "zk",
+        Yaml.parse(
+            StatefulSet.class,
+            """
+            metadata:
+              name: zk
+              managedFields:
+                - {manager: %s, operation: Apply, fieldsV1: {"f:spec": {"f:replicas": {}}}}
+                - manager: rancher
+                  operation: Update
+                  fieldsV1: {"f:spec": {"f:template": {"f:metadata": {"f:annotations": {"f:cattle.io/timestamp": {}}}}}}
+            """,
+            Labels.MANAGER));
+
+    assertThat(warnings("replicas: 3"))
+        .singleElement()
+        .asString()
+        .contains("rancher has added", "cattle.io/timestamp", "kubectl zk restart zk -n ns");
   }
 }

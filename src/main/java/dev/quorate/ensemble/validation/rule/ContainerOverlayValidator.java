@@ -47,7 +47,12 @@ record ContainerOverlayValidator(String podPath, ValidationReport report, Config
 
   private void checkServerContainer(String field, JsonNode container) {
     container.forEachEntry((key, _) -> {
-      if (!ALLOWED_FIELDS.contains(key)) {
+      if (key.equals("envFrom")) {
+        report.reject(
+            field + ".envFrom",
+            "could set variables that are reserved for the operator and ZooKeeper's start script",
+            "list each variable in env, with valueFrom");
+      } else if (!ALLOWED_FIELDS.contains(key)) {
         report.reject(
             field + "." + MessageValues.pathSegment(key),
             "cannot be set for the zookeeper container, because the operator manages this field",

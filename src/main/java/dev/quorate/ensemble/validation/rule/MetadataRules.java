@@ -4,6 +4,7 @@ import dev.quorate.ensemble.validation.context.MessageValues;
 import dev.quorate.ensemble.validation.context.SpecValues;
 import dev.quorate.ensemble.validation.context.ValidationInput;
 import dev.quorate.ensemble.validation.context.ValidationReport;
+import dev.quorate.model.Labels;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Predicate;
@@ -98,9 +99,17 @@ public final class MetadataRules {
         report.reject(
             field + "." + MessageValues.pathSegment(key),
             "is reserved for the operator or Kubernetes",
-            "remove it or use a different key");
+            remedyForReservedKey(key));
       }
     }
+  }
+
+  /** The operator would revert what {@code kubectl rollout restart} writes to a key of its own. */
+  private static String remedyForReservedKey(String key) {
+    return key.equals(Labels.RESTARTED_AT)
+        ? "remove it. To restart the members, set %s in metadata.annotations"
+            .formatted(Labels.RESTART_AT)
+        : "remove it or use a different key";
   }
 
   static void checkNodeSelector(
