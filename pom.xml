@@ -403,6 +403,8 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>${maven-jar-plugin.version}</version>
           <configuration>
+            <!-- An existing jar may be newer than the classes, but contain those of a different compile.directory. -->
+            <forceCreation>true</forceCreation>
             <archive>
               <!-- Overrides the entry that names the JDK that runs Maven, so that the jar is reproducible. -->
               <manifestFile>${project.basedir}/.mvn/MANIFEST.MF</manifestFile>
