@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Records the {@code /metrics} responses of real servers, without the HELP lines, which only repeat
  * the names. It is not part of the build. Run it when a ZooKeeper version is added:
  *
- * <pre>./mvnw test -Dtest=MetricsRecorder</pre>
+ * <pre>dev/record metrics</pre>
  */
 class MetricsRecorder {
   /** Finds the port in the log of the server's embedded web server, which binds any free port. */

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.TestReporter;
 
 /**
  * Runs the {@link MigrationScenarios} with a source that you provide, such as a real chart, on a
- * cluster that has the operator. No build runs it; see docs/development/README.md.
+ * cluster that has the operator. {@code dev/rehearse} runs it; see docs/development/README.md.
  */
 class MigrationRehearsal {
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestReporter;
 
 /**
  * Runs Solr's real operator with Quorate, while Solr indexes documents and other clients write. You
- * provide the chart of that operator, so no build runs it; see docs/development/README.md.
+ * provide the chart of that operator to {@code dev/rehearse}; see docs/development/README.md.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SolrOperatorRehearsal {

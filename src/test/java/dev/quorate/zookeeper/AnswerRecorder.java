@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * input for the parser tests. It is not part of the build. Run it for a new minor version, or for a
  * release that responds differently:
  *
- * <pre>./mvnw test -Dtest=AnswerRecorder -Dquorate.version=3.10.0</pre>
+ * <pre>dev/record answers -Dquorate.version=3.10.0</pre>
  */
 class AnswerRecorder {
   private static final String NOT_SERVING = "not currently serving";
