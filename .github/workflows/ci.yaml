@@ -26,7 +26,7 @@ jobs:
             25
             17
           cache: maven
-      - run: dev/planted-faults --check
+      - run: .ci/run style
       - run: ./mvnw verify
       - run: ./mvnw -Plint
       - run: PATH=$PATH:$CONDA/bin ./mvnw -Pslow verify
