@@ -3,6 +3,7 @@ package dev.quorate.ensemble.observe;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.VolumeFacts;
+import dev.quorate.model.FieldSets;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.ResourceNames;
@@ -12,6 +13,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -44,13 +46,17 @@ final class StatefulSetReader {
     int replicas = replicaCount(set);
     return new StatefulSetFacts(
         new StatefulSetFacts.ObjectVersion(
-            meta.getUid(), meta.getResourceVersion(), meta.getDeletionTimestamp() != null),
+            meta.getUid(),
+            meta.getResourceVersion(),
+            meta.getDeletionTimestamp() != null,
+            isObserved(set)),
         replicas,
         set.getSpec().getVolumeClaimTemplates(),
         resourceNames.serverIdMapping().idsOfOrdinalRange(role, 0, replicas).stream()
             .flatMap(member -> readVolumes(set, member, resourceNames, live))
             .toList(),
-        Optional.ofNullable(set.getSpec().getTemplate()).map(pod -> readTemplate(pod, live)),
+        Optional.ofNullable(set.getSpec().getTemplate())
+            .map(pod -> readTemplate(pod, findAppliedFields(set), live)),
         StatefulSetEdit.findAll(set));
   }
 
@@ -64,13 +70,37 @@ final class StatefulSetReader {
    * Uses the cached objects without parsing them. Their content is read again only when the
    * revision changes.
    */
-  private static ObservedPodTemplate readTemplate(PodTemplateSpec pod, LiveObjects live) {
+  private static ObservedPodTemplate readTemplate(
+      PodTemplateSpec pod, Map<String, Object> appliedFields, LiveObjects live) {
     return new ObservedPodTemplate(
         pod,
         ObservedPodTemplate.configMapName(pod)
             .flatMap(name -> live.get(ConfigMap.class, name))
             .map(ConfigMap::getData)
-            .orElse(Map.of()));
+            .orElse(Map.of()),
+        appliedFields);
+  }
+
+  /**
+   * Includes manual edits, because the operator takes their fields over before it applies. An edit
+   * may have overwritten a required field, whose previous value is lost.
+   */
+  private static Map<String, Object> findAppliedFields(StatefulSet set) {
+    return Stream.concat(
+            set.getMetadata().getManagedFields().stream()
+                .filter(FieldSets::isOperatorApply)
+                .map(FieldSets::of),
+            StatefulSetEdit.findAll(set).stream()
+                .filter(StatefulSetEdit::isManual)
+                .map(StatefulSetEdit::additions))
+        .reduce(FieldSets::union)
+        .orElse(Map.of());
+  }
+
+  private static boolean isObserved(StatefulSet set) {
+    var observed =
+        Optional.ofNullable(set.getStatus()).map(StatefulSetStatus::getObservedGeneration);
+    return observed.equals(Optional.ofNullable(set.getMetadata().getGeneration()));
   }
 
   private static Stream<VolumeFacts> readVolumes(

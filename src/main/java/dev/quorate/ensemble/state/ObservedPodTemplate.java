@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.state;
 
 import dev.quorate.model.AuthStage;
+import dev.quorate.model.FieldSelection;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceKeys;
@@ -17,8 +18,26 @@ import java.util.Optional;
  * @param pod the template, including the defaults that the API server has filled in
  * @param configFiles the content of the mounted ConfigMap by file name; empty if the ConfigMap does
  *     not exist
+ * @param appliedFields the field set of the StatefulSet that the operator's next apply replaces;
+ *     empty if the API server has no record of it
  */
-public record ObservedPodTemplate(PodTemplateSpec pod, Map<String, String> configFiles) {
+public record ObservedPodTemplate(
+    PodTemplateSpec pod, Map<String, String> configFiles, Map<String, Object> appliedFields) {
+  /** Creates a template without a record of who has written its fields. */
+  public ObservedPodTemplate(PodTemplateSpec pod, Map<String, String> configFiles) {
+    this(pod, configFiles, Map.of());
+  }
+
+  /**
+   * Returns the template without defaults and without what other controllers have added. Applying
+   * it changes nothing, and takes no field from its owner.
+   */
+  public PodTemplateSpec asApplied() {
+    return appliedFields.get("f:spec") instanceof Map<?, ?> spec
+            && spec.get("f:template") instanceof Map<?, ?> fields
+        ? FieldSelection.select(pod, fields, PodTemplateSpec.class)
+        : pod;
+  }
 
   /** The name of the configuration ConfigMap that the template mounts. */
   public static Optional<String> configMapName(PodTemplateSpec pod) {
@@ -51,9 +70,18 @@ public record ObservedPodTemplate(PodTemplateSpec pod, Map<String, String> confi
 
   /** Whether pods from this template have the init container that restores a backup. */
   public boolean restoresBackup() {
+    return hasInitContainer(ResourceKeys.RESTORE_CONTAINER);
+  }
+
+  /** Whether pods from this template may start with an empty database. */
+  public boolean isForBootstrap() {
+    return hasInitContainer(ResourceKeys.VOLUMES_CONTAINER);
+  }
+
+  private boolean hasInitContainer(String name) {
     return pod.getSpec() != null
         && pod.getSpec().getInitContainers().stream()
-            .anyMatch(container -> ResourceKeys.RESTORE_CONTAINER.equals(container.getName()));
+            .anyMatch(container -> name.equals(container.getName()));
   }
 
   private Optional<String> annotation(String key) {

@@ -39,6 +39,14 @@ public record StatefulSetFacts(
    *
    * @param terminating whether the StatefulSet is being deleted, in which case its controller no
    *     longer manages the pods
+   * @param observed whether its controller has seen the latest spec. Until then, it may still
+   *     create pods from the previous template
    */
-  public record ObjectVersion(String uid, String resourceVersion, boolean terminating) {}
+  public record ObjectVersion(
+      String uid, String resourceVersion, boolean terminating, boolean observed) {
+    /** Creates a version that the controller has seen. */
+    public ObjectVersion(String uid, String resourceVersion, boolean terminating) {
+      this(uid, resourceVersion, terminating, true);
+    }
+  }
 }
