@@ -108,6 +108,7 @@ public enum Reason {
   VOLUME_NEEDS_RESTART("VolumeNeedsRestart", Severity.STALLED),
   VOLUME_CLASS_DIFFERS("VolumeClassDiffers", Severity.STALLED),
   VOLUME_CHANGE_REFUSED("VolumeChangeRefused", Severity.STALLED),
+  VOLUME_TERMINATING("VolumeTerminating", Severity.WARNING),
   REPLACING_STATEFULSET("ReplacingStatefulSet"),
   RECONFIG_REFUSED("ReconfigRefused", Severity.WARNING),
   SUPERUSER_REFUSED("SuperuserRefused", Severity.STALLED),

@@ -125,8 +125,7 @@ public final class ResourceKeys {
 
   /**
    * The trusted CAs as a PKCS12 trust store, because Java keeps only one CA per subject name when
-   * it reads PEM. The entry is never removed, because configuration files of running pods refer to
-   * it.
+   * it reads PEM.
    */
   public static final String TRUST_STORE = "ca.p12";
 

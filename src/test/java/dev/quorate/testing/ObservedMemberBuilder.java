@@ -273,7 +273,7 @@ public final class ObservedMemberBuilder {
                 terminating,
                 new PodFacts.Settings(revision, configMap, tls, auth),
                 ip,
-                new Placement(Optional.of(node), zone),
+                new Placement(Optional.ofNullable(node), zone),
                 new PodFacts.Limits(cpuLimit, memory, requestLimit),
                 new PodFacts.ServerProcess(container, runningSince, restarts, lastExit, served),
                 bootstrap,

@@ -9,10 +9,12 @@ import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.planner.adoption.AdoptionPlanner;
 import dev.quorate.ensemble.planner.membership.TopologyResolver;
+import dev.quorate.ensemble.planner.membership.UnscheduledSurvivor;
 import dev.quorate.ensemble.planner.repair.NextQuarantine;
 import dev.quorate.ensemble.planner.restart.EvictionPause;
 import dev.quorate.ensemble.planner.restart.NextSpread;
 import dev.quorate.ensemble.planner.volume.AutomaticExpansion;
+import dev.quorate.ensemble.planner.volume.TerminatingPvcs;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.model.Ensemble;
@@ -75,6 +77,13 @@ public final class Planner {
    */
   public Plan plan(
       Ensemble requested, ObservedState state, ChangeSlot slot, RecentObservations recent) {
+    return planNextStep(requested, state, slot, recent)
+        .withProblems(TerminatingPvcs.findNotices(requested, state))
+        .withProblems(UnscheduledSurvivor.findNotice(requested, state).stream().toList());
+  }
+
+  private Plan planNextStep(
+      Ensemble requested, ObservedState state, ChangeSlot slot, RecentObservations recent) {
     var ensemble = withTemporaryThirdVoter(requested, state);
     var formationState = FormationState.of(ensemble, state);
     var records =
@@ -123,8 +132,10 @@ public final class Planner {
     var input = input(builder, ChangeSlot.granted(), recent);
     boolean pausesEvictions =
         EvictionPause.findReason(input, RuleResult.notApplicable(), recent).isPresent();
+    var plan = builder.buildUpkeep(pausesEvictions ? withoutEvictions(input) : input, rejection);
     return Optional.of(
-        builder.buildUpkeep(pausesEvictions ? withoutEvictions(input) : input, rejection));
+        AutomaticExpansion.addTo(plan, input, recent)
+            .withProblems(TerminatingPvcs.findNotices(accepted, state)));
   }
 
   private static boolean ownsMembers(Ensemble ensemble, ObservedState state) {

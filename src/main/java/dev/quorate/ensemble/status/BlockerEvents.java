@@ -46,6 +46,7 @@ record BlockerEvents(StatusView before, StatusView after, EventCollector events)
           Reason.RESTART_WOULD_LOSE_DATA,
           Reason.VOLUME_NEEDS_RESTART,
           Reason.VOLUME_RESIZE_ERROR,
+          Reason.VOLUME_TERMINATING,
           Reason.TIMEOUT_TOO_SHORT,
           Reason.WAITING_FOR_WINDOW);
 

@@ -96,6 +96,7 @@ class LeaderlessRestartTest {
 
   @Test
   void memberWithATerminatingPvcKeepsItsPod() {
-    assertThat(next(electing(61).pvcTerminating(3))).containsExactly("delete zk-1");
+    assertThat(next(electing(61).pvcTerminating(3)))
+        .containsExactly("delete zk-1", "wait for VolumeTerminating zk-2");
   }
 }

@@ -197,7 +197,7 @@ class RecoveryTest {
 
     assertThat(plan.actions()).noneMatch(Action::isDisruptive);
     assertThat(plan.blockers())
-        .singleElement()
+        .first()
         .asString()
         .contains("RecoveryRefused", "kubectl zk backup", "--from zk-1");
   }

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 class TerminatingPvcTest {
   private static List<String> next(Ensembles spec, int voters) {
     var states = ObservedStates.healthy(voters).restartRequested(1).pvcTerminating(1);
-    return new PlannerFixture().nextSteps(spec.build(), states);
+    var steps = new PlannerFixture().nextSteps(spec.build(), states);
+    assertThat(steps).endsWith("wait for VolumeTerminating zk-0");
+    return steps.subList(0, steps.size() - 1);
   }
 
   @Test

@@ -11,15 +11,20 @@ import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.state.CaFacts;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.PvcSettings;
 import dev.quorate.model.Reason;
+import dev.quorate.model.Role;
+import dev.quorate.model.StorageSettings;
 import dev.quorate.model.TlsStage;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Renderings;
 import dev.quorate.testing.TlsFactsBuilder;
 import dev.quorate.testing.TlsSecrets;
+import dev.quorate.testing.VolumeStateBuilder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -87,6 +92,27 @@ class UpkeepTest {
     assertThat(planner.plan(TLS, due.build()).actions()).contains(new Action.AdvanceCaRotation());
     assertThat(upkeep(TLS, due).orElseThrow().actions())
         .doesNotContain(new Action.AdvanceCaRotation());
+  }
+
+  @Test
+  void fillingVolumeIsExpandedUpToMaxSize() {
+    var volume =
+        new StorageSettings.Volume("10Gi", Optional.empty(), Optional.of("1Ti"), PvcSettings.NONE);
+    var retention = Ensembles.persistent("10Gi").retention();
+    var accepted =
+        Ensembles.of(3)
+            .storage(new StorageSettings.Persistent(volume, Optional.empty(), retention));
+    var members = owned(ObservedStates.healthy(3), Ensembles.UID).build();
+    var state = VolumeStateBuilder.of(Role.VOTER, members).build();
+    var filling = new RecentObservations(Map.of("data-zk-1", 10L << 30), Optional.empty());
+
+    var plan = planner.planUpkeep(accepted.build(), state, List.of(REJECTION), filling);
+
+    assertThat(plan.orElseThrow().actions())
+        .filteredOn(Action.AutoExpandPvc.class::isInstance)
+        .singleElement()
+        .asString()
+        .contains("data-zk-1", "20Gi");
   }
 
   @Test
