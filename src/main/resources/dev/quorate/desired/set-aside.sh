@@ -49,7 +49,7 @@ wait_until_replacement_serves() {
   done
 }
 
-# Succeeds if the only voter, whose server line is $1, serves. Bash cannot query a server without a plaintext port, but only a
+# Succeeds if the voter whose server line is $1 serves. Bash cannot query a server without a plaintext port, but only a
 # leader that has loaded its data listens on the quorum port.
 serves() {
   local name=${1#*=} host

@@ -6,7 +6,7 @@
 #
 # Exit codes (ZooKeeper's own are 1, 2, 3, 4, 10, 12, 13, 14); see docs/troubleshooting/member-startup.md:
 #   40  the environment of the container is not what the operator renders
-#   41  the volume belongs to another member, or to another cluster
+#   41  the volume belongs to another member or cluster, or was written with a different log volume
 #   42  the membership list is missing or incomplete
 #   43  there is no ensemble to join: the only voter has lost its volume
 #   44  the member's own name does not resolve to its address
@@ -62,6 +62,7 @@ read_environment() {
   wipe_reported_marker=$QUORATE_RUN_DIR/quorate-wipe-told
   quarantine_marker=$QUORATE_RUN_DIR/quorate-quarantined
   set_aside_time=$(date -u +%Y%m%dT%H%M%SZ)
+  foreign=
   volumes=("$data")
   [[ $log == "$data" ]] || volumes+=("$log")
 }
@@ -81,21 +82,6 @@ check_mounts() {
 }
 
 # ---- identity --------------------------------------------------------------------------------------------------------
-
-check_identity() {
-  local volume found
-  recorded_id=
-  foreign=
-  for volume in "${volumes[@]}"; do
-    found=$(first_word "$volume/myid")
-    if [[ -n $found && $found != "$id" ]]; then
-      ! names_me "$membership" || refuse "$FOREIGN_VOLUME" "the volume at $volume belongs to server.$found, but this pod is server.$id." \
-        "Nothing was changed. Bind the PVC to its original volume or, if this data can be deleted, annotate the pod with zookeeper.quorate.dev/replace=true."
-      foreign=yes
-    fi
-    [[ $volume != "$data" ]] || recorded_id=$found
-  done
-}
 
 write_identity() {
   local volume
@@ -218,7 +204,7 @@ find_volume_problem() {
   volume_problem=
   wiped=
   if [[ -n $foreign ]]; then
-    volume_problem="the volume belongs to another member"
+    volume_problem=$foreign
   elif [[ ! -e $data/version-2 && ! -e $log/version-2 && ! -e $conf ]]; then
     volume_problem="the volume is empty"
     is_empty || volume_problem="the volume has only set-aside data"
@@ -259,21 +245,11 @@ find_bootstrap_blocker() {
   [[ -n $bootstrap_blocker ]]
 }
 
-# A volume that was copied from another ensemble would make this member connect to the members of that ensemble.
-check_own_name_on_volume() {
-  [[ -n $list ]] && names_me "$list" && names_me "$membership" || return 0
-  local name
-  name=$(sed -n "s/^server\.$id=\([^:]*\):.*/\1/p" "$list")
-  [[ $name == "$own_name" || (${QUORATE_ADOPTED:-} == true && $name == *.* && $own_name == "$name".*) ]] ||
-    refuse "$FOREIGN_VOLUME" "the volume at $data comes from another cluster: in ${list##*/}, server.$id is not $own_name." \
-      "Nothing was changed. To discard the data and join empty, delete the PVC; to import the data, copy it from its source with a ZooKeeper client."
-}
-
 choose_dynamic_config() {
   take_up_backup
   ! is_of_another_history || begin_history
   list=$(newest_complete_list)
-  check_own_name_on_volume
+  [[ -z $list ]] || check_own_name_on_volume "$list"
   if is_adopted_volume; then
     take_up_adopted_volume
     return
@@ -352,6 +328,7 @@ join() {
   confirm_empty_if_asked
   report_wipe_once
   wait_until_replacement_serves
+  keep_foreign_data_without_quorum
   make_room_for_history
   say "server.$id joins as an observer: $volume_problem, and $bootstrap_blocker"
   if can_resume_join; then
@@ -377,6 +354,10 @@ join() {
 report_wipe_once() {
   [[ -n $wiped ]] && grep -q "^server\.$id=.*:participant;" "$membership" || return 0
   [[ $(first_word "$QUORATE_MEMBERSHIP_DIR/formed") == true || -e $bootstrapped_marker ]] || return 0
+  if is_late_for_bootstrap; then
+    : >"$bootstrapped_marker" # so that a later wipe is reported
+    return
+  fi
   if [[ -e $wipe_reported_marker ]]; then
     rm -f "$wipe_reported_marker" # so that a later wipe is reported too
     return
@@ -387,10 +368,15 @@ report_wipe_once() {
   exit "$DISK_WIPED"
 }
 
+# The other voters of a new ensemble have formed the quorum without this one, whose volume has never had data.
+is_late_for_bootstrap() {
+  [[ ${QUORATE_BOOTSTRAP:-} == true && -n ${QUORATE_BOOTSTRAP_DIR:-} && $(answer) == true && ! -e $bootstrapped_marker ]]
+}
+
 # A joining member keeps the data that it has copied as long as both of its volumes still have their part. The membership list
 # has it as an observer only after a leader has confirmed that it has all data, whatever its earlier role was.
 can_resume_join() {
-  [[ $recorded_id == "$id" ]] || return 1
+  [[ $recorded_id == "$id" && -z $foreign ]] || return 1
   ! is_of_another_history || return 1
   copied_from_this_cluster || grep -q "^server\.$id=.*:observer;" "$membership" || return 1
   [[ $(recorded_state) == joiner ]] || grep -q "^server\.$id=.*:observer;" "$membership" || return 1
@@ -477,7 +463,9 @@ main() {
   check_access
   wait_for_current_history
   give_id_to_standalone_volume
+  recorded_id=$(first_word "$data/myid")
   check_identity
+  check_log_layout
   wait_for_own_name
   choose_dynamic_config
   write_identity
@@ -502,6 +490,8 @@ main() {
 source "${BASH_SOURCE[0]%/*}/client-port.sh"
 # shellcheck source-path=SCRIPTDIR
 source "${BASH_SOURCE[0]%/*}/set-aside.sh"
+# shellcheck source-path=SCRIPTDIR
+source "${BASH_SOURCE[0]%/*}/foreign-data.sh"
 # shellcheck source-path=SCRIPTDIR
 source "${BASH_SOURCE[0]%/*}/bootstrap.sh"
 # shellcheck source-path=SCRIPTDIR

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +24,14 @@ class SetAsideDataTest extends MemberScriptTestBase {
     ensemble.membership(List.of(serverLines.get(0), serverLines.get(2)));
   }
 
+  /** Returns the script's first message. */
+  private String startBesideAQuorum() throws Exception {
+    var serving = Map.of("srvr", "Mode: leader\n");
+    try (var _ = new FakeFourLetterWordServer(voters.getFirst(), serving, new ArrayList<>())) {
+      return member.startAndAwaitExit().scriptMessages().getFirst();
+    }
+  }
+
   private List<String> setAsideDirectories() throws Exception {
     return member.listFiles(member.dataDir(), "set-aside-*");
   }
@@ -32,7 +41,7 @@ class SetAsideDataTest extends MemberScriptTestBase {
     new MemberVolume(member).withMyId(3).withDatabase().withDynamicConfig("100000000", serverLines);
     removeFromMembership();
 
-    assertThat(member.startAndAwaitExit().scriptMessages().getFirst())
+    assertThat(startBesideAQuorum())
         .startsWith("server.2 joins as an observer: the volume belongs to another member");
     assertThat(member.dataDir().resolve("myid")).hasContent("2");
     var kept = member.dataDir().resolve(setAsideDirectories().getFirst());
@@ -48,8 +57,7 @@ class SetAsideDataTest extends MemberScriptTestBase {
         serverLines.stream().map(line -> line.replace(".test.", ".prod.")).toList());
     removeFromMembership();
 
-    assertThat(member.startAndAwaitExit().scriptMessages().getFirst())
-        .contains("server.2 joins as an observer");
+    assertThat(startBesideAQuorum()).contains("server.2 joins as an observer");
     assertThat(setAsideDirectories()).hasSize(1);
   }
 

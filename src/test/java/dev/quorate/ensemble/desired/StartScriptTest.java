@@ -116,9 +116,8 @@ class StartScriptTest extends MemberScriptTestBase {
   @Test
   void memberNeverBootstrapsAfterTheEnsembleHasFormed() throws Exception {
     ensemble.setFormed(true);
-    member.bootstrapping().startAndAwaitExit();
 
-    var start = member.startAndAwaitExit();
+    var start = member.bootstrapping().startAndAwaitExit();
 
     assertThat(start.scriptMessages().getFirst())
         .isEqualTo(

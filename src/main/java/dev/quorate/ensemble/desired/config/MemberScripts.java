@@ -60,6 +60,7 @@ public record MemberScripts(
             "certificates.sh",
             "client-port.sh",
             "clients.sh",
+            "foreign-data.sh",
             "relay.pl",
             "server.sh",
             "set-aside.sh",

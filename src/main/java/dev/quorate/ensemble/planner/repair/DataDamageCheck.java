@@ -51,7 +51,7 @@ public final class DataDamageCheck {
 
   private static Optional<String> describeDamage(Exit exit) {
     if (exit.code() == MemberExitCode.FOREIGN_VOLUME.code()) {
-      return Optional.of("its volume contains the data of another member");
+      return Optional.of("its volume contains the data of another member, or of a different spec");
     }
     boolean mayBeCausedByData =
         exit.code() == MemberExitCode.UNEXPECTED.code()

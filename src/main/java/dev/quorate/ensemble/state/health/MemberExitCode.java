@@ -21,7 +21,7 @@ public enum MemberExitCode {
       40,
       "an environment variable that the operator sets is missing"
           + " or changed; check spec.pod.template"),
-  FOREIGN_VOLUME(41, "the volume belongs to another member"),
+  FOREIGN_VOLUME(41, "the volume belongs to another member, or does not fit the spec"),
   BAD_MEMBERSHIP(42, "the membership list is missing or incomplete"),
   NOBODY_TO_JOIN(43, "no other member is available to copy the data from"),
   NAME_UNRESOLVED(44, "the member's DNS name does not resolve to its pod IP"),

@@ -1,0 +1,99 @@
+# shellcheck shell=bash disable=SC2154 # start.sh sets the variables
+# Sourced by start.sh. Recognizes foreign data, which this member cannot use: data that was written with a different server id,
+# host name or log volume. It may be the only copy, and intact for the right spec. So it is set aside only after the member
+# has left the membership list, and only while a quorum serves without it.
+
+readonly RECREATION_GUIDE=docs/how-to/delete.md
+
+# Sets $foreign to the short reason $1, and $foreign_details to the further arguments.
+mark_as_foreign() {
+  foreign=$1
+  foreign_details=${*:2}
+  if names_me "$membership"; then
+    refuse "$FOREIGN_VOLUME" "$foreign_details"
+  fi
+}
+
+check_identity() {
+  local volume found
+  for volume in "${volumes[@]}"; do
+    found=$(first_word "$volume/myid")
+    if [[ -n $found && $found != "$id" ]]; then
+      mark_as_foreign "the volume belongs to another member" \
+        "the volume at $volume belongs to server.$found, but this pod is server.$id. Nothing was changed.$(first_id_advice "$found")" \
+        "Bind the PVC to its original volume or, if this data can be deleted, annotate the pod with zookeeper.quorate.dev/replace=true."
+    fi
+  done
+}
+
+# Prints the first server id that would give this pod the id $1, if there is a valid one.
+first_id_advice() {
+  local first
+  if [[ $1 =~ ^[0-9]{1,2}$ ]]; then
+    first=$((10#$1 - id + 10#$QUORATE_ID_OFFSET))
+    if ((first >= 0)); then
+      printf ' If all members report this, recreate the ZookeeperCluster with spec.firstServerId: %s (%s).' "$first" "$RECREATION_GUIDE"
+    fi
+  fi
+}
+
+# Without its transaction logs, ZooKeeper would serve the last snapshot, and report no error.
+check_log_layout() {
+  local logs_beside_snapshots=("$data"/version-2/log.*)
+  if ((${#logs_beside_snapshots[@]} > 0)); then
+    if [[ $log != "$data" ]]; then
+      mark_as_foreign "the data was written without a log volume" \
+        "the volume at $data has its transaction logs beside its snapshots, but this pod has a log volume. Nothing was changed." \
+        "Recreate the ZookeeperCluster without spec.storage.log ($RECREATION_GUIDE)."
+    fi
+  elif [[ $log == "$data" ]] && has_snapshot "$data" && last_start_had_log_volume; then
+    mark_as_foreign "the data was written with a log volume" \
+      "the volume at $data has its transaction logs on a log volume, which this pod does not have. Nothing was changed." \
+      "Recreate the ZookeeperCluster with spec.storage.log ($RECREATION_GUIDE)."
+  fi
+}
+
+# Every release has left the configuration of the last start on the data volume.
+last_start_had_log_volume() {
+  local log_directory
+  log_directory=$(last_setting dataLogDir)
+  [[ -n $log_directory && $log_directory != "$(last_setting dataDir)" ]]
+}
+
+last_setting() {
+  if [[ -r $conf/zoo.cfg ]]; then
+    sed -n "s/^$1=//p" "$conf/zoo.cfg" | tail -n 1
+  fi
+}
+
+# A volume that was copied from another ensemble would make this member connect to the members of that ensemble. $1 is the
+# volume's dynamic configuration.
+check_own_name_on_volume() {
+  local name
+  name=$(sed -n "s/^server\.$id=\([^:]*\):.*/\1/p" "$1")
+  if [[ -z $name || $name == "$own_name" || (${QUORATE_ADOPTED:-} == true && $name == *.* && $own_name == "$name".*) ]]; then
+    return
+  fi
+  mark_as_foreign "the volume comes from another cluster" \
+    "the volume at $data comes from another cluster: in ${1##*/}, server.$id is not $own_name. Nothing was changed." \
+    "If you added or removed spec.adopt, recreate the ZookeeperCluster as it was ($RECREATION_GUIDE)." \
+    "To discard the data and join empty, delete the PVC; to import the data, copy it from its source with a ZooKeeper client."
+}
+
+# Succeeds if a voter of the membership list serves, which it does only as a part of a quorum.
+quorum_serves() {
+  local server voters
+  mapfile -t voters < <(grep ':participant;' "$membership")
+  for server in "${voters[@]}"; do
+    if serves "$server"; then
+      return 0
+    fi
+  done
+  return 1
+}
+
+keep_foreign_data_without_quorum() {
+  if [[ -n $foreign ]] && ! quorum_serves; then
+    refuse "$FOREIGN_VOLUME" "$foreign_details The member keeps this data while no quorum serves."
+  fi
+}
