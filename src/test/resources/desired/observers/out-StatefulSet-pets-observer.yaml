@@ -225,6 +225,8 @@ spec:
   - apiVersion: "v1"
     kind: "PersistentVolumeClaim"
     metadata:
+      annotations:
+        zookeeper.quorate.dev/created-for: "6f0c1d3e-0000-4000-8000-000000000001 5dwcn6c6vs"
       labels:
         app.kubernetes.io/component: "server"
         app.kubernetes.io/managed-by: "quorate"

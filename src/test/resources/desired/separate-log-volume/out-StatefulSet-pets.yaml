@@ -227,6 +227,8 @@ spec:
   - apiVersion: "v1"
     kind: "PersistentVolumeClaim"
     metadata:
+      annotations:
+        zookeeper.quorate.dev/created-for: "6f0c1d3e-0000-4000-8000-000000000001 f8k8bjhfpt"
       labels:
         app.kubernetes.io/component: "server"
         app.kubernetes.io/managed-by: "quorate"
@@ -244,6 +246,8 @@ spec:
   - apiVersion: "v1"
     kind: "PersistentVolumeClaim"
     metadata:
+      annotations:
+        zookeeper.quorate.dev/created-for: "6f0c1d3e-0000-4000-8000-000000000001 gs6p9hkn7g"
       labels:
         app.kubernetes.io/component: "server"
         app.kubernetes.io/managed-by: "quorate"

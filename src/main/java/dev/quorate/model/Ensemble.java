@@ -1,9 +1,11 @@
 package dev.quorate.model;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -133,14 +135,23 @@ public record Ensemble(
   public Ensemble forRole(Role role) {
     return role == Role.VOTER
         ? this
-        : copyWith(voters, observers.storage().orElse(storage), observers.pod().orElse(pod));
+        : copyWith(
+            voters, config, observers.storage().orElse(storage), observers.pod().orElse(pod));
   }
 
   public Ensemble withVoters(int voterCount) {
-    return copyWith(voterCount, storage, pod);
+    return copyWith(voterCount, config, storage, pod);
   }
 
-  private Ensemble copyWith(int voters, StorageSettings storage, PodSettings pod) {
+  /** Returns a copy that has these zoo.cfg keys, unless the user has set them. */
+  public Ensemble withConfigDefaults(Map<String, String> defaults) {
+    var merged = new TreeMap<>(defaults);
+    merged.putAll(config);
+    return copyWith(voters, merged, storage, pod);
+  }
+
+  private Ensemble copyWith(
+      int voters, SortedMap<String, String> config, StorageSettings storage, PodSettings pod) {
     return new Ensemble(
         names, owner, version, image, voters, observers, config, jvm, logging, storage, access, tls,
         requests, pod, rollout, diagnosis, paused, approval, auth);

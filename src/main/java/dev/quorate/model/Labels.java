@@ -101,6 +101,15 @@ public final class Labels {
    */
   public static final String FORMED = GROUP + "/formed";
 
+  /** PVC annotation: the {@link DataLayout} with which a voter has written its volumes. */
+  public static final String LAYOUT = GROUP + "/layout";
+
+  /** PVC annotation: the {@link PvcOrigin}, which the PVC gets from its volumeClaimTemplate. */
+  public static final String CREATED_FOR = GROUP + "/created-for";
+
+  /** Pod annotation: a fingerprint of how the pod restores {@code spec.restoreFrom}. */
+  public static final String RESTORE_SOURCE = GROUP + "/restore-source";
+
   /** PVC annotation: the {@code spec.restoreFrom} with which the volume is in use. */
   public static final String RESTORE_FROM = GROUP + "/restore-from";
 

@@ -134,6 +134,7 @@ public enum Reason {
   ZNODE_READY("ZnodeReady"),
   RESTORING("Restoring"),
   RESTORE_REFUSED("RestoreRefused", Severity.STALLED),
+  RETAINED_DATA_MISMATCH("RetainedDataMismatch", Severity.STALLED),
   RECOVERING("Recovering", Severity.WARNING),
   RECOVERY_REFUSED("RecoveryRefused", Severity.WARNING),
   REQUEST_PENDING("RequestPending"),

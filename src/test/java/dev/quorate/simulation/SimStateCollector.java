@@ -19,6 +19,7 @@ import dev.quorate.ensemble.state.StableAddressFacts;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.SuperuserFacts;
 import dev.quorate.ensemble.state.TlsFacts;
+import dev.quorate.model.DataLayout;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceKeys;
@@ -386,7 +387,12 @@ record SimStateCollector(
         id,
         Integer.toString(pvc.uid()),
         new DataPvcFacts.Records(
-            hex(pvc.formed()), pvc.voters().ids(), hex(pvc.left()), "", Optional.empty()),
+            hex(pvc.formed()),
+            pvc.voters().ids(),
+            hex(pvc.left()),
+            "",
+            Optional.empty(),
+            Optional.of(DataLayout.of(resourceNames.origin(), false))),
         pvc.terminating(),
         Optional.empty(),
         member

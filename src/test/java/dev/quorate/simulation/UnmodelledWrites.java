@@ -37,6 +37,11 @@ interface UnmodelledWrites extends ClusterWriter {
   }
 
   @Override
+  default WriteResult deleteUnboundPvcs(Action.RecreateUnboundPvcs action) {
+    throw new AssertionError("the simulation binds every PVC");
+  }
+
+  @Override
   default WriteResult expandPvc(Action.GrowClaim action) {
     throw new AssertionError("volumes keep their size here");
   }

@@ -17,6 +17,7 @@ import dev.quorate.ensemble.state.ServerFacts.Sync;
 import dev.quorate.ensemble.state.ServerFacts.Totals;
 import dev.quorate.ensemble.state.WarningEvent;
 import dev.quorate.model.AuthStage;
+import dev.quorate.model.DataLayout;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceNames;
@@ -83,6 +84,7 @@ public final class ObservedMemberBuilder {
   public Optional<String> replaceRequestedOnPodUid = Optional.empty();
   public Optional<String> joinedPodUid = Optional.empty();
   private String restoreFrom = "";
+  public Optional<DataLayout> layout;
   public Optional<Instant> runningSince = Optional.empty();
   public Optional<Instant> unreadySince = Optional.empty();
   public Optional<Instant> readySince = Optional.empty();
@@ -116,6 +118,7 @@ public final class ObservedMemberBuilder {
     node = "node-" + id.value();
     ip = Optional.of("127.0.1." + id.value());
     pvcName = resourceNames.pvc("data", id);
+    layout = Optional.of(DataLayout.of(resourceNames.origin(), false));
   }
 
   void setServing(ServerState state, long inEpoch) {
@@ -294,7 +297,8 @@ public final class ObservedMemberBuilder {
                     new TreeSet<>(formedMembers),
                     leftVersion,
                     restoreFrom,
-                    joinedPodUid),
+                    joinedPodUid,
+                    layout.filter(_ -> !formedMembers.isEmpty())),
                 pvcTerminating,
                 repair,
                 replaceRequestedOnPodUid))

@@ -6,6 +6,7 @@ import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.ensemble.state.VolumeFacts.Expansion;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.PvcOrigin;
 import dev.quorate.model.PvcSettings;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerIdMapping;
@@ -61,7 +62,8 @@ public final class VolumeStateBuilder {
             size,
             Optional.of(size),
             Expansion.none(),
-            PvcSettings.NONE));
+            PvcSettings.NONE,
+            Optional.empty()));
   }
 
   /** Sets the requested size of the PVC and leaves its capacity unchanged. */
@@ -96,7 +98,8 @@ public final class VolumeStateBuilder {
                 v.requested(),
                 v.capacity(),
                 v.expansion(),
-                v.settings()));
+                v.settings(),
+                v.neverBoundOrigin()));
   }
 
   /** Gives the StatefulSet the PVC templates that the given ensemble asks for. */
@@ -108,6 +111,26 @@ public final class VolumeStateBuilder {
 
   public VolumeStateBuilder notBound(String pvc) {
     return change(pvc, v -> copyWith(v, v.requested(), Optional.empty(), Expansion.none()));
+  }
+
+  /** Makes the PVC one that was created from the template of this ensemble, and never bound. */
+  public VolumeStateBuilder neverBound(String pvc, Ensemble createdFor) {
+    var origin = PvcOrigin.of(StatefulSetsBuilder.templates(createdFor).getFirst());
+    return change(
+        pvc,
+        v ->
+            new VolumeFacts(
+                v.member(),
+                v.template(),
+                v.pvcName(),
+                v.uid(),
+                v.resourceVersion(),
+                v.storageClass(),
+                v.requested(),
+                Optional.empty(),
+                Expansion.none(),
+                v.settings(),
+                origin));
   }
 
   public VolumeStateBuilder withExpansion(String pvc, Expansion expansion) {
@@ -135,7 +158,8 @@ public final class VolumeStateBuilder {
         requested,
         capacity,
         expansion,
-        volume.settings());
+        volume.settings(),
+        volume.neverBoundOrigin());
   }
 
   /** Marks the StatefulSet as being deleted. */

@@ -44,6 +44,7 @@ final class ActionDescription {
       case Action.OrphanPods o ->
           "delete StatefulSet %s but keep its pods".formatted(o.statefulSet());
       case Action.ReplaceVolumes r -> "replace volumes (%s)".formatted(r.message());
+      case Action.RecreateUnboundPvcs r -> "delete unbound PVCs (%s)".formatted(r.message());
       case Action.DeleteVolumes d ->
           "delete the PVCs of removed members (%s)".formatted(d.pvcNames());
       case Action.EvictPod e -> "evict pod %s (%s)".formatted(e.pod(), e.message());

@@ -58,6 +58,9 @@ public interface ClusterWriter {
 
   WriteResult replaceVolumes(Action.ReplaceVolumes action);
 
+  /** Deletes the PVCs, unless they have changed since they were observed. */
+  WriteResult deleteUnboundPvcs(Action.RecreateUnboundPvcs action);
+
   /** Applies a StatefulSet with a different replica count. */
   WriteResult scaleStatefulSet(Action action, StatefulSet set);
 

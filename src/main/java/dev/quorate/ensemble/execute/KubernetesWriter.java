@@ -306,6 +306,17 @@ final class KubernetesWriter implements ClusterWriter {
   }
 
   @Override
+  public WriteResult deleteUnboundPvcs(Action.RecreateUnboundPvcs action) {
+    return attemptChange(
+        action,
+        () ->
+            action
+                .pvcs()
+                .forEach(v ->
+                    delete("persistentvolumeclaims", v.pvcName(), v.uid(), v.resourceVersion())));
+  }
+
+  @Override
   public WriteResult scaleStatefulSet(Action action, StatefulSet set) {
     var current = live(set);
     return attemptOnce(action, once -> applier.apply(set, current, once, matcher));

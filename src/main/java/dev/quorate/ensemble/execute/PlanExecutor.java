@@ -121,6 +121,8 @@ public final class PlanExecutor {
               .commitBarrier(delete, delete.contacts())
               .andThen(
                   () -> withPreconditions(delete, writer, () -> deleteVolumes(delete, writer)));
+      case Action.RecreateUnboundPvcs recreate ->
+          withPreconditions(recreate, writer, () -> recreateUnboundPvcs(recreate, writer));
       case Action.RemovePods remove -> removePods(remove, writer);
       case Action.ReplaceVolumes replace ->
           writer
@@ -135,6 +137,13 @@ public final class PlanExecutor {
     return recorded
         .andThen(() -> writer.apply(new Action.Apply(begin.membership())))
         .andThen(() -> writer.scaleStatefulSet(begin, begin.statefulSet()));
+  }
+
+  private static WriteResult recreateUnboundPvcs(
+      Action.RecreateUnboundPvcs recreate, ClusterWriter writer) {
+    return writer
+        .deleteUnboundPvcs(recreate)
+        .andThen(() -> recreate.pod().map(writer::prune).orElse(WriteResult.unchanged()));
   }
 
   private static WriteResult deleteVolumes(Action.DeleteVolumes delete, ClusterWriter writer) {

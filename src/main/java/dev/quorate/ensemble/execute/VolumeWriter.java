@@ -37,6 +37,7 @@ record VolumeWriter(KubernetesClient client, String namespace) {
           Labels.FORMED,
           Labels.MEMBERS,
           Labels.LEFT,
+          Labels.LAYOUT,
           Labels.JOINED_POD,
           Labels.REPAIR,
           Labels.REPLACE,

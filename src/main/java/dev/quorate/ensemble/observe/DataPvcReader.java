@@ -2,6 +2,7 @@ package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.RepairMark;
+import dev.quorate.model.DataLayout;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -34,7 +35,8 @@ final class DataPvcReader {
             parseMemberIds(annotations.getOrDefault(Labels.MEMBERS, "")),
             Optional.ofNullable(annotations.get(Labels.LEFT)),
             annotations.getOrDefault(Labels.RESTORE_FROM, ""),
-            Optional.ofNullable(annotations.get(Labels.JOINED_POD))),
+            Optional.ofNullable(annotations.get(Labels.JOINED_POD)),
+            Optional.ofNullable(annotations.get(Labels.LAYOUT)).flatMap(DataLayout::parse)),
         isBeingDeleted(pvc) || logPvc.map(DataPvcReader::isBeingDeleted).orElse(false),
         Optional.ofNullable(annotations.get(Labels.REPAIR)).flatMap(RepairMark::parse),
         Optional.ofNullable(annotations.get(Labels.REPLACE)));

@@ -6,7 +6,9 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
@@ -104,7 +106,14 @@ public final class LiveObjects {
             ? Optional.of(JobPodStatus.toRestoreTrial(pod))
             : Optional.empty(),
         address.map(aliasUsersByAddress::get),
-        flags(object));
+        flags(object),
+        object instanceof PersistentVolumeClaim pvc ? storageRequest(pvc) : Optional.empty());
+  }
+
+  private static Optional<Quantity> storageRequest(PersistentVolumeClaim pvc) {
+    return Optional.ofNullable(pvc.getSpec())
+        .map(PersistentVolumeClaimSpec::getResources)
+        .map(resources -> resources.getRequests().get("storage"));
   }
 
   private static Set<LiveObject.Flag> flags(HasMetadata object) {

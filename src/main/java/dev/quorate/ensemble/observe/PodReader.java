@@ -100,10 +100,11 @@ final class PodReader {
             container.map(c -> wasReadySinceStart(pod, c)).orElse(false)),
         new Bootstrap(volumeContent(pod), annotation(pod, Labels.BOOTSTRAP).map("true"::equals)),
         UserRequestReader.read(pod, statefulSet, replaceRequestPodUid),
-        flags(pod, hostAliases));
+        flags(pod, statefulSet, hostAliases));
   }
 
-  private static Set<PodFacts.Flag> flags(Pod pod, VoterHostAliases hostAliases) {
+  private static Set<PodFacts.Flag> flags(
+      Pod pod, Optional<StatefulSet> statefulSet, VoterHostAliases hostAliases) {
     var flags = EnumSet.noneOf(PodFacts.Flag.class);
     if (annotation(pod, Labels.CANARY).filter(Labels.ACCEPTED::equals).isPresent()) {
       flags.add(PodFacts.Flag.CANARY_ACCEPTED);
@@ -123,7 +124,24 @@ final class PodReader {
     if (isEvicted(pod)) {
       flags.add(PodFacts.Flag.EVICTED);
     }
+    if (statefulSet.filter(set -> hasOutdatedRestore(pod, set)).isPresent()) {
+      flags.add(PodFacts.Flag.OUTDATED_RESTORE);
+    }
     return Set.copyOf(flags);
+  }
+
+  /** A restore that runs is left to finish, because the user may have removed the field early. */
+  private static boolean hasOutdatedRestore(Pod pod, StatefulSet set) {
+    var desired =
+        Optional.ofNullable(set.getSpec().getTemplate())
+            .map(PodTemplateSpec::getMetadata)
+            .map(metadata -> NullSafe.annotations(metadata).get(Labels.RESTORE_SOURCE));
+    return !desired.equals(annotation(pod, Labels.RESTORE_SOURCE))
+        && initContainerStatus(pod, ResourceKeys.RESTORE_CONTAINER)
+            .map(PodReader::state)
+            .noneMatch(state ->
+                state instanceof ContainerState.Running
+                    || (state instanceof ContainerState.Terminated(Exit exit) && exit.code() == 0));
   }
 
   private static boolean isEvicted(Pod pod) {
@@ -146,9 +164,13 @@ final class PodReader {
   }
 
   private static Stream<ContainerStatus> volumeCheckStatus(Pod pod) {
+    return initContainerStatus(pod, ResourceKeys.VOLUMES_CONTAINER);
+  }
+
+  private static Stream<ContainerStatus> initContainerStatus(Pod pod, String name) {
     return Optional.ofNullable(pod.getStatus()).stream()
         .flatMap(s -> s.getInitContainerStatuses().stream())
-        .filter(c -> ResourceKeys.VOLUMES_CONTAINER.equals(c.getName()) && c.getState() != null);
+        .filter(c -> name.equals(c.getName()) && c.getState() != null);
   }
 
   /**

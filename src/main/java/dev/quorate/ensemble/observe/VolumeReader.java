@@ -3,6 +3,7 @@ package dev.quorate.ensemble.observe;
 import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.ensemble.state.VolumeFacts.Expansion;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.PvcOrigin;
 import dev.quorate.model.PvcSettings;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimCondition;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 /** Reads the requested size, the capacity and the volume expansion status of a PVC. */
 final class VolumeReader {
   private static final String STORAGE = "storage";
+  private static final String VELERO_RESTORE_LABEL = "velero.io/restore-name";
   private static final String FILE_SYSTEM_RESIZE_PENDING = "FileSystemResizePending";
   private static final Set<String> RESIZE_ERRORS =
       Set.of("ControllerResizeError", "NodeResizeError");
@@ -38,7 +40,21 @@ final class VolumeReader {
         pvc.getSpec().getResources().getRequests().get(STORAGE),
         status.map(PersistentVolumeClaimStatus::getCapacity).map(VolumeReader::size),
         status.map(VolumeReader::readExpansion).orElseGet(Expansion::none),
-        PvcSettings.of(pvc));
+        PvcSettings.of(pvc),
+        PvcOrigin.of(pvc).filter(_ -> waitsForEmptyVolume(pvc) && !pvc.isMarkedForDeletion()));
+  }
+
+  /**
+   * Kubernetes sets the volume name when it binds a PVC, and never removes it. Velero restores a
+   * PVC without that name, and fills its volume later.
+   */
+  private static boolean waitsForEmptyVolume(PersistentVolumeClaim pvc) {
+    var spec = pvc.getSpec();
+    return NullSafe.text(spec.getVolumeName()).isEmpty()
+        && spec.getDataSource() == null
+        && spec.getDataSourceRef() == null
+        && spec.getSelector() == null
+        && !NullSafe.labels(pvc.getMetadata()).containsKey(VELERO_RESTORE_LABEL);
   }
 
   private static Quantity size(Map<String, Quantity> capacity) {

@@ -321,6 +321,20 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
   }
 
   /**
+   * Deletes PVCs that were never bound, and their pod, so that the StatefulSet recreates them from
+   * its corrected templates. That pod cannot have started, but the action still follows an uncached
+   * read (invariant I8), and deletes no PVC that has changed since it was observed.
+   *
+   * @param pvcs the PVCs of one member
+   */
+  record RecreateUnboundPvcs(List<VolumeFacts> pvcs, Optional<Prune> pod, String message)
+      implements Harmless {
+    public RecreateUnboundPvcs {
+      pvcs = List.copyOf(pvcs);
+    }
+  }
+
+  /**
    * Deletes the PVCs of members that have left and whose pods are gone, after a real write has
    * committed without them (invariants I5 and I10). This affects no running member, but still
    * follows an uncached read (invariant I8).

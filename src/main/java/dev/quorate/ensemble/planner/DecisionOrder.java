@@ -44,6 +44,7 @@ import dev.quorate.ensemble.planner.restart.SpreadVotersRule;
 import dev.quorate.ensemble.planner.tls.CertificateRule;
 import dev.quorate.ensemble.planner.tls.PlaintextClientCheck;
 import dev.quorate.ensemble.planner.volume.PvcTemplates;
+import dev.quorate.ensemble.planner.volume.RetainedDataCheck;
 import dev.quorate.ensemble.planner.volume.StorageClassMismatchRule;
 import dev.quorate.ensemble.planner.volume.TemplateStorageClassRule;
 import dev.quorate.ensemble.planner.volume.VolumeExpansionRule;
@@ -79,6 +80,8 @@ final class DecisionOrder {
   /** Step 1: conflicts that make even the ordinary objects of an ensemble unsafe to apply. */
   private static final List<Function<PlanInput, List<Blocker>>> PRECONDITIONS =
       List.of(
+          // First, because the other checks identify the PVCs by the server IDs in the spec.
+          RetainedDataCheck::findBlockers,
           input ->
               RestoreConflictCheck.findConflicts(
                   input.ensemble(), input.state(), input.formationState()),

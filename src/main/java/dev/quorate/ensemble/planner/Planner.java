@@ -14,6 +14,7 @@ import dev.quorate.ensemble.planner.repair.NextQuarantine;
 import dev.quorate.ensemble.planner.restart.EvictionPause;
 import dev.quorate.ensemble.planner.restart.NextSpread;
 import dev.quorate.ensemble.planner.volume.AutomaticExpansion;
+import dev.quorate.ensemble.planner.volume.LogFileSizes;
 import dev.quorate.ensemble.planner.volume.TerminatingPvcs;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.health.FormationState;
@@ -84,7 +85,7 @@ public final class Planner {
 
   private Plan planNextStep(
       Ensemble requested, ObservedState state, ChangeSlot slot, RecentObservations recent) {
-    var ensemble = withTemporaryThirdVoter(requested, state);
+    var ensemble = LogFileSizes.forCurrentVolumes(withTemporaryThirdVoter(requested, state), state);
     var formationState = FormationState.of(ensemble, state);
     var records =
         new MemberRecords(

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.state;
 
+import dev.quorate.model.DataLayout;
 import dev.quorate.model.MemberId;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -34,16 +35,27 @@ public record DataPvcFacts(
    * @param restoreFrom the record of the {@code spec.restoreFrom} that the PVC was last used with;
    *     empty for none
    * @param joinedPodUid UID of the pod in which the member joined the running ensemble
+   * @param layout how a voter has written its volumes; empty for the PVCs of earlier releases
    */
   public record Records(
       Optional<String> formedVersion,
       SortedSet<MemberId> members,
       Optional<String> leftVersion,
       String restoreFrom,
-      Optional<String> joinedPodUid) {}
+      Optional<String> joinedPodUid,
+      Optional<DataLayout> layout) {}
 
   /** Returns a copy with a different record of {@code spec.restoreFrom}. */
   public DataPvcFacts withRestoreFrom(String record) {
+    return withRecords(record, records.layout());
+  }
+
+  /** Returns a copy with a different record of the layout. */
+  public DataPvcFacts withLayout(DataLayout layout) {
+    return withRecords(records.restoreFrom(), Optional.of(layout));
+  }
+
+  private DataPvcFacts withRecords(String restoreFrom, Optional<DataLayout> layout) {
     return new DataPvcFacts(
         name,
         member,
@@ -52,8 +64,9 @@ public record DataPvcFacts(
             records.formedVersion(),
             records.members(),
             records.leftVersion(),
-            record,
-            records.joinedPodUid()),
+            restoreFrom,
+            records.joinedPodUid(),
+            layout),
         beingDeleted,
         repair,
         replaceRequestPodUid);

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.state;
 
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Optional;
 import java.util.Set;
 
@@ -14,6 +15,7 @@ import java.util.Set;
  * @param staleAddressUser a pod of another ensemble that still expects one of its own members at
  *     this Service's address; determined only before this ensemble has members
  * @param flags the relevant properties of the object's content
+ * @param storageRequest the size that a PVC requests
  */
 public record LiveObject(
     String kind,
@@ -27,7 +29,38 @@ public record LiveObject(
     Optional<String> clusterIp,
     Optional<RestoreTrialFacts> restoreTrial,
     Optional<String> staleAddressUser,
-    Set<Flag> flags) {
+    Set<Flag> flags,
+    Optional<Quantity> storageRequest) {
+  /** Creates the facts of an object that requests no storage. */
+  @SuppressWarnings("checkstyle:ParameterNumber")
+  public LiveObject(
+      String kind,
+      String name,
+      String uid,
+      String resourceVersion,
+      boolean managed,
+      Optional<String> controllerUid,
+      Optional<String> controllerName,
+      boolean terminating,
+      Optional<String> clusterIp,
+      Optional<RestoreTrialFacts> restoreTrial,
+      Optional<String> staleAddressUser,
+      Set<Flag> flags) {
+    this(
+        kind,
+        name,
+        uid,
+        resourceVersion,
+        managed,
+        controllerUid,
+        controllerName,
+        terminating,
+        clusterIp,
+        restoreTrial,
+        staleAddressUser,
+        flags,
+        Optional.empty());
+  }
 
   /** A fact about the content of an object. */
   public enum Flag {

@@ -139,6 +139,11 @@ public record PodFacts(
     VOTER_HOST_ALIASES,
     /** The pod is from before the sync guard, so it can send a history with a gap. */
     NO_SYNC_GUARD,
+    /**
+     * The pod template restores {@code spec.restoreFrom} differently than this pod, whose restore
+     * is neither running nor complete.
+     */
+    OUTDATED_RESTORE,
     /** The server closes plaintext sessions. */
     REJECTS_PLAINTEXT,
     /** The AdminServer listens only on the loopback interface. */

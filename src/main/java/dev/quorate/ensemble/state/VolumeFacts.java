@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.state;
 
 import dev.quorate.model.MemberId;
+import dev.quorate.model.PvcOrigin;
 import dev.quorate.model.PvcSettings;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Instant;
@@ -14,6 +15,8 @@ import java.util.Optional;
  * @param requested the storage request of the PVC
  * @param capacity the actual capacity; empty while the PVC is not bound
  * @param settings the labels, annotations and VolumeAttributesClass that come from the spec
+ * @param neverBoundOrigin where the PVC comes from, if it was never bound and names no volume,
+ *     snapshot or other source of data; otherwise empty
  */
 public record VolumeFacts(
     MemberId member,
@@ -25,7 +28,8 @@ public record VolumeFacts(
     Quantity requested,
     Optional<Quantity> capacity,
     Expansion expansion,
-    PvcSettings settings) {
+    PvcSettings settings,
+    Optional<PvcOrigin> neverBoundOrigin) {
 
   /**
    * What Kubernetes reports about a volume expansion in progress.

@@ -32,9 +32,18 @@ record ActionEvents(StatusView before, StatusView after, EventCollector events) 
         case Action.CreateSuperuser _ -> reportRecreatedSuperuser();
         case Action.Apply(StatefulSet set) when !revertedEdits(set, observed).isEmpty() ->
             revertedEdits(set, observed).forEach(edit -> events.add(Reason.OBJECT_REPAIRED, edit));
+        case Action.AnnotatePvc annotate when addsMissingLayout(annotate, observed) -> {}
         default -> report(action, steadyState);
       }
     }
+  }
+
+  /** Earlier releases recorded no layout, so its absence is no sign of a manual change. */
+  private static boolean addsMissingLayout(Action.AnnotatePvc annotate, ObservedState observed) {
+    return observed
+        .dataPvcs()
+        .filter(pvc -> pvc.name().equals(annotate.pvc()))
+        .anyMatch(pvc -> pvc.hasFormed() && pvc.records().layout().isEmpty());
   }
 
   /** These are reported in any state, because the edit itself may have ended the steady state. */
@@ -116,6 +125,7 @@ record ActionEvents(StatusView before, StatusView after, EventCollector events) 
               Reason.REMOVING_MEMBER,
               "Deleted the PVCs of removed members, because retention.whenScaled is Delete: "
                   + delete.pvcNames());
+      case Action.RecreateUnboundPvcs recreate -> events.add(Reason.FORMING, recreate.message());
       case Action.StopMembers stop -> events.add(stop.reason(), stop.message());
       case Action.BeginHistory begin -> events.add(Reason.RECOVERING, begin.message());
       case Action.AddPod add -> events.add(Reason.ADDING_MEMBER, add.message());

@@ -36,6 +36,7 @@ record BlockerEvents(StatusView before, StatusView after, EventCollector events)
           Reason.RECONFIG_REFUSED,
           Reason.REPAIR_FAILED,
           Reason.RESTORE_REFUSED,
+          Reason.RETAINED_DATA_MISMATCH,
           Reason.ROLLOUT_PAUSED,
           Reason.ROOT_MISSING,
           Reason.SPEC_WARNING,
@@ -50,16 +51,18 @@ record BlockerEvents(StatusView before, StatusView after, EventCollector events)
           Reason.TIMEOUT_TOO_SHORT,
           Reason.WAITING_FOR_WINDOW);
 
+  /** These already appear in the first status and stay, so there is no later transition. */
+  private static final Set<String> REFUSALS_AT_CREATION =
+      Set.of(Reason.RESTORE_REFUSED.text(), Reason.RETAINED_DATA_MISMATCH.text());
+
   /** Reasons of the UpToDate condition that mean that no volume is still being expanded. */
   private static final Set<Reason> REASONS_AFTER_EXPANSION =
       Set.of(Reason.UP_TO_DATE, Reason.REPLACING_STATEFULSET);
 
   void collect() {
     if (before.isMissing()) {
-      // RestoreRefused already appears in the first status and stays, so there is no later
-      // transition.
       after.blocked().stream()
-          .filter(current -> Reason.RESTORE_REFUSED.text().equals(current.reason()))
+          .filter(current -> REFUSALS_AT_CREATION.contains(current.reason()))
           .forEach(this::report);
       return;
     }

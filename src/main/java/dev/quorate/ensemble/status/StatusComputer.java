@@ -124,7 +124,7 @@ public final class StatusComputer {
 
   /**
    * {@code status.formed} keeps its value when the configuration changes. It is removed only with
-   * the last copy of ephemeral data.
+   * the last copy of ephemeral data. It is not set for refused PVCs, which the user may delete.
    */
   private static Optional<FormedStatus> formedStatus(
       StatusView before, ReconcileSummary summary, Instant now) {
@@ -135,7 +135,7 @@ public final class StatusComputer {
     if (before.formed().isPresent() && plan.stage().reason() != Reason.EPHEMERAL_DATA_LOST) {
       return before.formed();
     }
-    return mayStillRestore(planned)
+    return mayStillRestore(planned) || plan.stage().reason() == Reason.RETAINED_DATA_MISMATCH
         ? Optional.empty()
         : plan.formedVersion().map(version -> new FormedStatus(version, Timestamps.format(now)));
   }

@@ -272,6 +272,11 @@ class PlanExecutorTest {
     }
 
     @Override
+    public WriteResult deleteUnboundPvcs(Action.RecreateUnboundPvcs action) {
+      return answer("delete unbound PVCs");
+    }
+
+    @Override
     public WriteResult scaleStatefulSet(Action action, StatefulSet set) {
       return answer("resize to " + set.getSpec().getReplicas());
     }

@@ -7,6 +7,7 @@ import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -69,6 +70,43 @@ class PodReaderTest {
             .formatted(ready, state, ready ? "True" : "False", transitionTime);
 
     assertThat(read("", status).process().wasReadySinceStart()).isEqualTo(served);
+  }
+
+  /** The pod restores the source "a". */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          a    | waiting: {reason: CrashLoopBackOff} | false
+          b    | waiting: {reason: CrashLoopBackOff} | true
+          null | ''                                  | true
+          b    | terminated: {exitCode: 1}           | true
+          null | running: {}                         | false
+          null | terminated: {exitCode: 0}           | false
+          """)
+  void restoreIsOutdatedUnlessItRunsOrHasFinished(String source, String state, boolean outdated) {
+    var set =
+        Yaml.parse(
+            StatefulSet.class,
+            "spec: {template: {metadata: {annotations: {%s: %s}}, spec: {}}}",
+            Labels.RESTORE_SOURCE,
+            source);
+    var pod =
+        Yaml.parse(
+            Pod.class,
+            """
+            metadata: {name: zk-0, creationTimestamp: '2026-07-01T12:00:00Z', annotations: {%s: a}}
+            status: {initContainerStatuses: [{name: %s, state: {%s}}]}
+            """,
+            Labels.RESTORE_SOURCE,
+            ResourceKeys.RESTORE_CONTAINER,
+            state);
+
+    var facts =
+        PodReader.read(pod, Optional.of(set), new VoterHostAliases(Map.of()), Optional.empty());
+
+    assertThat(facts.has(PodFacts.Flag.OUTDATED_RESTORE)).isEqualTo(outdated);
   }
 
   /** An image pull fails for the init container first, while the ZooKeeper container only waits. */

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.ensemble.state.VolumeFacts.Expansion;
 import dev.quorate.model.MemberId;
+import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Uses PVC statuses as Kubernetes reports them during a volume expansion. */
 class VolumeReaderTest {
@@ -26,6 +29,34 @@ class VolumeReaderTest {
             .formatted(status);
     return VolumeReader.read(
         Serialization.unmarshal(pvc, PersistentVolumeClaim.class), new MemberId(1), "data");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          true  | {}                               | storageClassName: fast
+          false | {}                               | volumeName: pv-1
+          false | {}                               | dataSource: {kind: VolumeSnapshot, name: s}
+          false | {}                               | dataSourceRef: {kind: Backup, name: b}
+          false | {}                               | selector: {matchLabels: {disk: a}}
+          false | {velero.io/restore-name: monday} | storageClassName: fast
+          """)
+  void onlyAPvcWithoutASourceOfDataCountsAsNeverBound(
+      boolean neverBound, String labels, String field) {
+    var pvc =
+        Yaml.parse(
+            PersistentVolumeClaim.class,
+            """
+            metadata: {labels: %s, annotations: {zookeeper.quorate.dev/created-for: uid template}}
+            spec: {resources: {requests: {storage: 1Gi}}, %s}
+            """,
+            labels,
+            field);
+
+    assertThat(VolumeReader.read(pvc, new MemberId(1), "data").neverBoundOrigin().isPresent())
+        .isEqualTo(neverBound);
   }
 
   @Test

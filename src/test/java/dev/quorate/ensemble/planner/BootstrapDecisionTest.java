@@ -58,7 +58,12 @@ class BootstrapDecisionTest {
   @Test
   void votersAreRecordedOnThePvcsBeforeTheyMayBootstrap() {
     var states = allEmpty(3).change(2, m -> m.setBootstrapRecord(1, 2, 3));
-    var record = Map.of(Labels.MEMBERS, "1,2,3");
+    var record =
+        Map.of(
+            Labels.MEMBERS,
+            "1,2,3",
+            Labels.LAYOUT,
+            "firstServerId=1,log=false,adopt=false,subPath=");
 
     assertThat(planner.plan(Ensembles.three(), states).actions())
         .filteredOn(a -> a instanceof Action.AnnotatePvc || a instanceof Action.AnswerBootstrap)

@@ -330,7 +330,9 @@ class PlannerTest {
 
   @Test
   void reportsThatScalingWaitsForTheFirstQuorum() {
-    var plan = plan(Ensembles.three(), ObservedStates.starting(5).build());
+    var bootstrapping =
+        ObservedStates.starting(5).change(1, m -> m.setBootstrapRecord(1, 2, 3, 4, 5));
+    var plan = plan(Ensembles.three(), bootstrapping.build());
     assertThat(plan.stage().message())
         .startsWith(
             "waiting for the first quorum of 5 voters (spec.replicas has changed to 3; scaling"

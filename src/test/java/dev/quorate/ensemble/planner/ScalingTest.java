@@ -307,7 +307,8 @@ class ScalingTest {
             .map(Action.AnnotatePvc::annotations)
             .toList();
     assertThat(annotations).hasSize(1);
-    assertThat(annotations.getFirst()).containsOnlyKeys("zookeeper.quorate.dev/left");
+    assertThat(annotations.getFirst())
+        .containsOnlyKeys("zookeeper.quorate.dev/left", "zookeeper.quorate.dev/layout");
   }
 
   @Test

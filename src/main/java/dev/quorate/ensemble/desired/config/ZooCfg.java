@@ -49,6 +49,13 @@ public final class ZooCfg {
   /** The four-letter word commands that the operator needs. All are cheap and read-only. */
   private static final String REQUIRED_COMMANDS = "conf, hash, isro, mntr, ruok, srvr";
 
+  /**
+   * Preallocates 16 MiB per log file and takes a snapshot after 100 MiB of log, instead of 64 MiB
+   * and 4 GiB.
+   */
+  public static final Map<String, String> SMALL_VOLUME_DEFAULTS =
+      Map.of("preAllocSize", "16384", "snapSizeLimitInKb", "102400");
+
   private static final BigDecimal SMALL_VOLUME_BYTES = new Quantity("4Gi").getNumericalAmount();
 
   private static final ZooKeeperVersion V3_9 = new ZooKeeperVersion(3, 9, 0);
@@ -265,10 +272,7 @@ public final class ZooCfg {
     keys.put("autopurge.purgeInterval", "1");
     keys.put("autopurge.snapRetainCount", "3");
     if (isSmall(ensemble.storage())) {
-      // Preallocate 16 MiB per log file and take a snapshot after 100 MiB of log, instead of 64 MiB
-      // and 4 GiB.
-      keys.put("preAllocSize", "16384");
-      keys.put("snapSizeLimitInKb", "102400");
+      keys.putAll(SMALL_VOLUME_DEFAULTS);
     }
     return keys;
   }
@@ -277,9 +281,13 @@ public final class ZooCfg {
     return switch (storageSettings) {
       case StorageSettings.Ephemeral _ -> true;
       case StorageSettings.Persistent(var data, var log, _) ->
-          new Quantity(log.orElse(data).size()).getNumericalAmount().compareTo(SMALL_VOLUME_BYTES)
-              < 0;
+          isSmall(new Quantity(log.orElse(data).size()));
     };
+  }
+
+  /** Whether transaction logs on a volume of this size need {@link #SMALL_VOLUME_DEFAULTS}. */
+  public static boolean isSmall(Quantity size) {
+    return size.getNumericalAmount().compareTo(SMALL_VOLUME_BYTES) < 0;
   }
 
   /** Returns the defaults for keys that exist only from a certain ZooKeeper version on. */

@@ -1,10 +1,12 @@
 package dev.quorate.ensemble.desired.pod;
 
+import dev.quorate.ensemble.desired.object.Fingerprint;
 import dev.quorate.ensemble.desired.object.PodParts;
 import dev.quorate.model.Adoption;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
+import dev.quorate.model.PvcOrigin;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.Role;
 import dev.quorate.model.StorageSettings;
@@ -16,7 +18,6 @@ import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 
 /** Builds the PVC templates, pod volumes and volume mounts of a member. */
@@ -35,21 +36,23 @@ public final class MemberVolumes {
   public static List<PersistentVolumeClaim> pvcTemplates(Ensemble ensemble, Role role) {
     var templates = new ArrayList<PersistentVolumeClaim>();
     if (ensemble.storage() instanceof StorageSettings.Persistent(var data, var log, _)) {
-      var labels = Labels.memberLabels(ensemble.names().cluster(), role);
-      templates.add(pvcTemplate(MemberMount.DATA, data, labels));
-      log.ifPresent(volume -> templates.add(pvcTemplate(MemberMount.DATALOG, volume, labels)));
+      templates.add(pvcTemplate(ensemble, role, MemberMount.DATA, data));
+      log.ifPresent(
+          volume -> templates.add(pvcTemplate(ensemble, role, MemberMount.DATALOG, volume)));
     }
     return templates;
   }
 
   private static PersistentVolumeClaim pvcTemplate(
-      MemberMount memberMount, StorageSettings.Volume volume, Map<String, String> labels) {
+      Ensemble ensemble, Role role, MemberMount memberMount, StorageSettings.Volume volume) {
+    var origin = new PvcOrigin(ensemble.owner().uid(), fingerprint(volume));
     return new PersistentVolumeClaimBuilder()
         .withNewMetadata()
         .withName(memberMount.volume())
         .withLabels(new TreeMap<>(volume.settings().labels()))
-        .addToLabels(labels)
+        .addToLabels(Labels.memberLabels(ensemble.names().cluster(), role))
         .withAnnotations(volume.settings().annotationsWithRecord())
+        .addToAnnotations(Labels.CREATED_FOR, origin.toAnnotationValue())
         .endMetadata()
         .withNewSpec()
         .withAccessModes("ReadWriteOnce")
@@ -60,6 +63,15 @@ public final class MemberVolumes {
         .endResources()
         .endSpec()
         .build();
+  }
+
+  private static String fingerprint(StorageSettings.Volume volume) {
+    return Fingerprint.of(
+        List.of(
+            volume.size(),
+            volume.storageClassName().stream().toList(),
+            new TreeMap<>(volume.settings().labels()),
+            volume.settings().annotationsWithRecord()));
   }
 
   public static List<Volume> podVolumes(Ensemble ensemble, String configName) {

@@ -1,7 +1,9 @@
 package dev.quorate.ensemble.desired.pod;
 
 import dev.quorate.ensemble.desired.config.ZooCfg;
+import dev.quorate.ensemble.desired.object.Fingerprint;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.RestoreSource;
@@ -52,6 +54,29 @@ final class RestoreTemplate {
         .withImagePullSecrets(
             restoreSource.image().mergePullSecrets(template.getSpec().getImagePullSecrets()))
         .endSpec()
+        .build();
+  }
+
+  /** Also records the restore on the pod, so that a pod with an outdated one can be replaced. */
+  static PodTemplateSpec forNewEnsemble(
+      PodTemplateSpec template, Ensemble ensemble, Topology topology, RestoreSource restoreSource) {
+    var additions =
+        applyTo(
+            new PodTemplateSpecBuilder()
+                .withNewMetadata()
+                .endMetadata()
+                .withNewSpec()
+                .endSpec()
+                .build(),
+            ensemble,
+            topology,
+            restoreSource,
+            Optional.empty());
+    return applyTo(template, ensemble, topology, restoreSource, Optional.empty())
+        .edit()
+        .editMetadata()
+        .addToAnnotations(Labels.RESTORE_SOURCE, Fingerprint.of(additions))
+        .endMetadata()
         .build();
   }
 

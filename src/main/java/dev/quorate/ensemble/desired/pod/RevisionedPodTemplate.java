@@ -13,7 +13,6 @@ import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.Role;
 import dev.quorate.model.Topology;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import java.util.Optional;
 
 /**
  * The final pod template of the voters or the observers, together with its revision. A member whose
@@ -79,7 +78,7 @@ public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
     var request = ensemble.requests().newHistory();
     var initial = ensemble.requests().restore();
     if (!topology.formed() && initial.isPresent()) {
-      return RestoreTemplate.applyTo(template, ensemble, topology, initial.get(), Optional.empty());
+      return RestoreTemplate.forNewEnsemble(template, ensemble, topology, initial.get());
     }
     var backup = request.flatMap(NewHistoryRequest::backup);
     if (topology.formed() && topology.data().restoring() && backup.isPresent()) {

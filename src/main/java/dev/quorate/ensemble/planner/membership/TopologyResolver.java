@@ -67,7 +67,11 @@ public final class TopologyResolver {
       ObservedState state,
       FormationState formationState,
       MemberRecords records) {
-    int voters = replicas(Role.VOTER, servers, ensemble, state);
+    var initialVoters = new InitialVoters(ensemble, state, formationState);
+    int voters =
+        initialVoters.areOutdated() && !initialVoters.mayChangeNow()
+            ? state.replicas(Role.VOTER)
+            : replicas(Role.VOTER, servers, ensemble, state);
     var addresses = VoterAddresses.of(ensemble, state);
     var tls = NextTlsStage.of(ensemble, state);
     return new Topology(
@@ -138,6 +142,7 @@ public final class TopologyResolver {
           recorded
               .map(RecordedMembership::servers)
               .filter(Predicate.not(List::isEmpty))
+              .filter(_ -> !new InitialVoters(ensemble, state, formationState).mayChangeNow())
               .or(() -> Optional.of(initialServers(ensemble, state, formationState)));
     };
   }
@@ -166,19 +171,16 @@ public final class TopologyResolver {
   }
 
   /**
-   * A restore starts with a single voter. Other voters could win the election with empty data,
-   * which the restored member would then copy.
-   *
-   * <p>If the membership ConfigMap is lost before the operator has seen a quorum, members may
-   * already have started with the lost list, whatever the spec says now. Two different lists could
-   * each form a quorum. The lost list is therefore read from the PVCs, which record it once the
+   * If the membership ConfigMap is lost before the operator has seen a quorum, members may already
+   * have started with the lost list, whatever the spec says now. Two different lists could each
+   * form a quorum. The lost list is therefore read from the PVCs, which record it once the
    * bootstrap is allowed. Without that record, it had one voter for each replica of the
    * StatefulSet.
    */
   private static SortedSet<MemberId> initialVoters(
       Ensemble ensemble, ObservedState state, FormationState formationState) {
     if (!formationState.isFormed() && ensemble.requests().restore().isPresent()) {
-      return new TreeSet<>(Set.of(ensemble.voterIds().first()));
+      return new InitialVoters(ensemble, state, formationState).desired();
     }
     var bootstrapVoters = findBootstrapVoters(state);
     if (bootstrapVoters.isPresent()) {

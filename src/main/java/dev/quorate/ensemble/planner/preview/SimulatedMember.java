@@ -123,7 +123,8 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
             pvc.records().members(),
             pvc.records().leftVersion(),
             "",
-            Optional.empty()),
+            Optional.empty(),
+            pvc.records().layout()),
         false,
         Optional.empty(),
         Optional.empty());

@@ -110,6 +110,7 @@ record SimulatedState(PlanInput input, ObservedState state) {
                   : set);
       case Action.StopMembers _,
           Action.BeginHistory _,
+          Action.RecreateUnboundPvcs _,
           Action.DeleteVolumes _,
           Action.AutoExpandPvc _,
           Action.Apply _,

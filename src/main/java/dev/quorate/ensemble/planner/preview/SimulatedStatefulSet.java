@@ -93,7 +93,8 @@ final class SimulatedStatefulSet {
         size,
         Optional.of(capacity),
         Expansion.none(),
-        volume.settings());
+        volume.settings(),
+        Optional.empty());
   }
 
   private static StatefulSetFacts mapVolumes(

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.planner.quorum;
 
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
+import dev.quorate.ensemble.planner.membership.InitialVoters;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts.VolumeContent;
 import dev.quorate.ensemble.state.health.EphemeralData;
@@ -41,6 +42,7 @@ public final class BootstrapDecision {
   public static boolean isAllowed(PlanInput input) {
     return !input.formationState().isFormed()
         && input.ensemble().requests().restore().isEmpty()
+        && !InitialVoters.of(input).areOutdated()
         && membersNotKnownEmpty(input).isEmpty();
   }
 

@@ -6,7 +6,10 @@ import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.planner.membership.BrokenPods;
+import dev.quorate.ensemble.planner.membership.InitialVoters;
 import dev.quorate.ensemble.planner.membership.UnsyncedMembers;
+import dev.quorate.ensemble.planner.volume.InitialVolumes;
+import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.health.EphemeralData;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.model.Reason;
@@ -17,8 +20,8 @@ import java.util.stream.Collectors;
 
 /**
  * Waits for the first quorum of a new ensemble, or of one that has lost all its ephemeral data.
- * Until then it only replaces broken pods, because there is nothing to protect except the bootstrap
- * itself.
+ * Until then there is nothing to protect except the bootstrap itself, so a corrected spec reaches
+ * the list of voters, the volumes and the pods without a rolling restart.
  */
 public final class BootstrapRule implements PlanningRule {
   private static final Stage DATA_LOST =
@@ -34,11 +37,33 @@ public final class BootstrapRule implements PlanningRule {
     if (FormationState.of(input.state()).isFormed()) {
       return new RuleResult.Wait(DATA_LOST, List.of());
     }
-    var broken = BrokenPods.findPodToReplace(input).or(() -> findPodOfLostEnsemble(input));
-    if (broken.isPresent()) {
-      return new RuleResult.Act(stage(input), broken.get());
-    }
-    return new RuleResult.Wait(stage(input), UnsyncedMembers.blockers(input));
+    var stage = stage(input);
+    return InitialVoters.of(input)
+        .nextStep(input)
+        .or(() -> InitialVolumes.of(input).flatMap(volumes -> volumes.nextStep(stage)))
+        .or(() -> findPodToReplace(input).map(action -> new RuleResult.Act(stage, action)))
+        .or(() -> InitialVolumes.of(input).flatMap(volumes -> volumes.expand(stage)))
+        .orElseGet(() -> new RuleResult.Wait(stage, UnsyncedMembers.blockers(input)));
+  }
+
+  private static Optional<Action> findPodToReplace(PlanInput input) {
+    return BrokenPods.findPodToReplace(input)
+        .or(() -> findPodWithOutdatedRestore(input))
+        .or(() -> findPodOfLostEnsemble(input));
+  }
+
+  /** The revision does not cover the restore, because its end must not restart the member. */
+  private static Optional<Action> findPodWithOutdatedRestore(PlanInput input) {
+    return input.state().members().values().stream()
+        .flatMap(member ->
+            member
+                .pod()
+                .filter(pod -> pod.has(PodFacts.Flag.OUTDATED_RESTORE) && !pod.terminating())
+                .<Action>map(pod ->
+                    Action.DeletePod.of(
+                        member.id(), pod, Reason.HEALING, "spec.restoreFrom has changed"))
+                .stream())
+        .findFirst();
   }
 
   private static Optional<Action> findPodOfLostEnsemble(PlanInput input) {
@@ -66,23 +91,29 @@ public final class BootstrapRule implements PlanningRule {
   private static Stage restoringStage(PlanInput input, RestoreSource restoreSource) {
     return new Stage(
         Reason.RESTORING,
-        "%s is restoring %s from the storage path %s; the other members then copy its data; %s"
+        "%s is restoring %s from the storage path %s; the other members then copy its data; %s%s"
             .formatted(
                 input.podName(input.topology().servers().getFirst().id()),
                 restoreSource.displayName(),
                 restoreSource.storage().path(),
-                UnsyncedMembers.describe(input)));
+                UnsyncedMembers.describe(input),
+                describeVolumeObstacles(input)));
   }
 
   private static Stage formingStage(PlanInput input) {
     return new Stage(
         Reason.FORMING,
-        "waiting for the first quorum of %d voters%s; %s%s"
+        "waiting for the first quorum of %d voters%s; %s%s%s"
             .formatted(
                 input.topology().servers().size(),
                 describeSizeChange(input),
                 describeUnknownVolumes(input),
-                UnsyncedMembers.describe(input)));
+                UnsyncedMembers.describe(input),
+                describeVolumeObstacles(input)));
+  }
+
+  private static String describeVolumeObstacles(PlanInput input) {
+    return InitialVolumes.of(input).map(InitialVolumes::describeObstacles).orElse("");
   }
 
   /** If no member has reported yet, the state of the pods explains the wait. */
@@ -96,8 +127,8 @@ public final class BootstrapRule implements PlanningRule {
   }
 
   /**
-   * The members were started with the initial configuration, which cannot be changed until they
-   * serve.
+   * Members that may have started with the initial configuration keep it until they serve. See
+   * {@link InitialVoters}.
    */
   private static String describeSizeChange(PlanInput input) {
     int desired = input.ensemble().voterIds().size();

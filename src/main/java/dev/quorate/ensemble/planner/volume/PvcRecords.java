@@ -7,6 +7,7 @@ import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.RepairMark;
+import dev.quorate.model.DataLayout;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.MemberMount;
@@ -66,6 +67,7 @@ public final class PvcRecords {
     return voters.stream()
         .flatMap(id -> input.state().member(id).pvc().stream())
         .filter(pvc -> !pvc.records().members().equals(Set.copyOf(voters)))
+        .map(pvc -> pvc.withLayout(DataLayout.of(input.ensemble())))
         .<Action>map(pvc ->
             annotate(pvc, Map.of(Labels.MEMBERS, formatIds(new TreeSet<>(voters))), pvc.repair()))
         .toList();
@@ -89,7 +91,7 @@ public final class PvcRecords {
         .map(pvc -> annotate(pvc, record, pvc.repair()));
   }
 
-  /** Returns the PVCs whose recorded replace request or restore source is outdated. */
+  /** Returns the PVCs whose recorded replace request, restore source or layout is outdated. */
   private static Stream<DataPvcFacts> pvcsWithChangedRequests(PlanInput input) {
     return input.state().members().values().stream()
         .flatMap(member ->
@@ -114,7 +116,18 @@ public final class PvcRecords {
             isRequestObsolete ? pvc.withoutReplaceRequest() : withReplaceRequest(pvc, member))
         .map(pvc ->
             pvc.withRestoreFrom(
-                RestoreFromAnnotation.desiredValue(input.ensemble(), pvc.records().restoreFrom())));
+                RestoreFromAnnotation.desiredValue(input.ensemble(), pvc.records().restoreFrom())))
+        .map(pvc -> withProvenLayout(input, pvc, member));
+  }
+
+  /** The spec describes the data only once the voter has served with that spec. */
+  private static DataPvcFacts withProvenLayout(
+      PlanInput input, DataPvcFacts pvc, ObservedMember member) {
+    boolean isProven =
+        member.id().role() == Role.VOTER
+            && input.quorum().synced().contains(member.id())
+            && input.runsDesiredRevision(member);
+    return isProven ? pvc.withLayout(DataLayout.of(input.ensemble())) : pvc;
   }
 
   private static DataPvcFacts withReplaceRequest(DataPvcFacts pvc, ObservedMember member) {
@@ -193,6 +206,9 @@ public final class PvcRecords {
     mark.ifPresent(m -> annotations.put(Labels.REPAIR, m.toAnnotationValue()));
     pvc.replaceRequestPodUid().ifPresent(pod -> annotations.put(Labels.REPLACE, pod));
     pvc.records().joinedPodUid().ifPresent(pod -> annotations.putIfAbsent(Labels.JOINED_POD, pod));
+    pvc.records()
+        .layout()
+        .ifPresent(layout -> annotations.put(Labels.LAYOUT, layout.toAnnotationValue()));
     if (!pvc.records().restoreFrom().isEmpty()) {
       annotations.put(Labels.RESTORE_FROM, pvc.records().restoreFrom());
     }

@@ -4,7 +4,9 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.VolumeFacts;
+import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
+import dev.quorate.model.PvcOrigin;
 import dev.quorate.model.PvcSettings;
 import dev.quorate.model.Role;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -44,8 +46,22 @@ public record PvcTemplates(
   /** Returns the live templates, unless the desired ones differ only in notation. */
   List<PersistentVolumeClaim> applicableTemplates() {
     return findLayoutViolations().isEmpty() && !hasCreationSettingChanged() && !hasSizeChanged()
-        ? desired
+        ? desired.stream().map(this::withLiveOrigin).toList()
         : live;
+  }
+
+  /** The live template may be from an earlier resource, or from a release that wrote no origin. */
+  private PersistentVolumeClaim withLiveOrigin(PersistentVolumeClaim template) {
+    var metadata = template.edit().editMetadata().removeFromAnnotations(Labels.CREATED_FOR);
+    liveOrigin(name(template))
+        .ifPresent(
+            origin -> metadata.addToAnnotations(Labels.CREATED_FOR, origin.toAnnotationValue()));
+    return metadata.endMetadata().build();
+  }
+
+  /** Returns the origin that a new PVC gets. */
+  Optional<PvcOrigin> liveOrigin(String template) {
+    return find(live, template).flatMap(PvcOrigin::of);
   }
 
   /** Reports changes that would start existing members without all or part of their data. */

@@ -75,7 +75,7 @@ public final class StorageClassMismatchRule implements PlanningRule {
             remedy(input, members));
   }
 
-  private static String describeClasses(Collection<VolumeFacts> volumes) {
+  static String describeClasses(Collection<VolumeFacts> volumes) {
     return volumes.stream()
         .map(v ->
             v.storageClass()

@@ -1,0 +1,87 @@
+package dev.quorate.ensemble.planner.volume;
+
+import dev.quorate.ensemble.plan.Blocker;
+import dev.quorate.ensemble.plan.PlanInput;
+import dev.quorate.model.DataLayout;
+import dev.quorate.model.Labels;
+import dev.quorate.model.Reason;
+import dev.quorate.model.Role;
+import dev.quorate.model.ShellLine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps a resource from starting pods on retained PVCs that its spec would misread. The CRD and
+ * {@link PvcTemplates} reject such an edit, but after a deletion only the PVCs show how the data
+ * was written. Observers are not checked, because they can copy their data from the voters.
+ */
+public final class RetainedDataCheck {
+  private RetainedDataCheck() {}
+
+  /** Returns the reason why no member may start; empty if the spec fits the data. */
+  public static List<Blocker> findBlockers(PlanInput input) {
+    if (input.state().statefulSet(Role.VOTER).isPresent()) {
+      return List.of();
+    }
+    var retained = RetainedPvcs.of(input);
+    var needed = findNeededSettings(input, retained);
+    return needed.isEmpty()
+        ? List.of()
+        : List.of(Blocker.of(Reason.RETAINED_DATA_MISMATCH, describe(input, retained, needed)));
+  }
+
+  /** Returns phrases such as "with spec.firstServerId: 4" for the settings that differ. */
+  private static List<String> findNeededSettings(PlanInput input, RetainedPvcs retained) {
+    var desired = DataLayout.of(input.ensemble());
+    List<String> needed = new ArrayList<>();
+    if (input.ensemble().hasEphemeralStorage() && !retained.names().isEmpty()) {
+      needed.add("with spec.storage.type: Persistent");
+    }
+    findDifferent(desired.hasLogVolume(), retained.hasLogVolume())
+        .map(hasLog ->
+            hasLog
+                ? "with spec.storage.log" + describeLogSize(retained)
+                : "without spec.storage.log")
+        .ifPresent(needed::add);
+    findDifferent(desired.firstServerId(), retained.firstServerIds())
+        .map(id -> "with spec.firstServerId: " + id)
+        .ifPresent(needed::add);
+    findDifferent(desired.adopted(), retained.recorded(DataLayout::adopted))
+        .map(adopted -> adopted ? "with spec.adopt" : "without spec.adopt")
+        .ifPresent(needed::add);
+    findDifferent(desired.subPath(), retained.recorded(DataLayout::subPath))
+        .map(path ->
+            path.isEmpty() ? "without spec.adopt.subPath" : "with spec.adopt.subPath: " + path)
+        .ifPresent(needed::add);
+    return needed;
+  }
+
+  private static String describeLogSize(RetainedPvcs retained) {
+    return retained.logSize().map(": {size: %s}"::formatted).orElse("");
+  }
+
+  /**
+   * The PVCs can disagree, for example if one was not in use while a setting changed. The start
+   * script then refuses those that do not fit.
+   */
+  private static <T> Optional<T> findDifferent(T desired, List<T> written) {
+    return written.contains(desired) ? Optional.empty() : written.stream().findFirst();
+  }
+
+  /** A resource without a StatefulSet owns no PVC, so its deletion is safe with any retention. */
+  private static String describe(PlanInput input, RetainedPvcs retained, List<String> needed) {
+    var names = input.names();
+    return ("the operator starts no member, because the spec does not fit the data that an earlier"
+            + " ensemble has left in %s. To use that data, delete this ZookeeperCluster (%s), which"
+            + " keeps the PVCs, and apply it again %s. To delete the data permanently and start"
+            + " empty, run: %s")
+        .formatted(
+            String.join(", ", retained.names()),
+            ShellLine.format("kubectl delete zkc %s -n %s", names.cluster(), names.namespace()),
+            String.join(" and ", needed),
+            ShellLine.format(
+                "kubectl delete pvc -l %s=%s -n %s",
+                Labels.CLUSTER, names.cluster(), names.namespace()));
+  }
+}
