@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.planner.membership;
 
 import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.PendingTemplate;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
@@ -68,6 +69,7 @@ public final class BrokenPods {
     boolean outdated = desired.isPresent() && !pod.revision().equals(desired);
     return outdated
             && !awaitsContainerRestart(input, pod)
+            && !PendingTemplate.protects(input, id)
             && isStuck(input, id, pod)
             && !wouldLoseNeededData(input, id)
         ? Optional.of(
