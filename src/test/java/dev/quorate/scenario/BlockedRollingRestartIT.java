@@ -112,7 +112,7 @@ class BlockedRollingRestartIT extends EnsembleTestBase {
 
   @Test
   @Order(4)
-  void changeWaitsForMaintenanceWindowButHealingDoesNot() {
+  void changeWaitsForMaintenanceWindowEvenIfAPodIsRecreated() {
     var order = liveMembers.followersThenLeader();
     var healed = order.getFirst();
     var before = liveMembers.uids();
@@ -126,11 +126,17 @@ class BlockedRollingRestartIT extends EnsembleTestBase {
     kubernetes.pods().withName(healed).delete();
     cluster.await(
         "it is back", () -> !liveMembers.uids().equals(before) && liveMembers.areAllVotersSynced());
+    user.awaitCondition(ZK, "Reconciling", "True WaitingForWindow");
+    cluster.await(
+        "all pods are ready",
+        () -> user.status(ZK).orElseThrow().members().stream().allMatch(MemberStatus::ready));
+    assertThat(user.status(ZK).orElseThrow().rollout().updated()).isZero();
     assertThat(cluster.operatorRequests().evictedSince(start)).isEmpty();
 
+    var held = liveMembers.uids();
     user.apply(manifestWithWindow("* * * * *"));
-    awaitThreeNewPods(before);
-    assertThat(cluster.operatorRequests().evictedSince(start)).isEqualTo(order.subList(1, 3));
+    awaitThreeNewPods(held);
+    assertThat(cluster.operatorRequests().evictedSince(start)).isEqualTo(order);
     assertThat(liveMembers.epoch() - epoch).as("elections").isEqualTo(1);
   }
 

@@ -68,7 +68,8 @@ class ApprovalSimulationTest {
   void specEditDuringTheChangeRequiresANewApproval() {
     var waiting = faultFreeRun.finalState(edited(3, 3, true));
     approver.approve();
-    var first = simOperator.reconcile(waiting).simState();
+    var released = simOperator.reconcile(waiting).simState();
+    var first = simOperator.reconcile(released).simState();
     assertThat(approver.startedSteps()).hasSize(1);
 
     faultFreeRun.finalState(first.withOtherTemplate());

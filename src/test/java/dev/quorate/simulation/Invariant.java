@@ -6,6 +6,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The properties that every transition of the simulation must preserve. */
 enum Invariant {
@@ -215,6 +217,38 @@ enum Invariant {
     }
   },
 
+  /**
+   * While a change is held back, no StatefulSet gets a template that no pod has, so a recreated pod
+   * cannot get it either (I17). The exception is the correction of a setting that has caused an
+   * outage.
+   */
+  HELD_CHANGE_STAYS_HELD {
+    @Override
+    boolean isViolated(SimState before, SimState after, Actor actor) {
+      if (SimState.HOLDS.stream().noneMatch(before::has)) {
+        return false;
+      }
+      var inUse = templates(before);
+      boolean needsCorrection =
+          before.leader().isEmpty() && inUse.contains(SimTemplate.FOLLOWERS_ONLY);
+      return !needsCorrection && !inUse.containsAll(templates(after));
+    }
+
+    // The observers' StatefulSet is ignored while it has no replicas.
+    private Set<Integer> templates(SimState state) {
+      var observers = state.observer().statefulSet().filter(set -> set.replicas() > 0);
+      var pods =
+          Stream.concat(
+              state.members().stream().flatMap(m -> m.pod().stream()),
+              state.observer().pod().stream());
+      return Stream.concat(
+              Stream.concat(state.statefulSet().stream(), observers.stream())
+                  .map(SimState.SimStatefulSet::template),
+              pods.map(Member.Pod::template))
+          .collect(Collectors.toSet());
+    }
+  },
+
   /** Once the faults stop, the ensemble converges to its spec. {@link FaultFreeRun} checks this. */
   CONVERGES {
     @Override
@@ -241,9 +275,15 @@ enum Invariant {
   abstract boolean isViolated(SimState before, SimState after, Actor actor);
 
   /** These invariants also hold while the user has the members stopped. */
-  private boolean protectsData() {
+  private boolean holdsDuringOutage() {
     return switch (this) {
-      case NOTHING_LOST, ONE_LEADER, ONE_HISTORY, LAST_COPY_STAYS, COMPATIBLE_STAGES -> true;
+      case NOTHING_LOST,
+          ONE_LEADER,
+          ONE_HISTORY,
+          LAST_COPY_STAYS,
+          COMPATIBLE_STAGES,
+          HELD_CHANGE_STAYS_HELD ->
+          true;
       default -> false;
     };
   }
@@ -255,7 +295,7 @@ enum Invariant {
   static Optional<Invariant> findViolated(
       SimState before, SimState after, Actor actor, Set<Invariant> invariants) {
     for (Invariant invariant : invariants) {
-      boolean applies = !before.lineage().isOutageWanted() || invariant.protectsData();
+      boolean applies = !before.lineage().isOutageWanted() || invariant.holdsDuringOutage();
       if (applies && invariant.isViolated(before, after, actor)) {
         return Optional.of(invariant);
       }

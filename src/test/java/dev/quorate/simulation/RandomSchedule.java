@@ -1,6 +1,8 @@
 package dev.quorate.simulation;
 
+import dev.quorate.model.AuthStage;
 import dev.quorate.simulation.Invariant.Actor;
+import dev.quorate.simulation.ReconcileFault.Kind;
 import dev.quorate.simulation.SimState.MembershipRecord;
 import dev.quorate.simulation.SimState.Option;
 import dev.quorate.simulation.Transitions.Fault;
@@ -176,6 +178,50 @@ final class RandomSchedule {
     trace.add(
         "%d voters, ephemeral %s, skew %d".formatted(serving.desiredVoters(), isEphemeral, skew));
     return serving;
+  }
+
+  /**
+   * Changes the template while something holds the change back, and deletes pods at any moment. The
+   * hold ends before the ensemble has to reach its spec.
+   */
+  Optional<Counterexample> runWithHeldChange(Option hold) {
+    random.setSeed(new SplittableRandom(seed).nextLong());
+    sizes = List.of(1, 2, 3, 5);
+    var calm = new FaultFreeRun(simOperator, transitions);
+    var simState = calm.finalState(serving(false, 0).with(Option.OBSERVER, random.nextBoolean()));
+    sizes = SIZES.subList(0, 3);
+    int template =
+        pick(List.of(1, SimTemplate.ENCRYPTED, SimTemplate.withSasl(0, AuthStage.Sasl.REQUIRED)));
+    simState = simState.with(hold, true).withTemplate(template).withDesiredVoters(pick(sizes));
+    trace.add(
+        "%s holds template %d for %d voters".formatted(hold, template, simState.desiredVoters()));
+    try {
+      for (int step = 0; step < MAX_STEPS; step++) {
+        past.add(simState);
+        SimState now = simState;
+        simState = nextWhileHeld(now).map(m -> apply(now, m)).orElse(now);
+      }
+    } catch (InvariantViolatedException violation) {
+      return Optional.of(violation.counterexample);
+    }
+    return calm.inRandomOrder(random).run(simState.with(hold, false)).map(this::withFullTrace);
+  }
+
+  private Optional<Transition> nextWhileHeld(SimState simState) {
+    return switch (random.nextInt(20)) {
+      case 0 -> pickIfAny(Transitions.podDeletions(simState));
+      case 1 ->
+          Optional.of(
+              transitions.crash(
+                  simState,
+                  random.nextInt(MAX_WRITES),
+                  pick(List.of(Kind.NOT_DONE, Kind.ANSWER_LOST))));
+      case 2 ->
+          Optional.of(transitions.staleReconcile(staleCacheState(simState), simState, simState));
+      case 3 -> next(simState, Event.TIME);
+      case 4, 5, 6, 7, 8 -> next(simState, Event.OPERATOR);
+      default -> next(simState, Event.PLATFORM);
+    };
   }
 
   /** Breaks one voter for good, and then edits the spec. */

@@ -3,7 +3,10 @@ package dev.quorate.simulation;
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.execute.PlanExecutor;
 import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.Blocker;
+import dev.quorate.ensemble.plan.ChangeSlot;
 import dev.quorate.ensemble.plan.Plan;
+import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.planner.Planner;
 import dev.quorate.ensemble.planner.ReconcileIntervals;
 import dev.quorate.ensemble.planner.RuleCounter;
@@ -14,6 +17,7 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.QuorumView;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.MaintenanceWindow;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.MembershipChange;
 import dev.quorate.model.NewHistoryRequest;
@@ -30,6 +34,7 @@ import dev.quorate.simulation.SimState.Option;
 import dev.quorate.testing.Ensembles;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -59,6 +64,9 @@ final class SimOperator {
 
   /** Stale reconciliations and the check of the final state return to recent states. */
   private static final int RECENT_PLANS = 4;
+
+  private static final MaintenanceWindow DISTANT_WINDOW =
+      new MaintenanceWindow("0 2 1 1 *", Duration.ofHours(1), ZoneOffset.UTC);
 
   private record SpecKey(
       int voters, int template, Set<Option> options, Optional<NewHistoryRequest> request) {}
@@ -143,6 +151,15 @@ final class SimOperator {
     }
     if (key.options().contains(Option.STOPPED)) {
       ensemble.stopped();
+    }
+    if (key.options().contains(Option.AWAITS_APPROVAL)) {
+      ensemble.requireApproval();
+    }
+    if (key.options().contains(Option.WINDOW_CLOSED)) {
+      ensemble.windows(DISTANT_WINDOW);
+    }
+    if (key.options().contains(Option.ROLLOUT_PAUSED)) {
+      ensemble.rolloutPaused();
     }
     key.request().ifPresent(ensemble::newHistory);
     return ensemble;
@@ -315,7 +332,7 @@ final class SimOperator {
                     .map(Lineage::markerOf)
                     .map(SimAdministrator::parse));
     var ensemble = specFacts(seen.spec(), effective).ensemble();
-    Plan plan = planner.plan(ensemble, simUser.state(state));
+    Plan plan = planner.plan(ensemble, simUser.state(state), changeSlot(seen), dryRun(seen));
     simUser.observe(plan);
     List<Action> actions = new ArrayList<>(plan.actions());
     if (disabled.contains(Safeguard.RECORDED_BEFORE_VOTE)) {
@@ -349,6 +366,18 @@ final class SimOperator {
         changed,
         state.quorum(),
         requests.afterPlanning(plan, state, ensemble.voters() > 1));
+  }
+
+  private static ChangeSlot changeSlot(SimState state) {
+    return state.has(Option.NO_CHANGE_SLOT)
+        ? new ChangeSlot.Queued(1, List.of("ns/other"), true)
+        : ChangeSlot.granted();
+  }
+
+  private static RecentObservations dryRun(SimState state) {
+    return state.has(Option.NEW_POD_REJECTED)
+        ? RecentObservations.NONE.withPodRejection(Blocker.of(Reason.POD_REFUSED, "simulated"))
+        : RecentObservations.NONE;
   }
 
   private static Request annotation(NewHistoryRequest request, Instant now) {

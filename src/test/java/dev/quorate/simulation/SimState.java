@@ -113,12 +113,26 @@ record SimState(
     }
   }
 
-  /** The parts of a spec that are either set or not. */
+  /** The parts of a spec, and the circumstances outside of it, that are either set or not. */
   enum Option {
     EPHEMERAL,
     STOPPED,
-    OBSERVER
+    OBSERVER,
+    AWAITS_APPROVAL,
+    WINDOW_CLOSED,
+    ROLLOUT_PAUSED,
+    NO_CHANGE_SLOT,
+    NEW_POD_REJECTED
   }
+
+  /** The options that hold a change back. */
+  static final List<Option> HOLDS =
+      List.of(
+          Option.AWAITS_APPROVAL,
+          Option.WINDOW_CLOSED,
+          Option.ROLLOUT_PAUSED,
+          Option.NO_CHANGE_SLOT,
+          Option.NEW_POD_REJECTED);
 
   /**
    * A request to add or remove a member.

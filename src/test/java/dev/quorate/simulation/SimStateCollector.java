@@ -4,7 +4,6 @@ import dev.quorate.ensemble.state.AuthFacts;
 import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedMember;
-import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
@@ -32,7 +31,6 @@ import dev.quorate.model.ServerMode;
 import dev.quorate.simulation.Member.Mode;
 import dev.quorate.simulation.SimState.MembershipRecord;
 import dev.quorate.testing.RecordedMemberships;
-import dev.quorate.testing.StatefulSetsBuilder;
 import dev.quorate.testing.TlsSecrets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,7 +45,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 
 /**
  * Builds the state that the operator observes in the simulation: Kubernetes objects from possibly
@@ -76,13 +73,6 @@ record SimStateCollector(
           0,
           Optional.empty());
 
-  /** Each pod template, reduced to what the planner reads. */
-  private static final List<ObservedPodTemplate> TEMPLATES =
-      IntStream.range(0, SimTemplate.COUNT).mapToObj(SimStateCollector::observedTemplate).toList();
-
-  private static final List<ObservedPodTemplate> RESTORING_TEMPLATES =
-      TEMPLATES.stream().map(SimStateCollector::withRestoreContainer).toList();
-
   /** Cached, because the server lines are the same in every state. */
   private static final Map<Role, Map<MemberBitSet, List<ServerLine>>> LINES =
       new ConcurrentHashMap<>();
@@ -98,11 +88,12 @@ record SimStateCollector(
     Map<Role, StatefulSetFacts> statefulSets = new EnumMap<>(Role.class);
     objects
         .statefulSet()
-        .ifPresent(set -> statefulSets.put(Role.VOTER, facts(Role.VOTER, set, spec)));
+        .ifPresent(set -> statefulSets.put(Role.VOTER, facts(Role.VOTER, set, spec, revisions)));
     objects
         .observer()
         .statefulSet()
-        .ifPresent(set -> statefulSets.put(Role.OBSERVER, facts(Role.OBSERVER, set, spec)));
+        .ifPresent(
+            set -> statefulSets.put(Role.OBSERVER, facts(Role.OBSERVER, set, spec, revisions)));
     boolean hasCertificates = hasCertificates();
     List<LiveObject> liveObjects = new ArrayList<>(hasCertificates ? TlsSecrets.ALL : List.of());
     spec.passedTrial().filter(_ -> hasTrialPassed()).ifPresent(liveObjects::add);
@@ -149,35 +140,15 @@ record SimStateCollector(
     return members;
   }
 
-  private static ObservedPodTemplate observedTemplate(int template) {
-    var observed = StatefulSetsBuilder.templateWithTlsStage(SimTemplate.tls(template));
-    observed
-        .pod()
-        .getMetadata()
-        .getAnnotations()
-        .putAll(SimTemplate.auth(template).toAnnotations());
-    return observed;
-  }
-
-  private static ObservedPodTemplate withRestoreContainer(ObservedPodTemplate template) {
-    var pod =
-        template.pod().toBuilder()
-            .withNewSpec()
-            .addNewInitContainer()
-            .withName(ResourceKeys.RESTORE_CONTAINER)
-            .endInitContainer()
-            .endSpec()
-            .build();
-    return new ObservedPodTemplate(pod, template.configFiles());
-  }
-
-  private static StatefulSetFacts facts(Role role, SimState.SimStatefulSet set, SpecFacts spec) {
+  private static StatefulSetFacts facts(
+      Role role, SimState.SimStatefulSet set, SpecFacts spec, IntFunction<Revisions> revisions) {
+    var revision = revisions.apply(set.template()).forMember(ServerIdMapping.DEFAULT.idOf(role, 0));
     return new StatefulSetFacts(
         SET,
         set.replicas(),
         spec.claimTemplates().get(role),
         List.of(),
-        Optional.of((set.restores() ? RESTORING_TEMPLATES : TEMPLATES).get(set.template())),
+        Optional.of(ReducedTemplates.of(set, revision.orElseThrow())),
         List.of());
   }
 

@@ -173,9 +173,9 @@ final class SimWriter implements UnmodelledWrites {
   private WriteResult scale(StatefulSet set) {
     int pods = set.getSpec().getReplicas();
     int template = templateOf(set);
-    boolean restores =
-        new ObservedPodTemplate(set.getSpec().getTemplate(), Map.of()).restoresBackup();
-    boolean bootstrap = WrittenObjectParser.isForBootstrap(set);
+    var observed = new ObservedPodTemplate(set.getSpec().getTemplate(), Map.of());
+    boolean restores = observed.restoresBackup();
+    boolean bootstrap = observed.isForBootstrap();
     var same =
         seen.statefulSet()
             .map(s -> new SimStatefulSet(pods, template, bootstrap, restores, s.version()));

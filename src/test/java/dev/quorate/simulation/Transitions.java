@@ -331,6 +331,25 @@ final class Transitions {
     return faults;
   }
 
+  /** Returns the deletion of each pod, as by a drain, an autoscaler or a user. */
+  static List<Transition> podDeletions(SimState simState) {
+    List<Transition> transitions = new ArrayList<>();
+    simState
+        .membersWhere(m -> m.pod().isPresent())
+        .minus(PodLifecycle.terminating(simState))
+        .ordinals()
+        .forEach(i ->
+            transitions.add(
+                loss("pod is deleted " + i, () -> simState.change(i, Member::evicted))));
+    if (simState.observer().pod().isPresent()) {
+      transitions.add(
+          loss(
+              "observer is deleted",
+              () -> simState.withObserver(simState.observer().withoutPod())));
+    }
+    return transitions;
+  }
+
   /** Returns the partitions between two followers or, while there is one, its end. */
   static List<Transition> partitions(SimState simState) {
     if (!simState.partition().isEmpty()) {

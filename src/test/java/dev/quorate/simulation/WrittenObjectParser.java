@@ -4,7 +4,6 @@ import dev.quorate.model.MemberId;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import dev.quorate.simulation.SimState.MembershipRecord;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Arrays;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -25,11 +24,6 @@ final class WrittenObjectParser {
       observers |= server.role() == Role.OBSERVER ? bit : 0;
     }
     return new MembershipRecord(new MemberBitSet(voters), new MemberBitSet(observers), true, 0);
-  }
-
-  static boolean isForBootstrap(StatefulSet set) {
-    return set.getSpec().getTemplate().getSpec().getContainers().getFirst().getEnv().stream()
-        .anyMatch(variable -> variable.getName().equals("QUORATE_BOOTSTRAP"));
   }
 
   static long parseVersion(String hex) {

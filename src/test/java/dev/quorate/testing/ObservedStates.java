@@ -3,6 +3,7 @@ package dev.quorate.testing;
 import dev.quorate.ensemble.state.AuthFacts;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedMember;
+import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.QuorumView;
@@ -212,6 +213,22 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
   /** Sets the TLS stage of the observers' pod template only. */
   public ObservedStates observerTemplateTls(TlsStage stage) {
     statefulSets.observerPods = Optional.of(StatefulSetsBuilder.templateWithTlsStage(stage));
+    return this;
+  }
+
+  /** Sets the pod template of a StatefulSet. */
+  public ObservedStates template(Role role, ObservedPodTemplate template) {
+    if (role == Role.OBSERVER) {
+      statefulSets.observerPods = Optional.of(template);
+    } else {
+      statefulSets.pods = Optional.of(template);
+    }
+    return this;
+  }
+
+  /** Sets whether Kubernetes has observed the latest changes of the StatefulSets. */
+  public ObservedStates statefulSetsObserved(boolean observed) {
+    statefulSets.observed = observed;
     return this;
   }
 

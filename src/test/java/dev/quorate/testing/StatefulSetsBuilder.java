@@ -27,6 +27,7 @@ public final class StatefulSetsBuilder {
 
   OptionalInt voters = OptionalInt.empty();
   OptionalInt observers = OptionalInt.empty();
+  boolean observed = true;
   Optional<List<PersistentVolumeClaim>> templates = Optional.empty();
 
   /** The pod template. It is empty unless a test depends on it. */
@@ -68,7 +69,8 @@ public final class StatefulSetsBuilder {
   private StatefulSetFacts buildSet(
       Role role, int replicas, List<PersistentVolumeClaim> templates) {
     var identity =
-        new StatefulSetFacts.ObjectVersion("uid-of-set-of-" + role.label() + "s", "200", false);
+        new StatefulSetFacts.ObjectVersion(
+            "uid-of-set-of-" + role.label() + "s", "200", false, observed);
     var template = observerPods.filter(_ -> role == Role.OBSERVER).or(() -> pods);
     return new StatefulSetFacts(identity, replicas, templates, List.of(), template, List.of());
   }

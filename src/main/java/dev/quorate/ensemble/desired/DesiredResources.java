@@ -101,6 +101,28 @@ public record DesiredResources(
         : Optional.of(voters);
   }
 
+  /** Returns a copy with a different StatefulSet for a role that has one. */
+  public DesiredResources withStatefulSet(Role role, StatefulSet set) {
+    return new DesiredResources(
+        serviceAccount,
+        configuration,
+        membership,
+        headlessService,
+        pdb,
+        networkPolicy,
+        role == Role.VOTER ? set : voters,
+        clientService,
+        connection,
+        role == Role.OBSERVER
+            ? observers.map(o -> new ObserverResources(set, o.clientService(), o.revision()))
+            : observers,
+        voterServices,
+        stableAddressSlice,
+        externalServices,
+        previousServices,
+        revisions);
+  }
+
   /**
    * Returns the objects that members can run without: those that give clients access, and the
    * voters' per-member Services.

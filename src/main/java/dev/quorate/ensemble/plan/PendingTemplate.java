@@ -69,12 +69,20 @@ public record PendingTemplate(
    */
   private boolean hasSettingsToKeep() {
     return input.formationState().isFormed()
+        && !awaitsFirstRestartOfAdoption()
         && !live.isForBootstrap()
         && !live.restoresBackup()
         && !input.topology().data().restoring()
         && (role == Role.VOTER
             || input.state().replicas(role) > 0
             || input.topology().servers().stream().anyMatch(line -> line.id().isInRangeOf(role)));
+  }
+
+  /** No pod has ever run the live template, so it is no better than the desired one. */
+  private boolean awaitsFirstRestartOfAdoption() {
+    return input.names().isAdopted()
+        && pods().findAny().isPresent()
+        && pods().allMatch(pod -> pod.revision().isEmpty());
   }
 
   /** Returns the existing pods of the role. */

@@ -44,6 +44,12 @@ public record PlanInput(
     return state.quorum().config().ifKnown().orElseThrow();
   }
 
+  /** Returns a copy with a different topology and different objects to apply. */
+  public PlanInput with(Topology newTopology, DesiredResources newDesired) {
+    return new PlanInput(
+        ensemble, state, formationState, newTopology, newDesired, health, slot, recent);
+  }
+
   public boolean runsDesiredRevision(ObservedMember member) {
     return member.runsDesiredRevision(desired().revisions());
   }

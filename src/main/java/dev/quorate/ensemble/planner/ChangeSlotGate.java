@@ -20,6 +20,10 @@ final class ChangeSlotGate {
   private ChangeSlotGate() {}
 
   static Optional<DisruptionBlocker> findBlocker(PlanInput input, RuleResult.Disrupt disruption) {
+    return findBlocker(input);
+  }
+
+  static Optional<DisruptionBlocker> findBlocker(PlanInput input) {
     return switch (input.slot()) {
       case ChangeSlot.Granted _ -> Optional.empty();
       case ChangeSlot.Queued queued ->

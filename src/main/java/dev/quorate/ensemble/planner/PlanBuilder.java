@@ -3,6 +3,7 @@ package dev.quorate.ensemble.planner;
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.ActionPrerequisites;
+import dev.quorate.ensemble.plan.BegunRollout;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.PlanInput;
@@ -60,6 +61,11 @@ record PlanBuilder(
             Reason.PAUSED,
             "spec.paused is true, so the operator changes nothing; "
                 + QuorumSummary.format(state.quorum())
+                + BegunRollout.describe(state)
+                    .map(
+                        "; %s; to revert it, restore the previous spec with spec.paused set to false"
+                            ::formatted)
+                    .orElse("")
                 + hazards.stream().map(b -> "; " + b.message()).collect(Collectors.joining())),
         List.of(),
         Stream.concat(

@@ -36,6 +36,8 @@ import java.util.stream.Stream;
  *   <li>It adds the actions that disturb no member, such as applying Services and ConfigMaps.
  *   <li>It evaluates the checks and rules of {@link DecisionOrder}, which yield at most one
  *       disruptive action or the reason to wait.
+ *   <li>It keeps a change out of the pod template until that result needs it ({@link
+ *       TemplateHold}).
  * </ol>
  *
  * <p>A plan has at most one disruptive action (invariant I1). An unknown fact blocks every step
@@ -100,12 +102,14 @@ public final class Planner {
     var input = input(builder, slot, recent);
     var blockers = DecisionOrder.failedPrecondition(input);
     if (blockers.isEmpty()) {
-      return decide(input, evaluation.evaluate(input), builder);
+      return decide(input, TemplateHold.of(input, evaluation.evaluate(input)), builder);
     }
     var repairs = new RepairsOnly(input, blockers);
     return repairs.areAllowed()
         ? repairs
-            .restrict(decide(input, repairs.select(evaluation.evaluate(input)), builder))
+            .restrict(
+                decide(
+                    input, TemplateHold.none(repairs.select(evaluation.evaluate(input))), builder))
             .withProblems(PlanBuilder.findProblems(input))
         : builder.buildBlocked(blockers);
   }
@@ -150,14 +154,15 @@ public final class Planner {
                     && object.controllerUid().stream().allMatch(ensemble.owner().uid()::equals));
   }
 
-  private Plan decide(PlanInput input, RuleResult result, PlanBuilder builder) {
+  private Plan decide(PlanInput input, TemplateHold hold, PlanBuilder builder) {
     var recent = input.recent();
+    var result = hold.result();
     var evictionPause = EvictionPause.findReason(input, result, recent);
     var effectiveInput =
         result.removesVoter() || evictionPause.isPresent() ? withoutEvictions(input) : input;
     var plan =
         builder
-            .buildFromResult(effectiveInput, result)
+            .buildFromResult(hold.applyTo(effectiveInput), result)
             .withPendingSteps(DecisionOrder.PREVIEW.pendingSteps(effectiveInput));
     return AutomaticExpansion.addTo(
         evictionPause.map(plan::withReadyNote).orElse(plan), input, recent);
@@ -169,15 +174,7 @@ public final class Planner {
    */
   private PlanInput withoutEvictions(PlanInput input) {
     var topology = input.topology().withoutEvictions();
-    return new PlanInput(
-        input.ensemble(),
-        input.state(),
-        input.formationState(),
-        topology,
-        render.apply(input.ensemble(), topology),
-        input.health(),
-        input.slot(),
-        input.recent());
+    return input.with(topology, render.apply(input.ensemble(), topology));
   }
 
   /** Returns a plan without actions that still reports the members' health. */

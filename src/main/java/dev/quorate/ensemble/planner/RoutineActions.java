@@ -15,6 +15,7 @@ import dev.quorate.ensemble.planner.volume.PvcRecords;
 import dev.quorate.ensemble.planner.volume.PvcTemplates;
 import dev.quorate.ensemble.planner.volume.ScaledDownPvcs;
 import dev.quorate.ensemble.state.LiveObject;
+import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Role;
@@ -253,13 +254,14 @@ final class RoutineActions {
         .stream();
   }
 
-  /** Deletes the configuration ConfigMaps that neither the pod template nor any pod refers to. */
+  /** Deletes the configuration ConfigMaps that no pod template and no pod refers to. */
   private static Stream<Action> pruneConfigMaps(PlanInput input) {
+    var ofTemplates =
+        Stream.of(Role.values())
+            .flatMap(role -> input.desired().statefulSet(role).stream())
+            .map(set -> ObservedPodTemplate.configMapName(set.getSpec().getTemplate()));
     Set<String> used =
-        input
-            .state()
-            .pods()
-            .map(facts -> facts.settings().configMap())
+        Stream.concat(ofTemplates, input.state().pods().map(facts -> facts.settings().configMap()))
             .flatMap(Optional::stream)
             .collect(Collectors.toSet());
     return input.state().objects().stream()

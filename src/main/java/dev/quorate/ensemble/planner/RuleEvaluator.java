@@ -45,14 +45,21 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
   }
 
   /**
-   * Scaling away from two voters skips the disruption policy, because two voters tolerate no
-   * failure.
+   * Applies the guards that hold for every rule. Scaling away from two voters skips the disruption
+   * policy, because two voters tolerate no failure.
    */
   private static RuleResult evaluateRule(PlanningRule rule, PlanInput input) {
-    RuleResult result = rule.evaluate(input);
+    RuleResult result = guard(input, rule.evaluate(input));
     return result instanceof RuleResult.Disrupt disruption
             && scalesAwayFromTwoVoters(input, disruption)
         ? new RuleResult.Act(disruption.stage(), disruption.action())
+        : result;
+  }
+
+  /** A StatefulSet is replaced only after a later rule has released its held template. */
+  private static RuleResult guard(PlanInput input, RuleResult result) {
+    return TemplateHold.wouldLoseTemplate(input, result)
+        ? RuleResult.notApplicable()
         : result;
   }
 
@@ -100,7 +107,9 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
    */
   private static RuleResult evaluateWithoutDisruption(PlanningRule rule, PlanInput input) {
     RuleResult result = evaluateRule(rule, input);
-    return result instanceof RuleResult.Disrupt ? rule.evaluateWhileHeld(input) : result;
+    return result instanceof RuleResult.Disrupt
+        ? guard(input, rule.evaluateWhileHeld(input))
+        : result;
   }
 
   private static RuleResult combine(RuleResult.Held held, RuleResult result) {

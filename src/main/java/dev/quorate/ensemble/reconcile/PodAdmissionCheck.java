@@ -5,15 +5,21 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.PodReplacement;
+import dev.quorate.ensemble.state.ObservedMember;
+import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.Labels;
+import dev.quorate.model.MemberId;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.Role;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -21,7 +27,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Asks the API server whether it would admit the new pod, if a plan replaces the pod of a working
- * member. Other plans cause no request.
+ * member or gives a StatefulSet a new revision. Other plans cause no request.
  */
 final class PodAdmissionCheck {
   /**
@@ -30,9 +36,9 @@ final class PodAdmissionCheck {
    */
   private static final Duration MIN_VALIDITY = Duration.ofSeconds(5);
 
-  private record Question(String podUid, StatefulSet update) {}
+  private record Question(String pod, Optional<String> podUid, StatefulSet update) {}
 
-  private record Answer(Question question, Optional<Blocker> blocker, long validUntil) {}
+  private record Answer(List<Question> questions, Optional<Blocker> blocker, long validUntil) {}
 
   private final Map<ResourceID, Answer> answers;
   private final LongSupplier nanoTime;
@@ -43,7 +49,7 @@ final class PodAdmissionCheck {
   }
 
   /**
-   * Returns why the plan must not replace the pod.
+   * Returns why the plan must neither replace the pod nor change the pod template.
    *
    * @param objects looks up a cached object by kind and name
    */
@@ -55,15 +61,47 @@ final class PodAdmissionCheck {
       BiFunction<String, String, Optional<HasMetadata>> objects,
       KubernetesClient client) {
     var id = ResourceID.fromResource(cluster);
-    var member = PodReplacement.findMember(plan, state);
-    if (member.isEmpty() || isSkipped(cluster)) {
+    Map<Question, StatefulSet> questions = new LinkedHashMap<>();
+    for (var role : Role.values()) {
+      if (objects.apply("StatefulSet", names.statefulSet(role)).orElse(null)
+          instanceof StatefulSet live) {
+        var update = findUpdate(plan, live);
+        PodReplacement.findMember(plan, state)
+            .filter(member -> member.role() == role)
+            .or(() ->
+                changesRevision(plan, live, update)
+                    ? Optional.of(chooseMember(role, state))
+                    : Optional.empty())
+            .map(member ->
+                new Question(
+                    names.pod(member), state.member(member).pod().map(PodFacts::uid), update))
+            .ifPresent(question -> questions.put(question, live));
+      }
+    }
+    if (questions.isEmpty() || isSkipped(cluster)) {
       answers.remove(id);
       return Optional.empty();
     }
-    var pod = state.member(member.get()).pod().orElseThrow();
-    return objects
-        .apply("StatefulSet", names.statefulSet(member.get().role()))
-        .flatMap(set -> ask(id, (StatefulSet) set, pod, plan, client));
+    return ask(id, questions, client);
+  }
+
+  /** An ensemble that has never formed has no settings that are worth keeping. */
+  private static boolean changesRevision(Plan plan, StatefulSet live, StatefulSet update) {
+    return plan.formedVersion().isPresent() && !revision(live).equals(revision(update));
+  }
+
+  private static Optional<String> revision(StatefulSet set) {
+    return new ObservedPodTemplate(set.getSpec().getTemplate(), Map.of()).revision();
+  }
+
+  /** A member without a pod is the first to get the new template. */
+  private static MemberId chooseMember(Role role, ObservedState state) {
+    return state
+        .expectedMembers()
+        .filter(member -> member.id().role() == role && member.pod().isEmpty())
+        .map(ObservedMember::id)
+        .findFirst()
+        .orElseGet(() -> state.numbering().idOf(role, 0));
   }
 
   private static boolean isSkipped(HasMetadata cluster) {
@@ -71,17 +109,24 @@ final class PodAdmissionCheck {
     return annotations != null && "true".equals(annotations.get(Labels.SKIP_ADMISSION_CHECK));
   }
 
+  /**
+   * @param liveSets the live StatefulSet for each question
+   */
   private Optional<Blocker> ask(
-      ResourceID id, StatefulSet live, PodFacts pod, Plan plan, KubernetesClient client) {
-    var question = new Question(pod.uid(), findUpdate(plan, live));
+      ResourceID id, Map<Question, StatefulSet> liveSets, KubernetesClient client) {
+    var questions = List.copyOf(liveSets.keySet());
     long start = nanoTime.getAsLong();
     var last = answers.get(id);
-    if (last != null && last.question().equals(question) && start - last.validUntil() < 0) {
+    if (last != null && last.questions().equals(questions) && start - last.validUntil() < 0) {
       return last.blocker();
     }
-    var blocker = new PodDryRun(client).findBlocker(live, question.update(), pod.name());
+    var dryRun = new PodDryRun(client);
+    var blocker =
+        questions.stream()
+            .flatMap(q -> dryRun.findBlocker(liveSets.get(q), q.update(), q.pod()).stream())
+            .findFirst();
     long end = nanoTime.getAsLong();
-    answers.put(id, new Answer(question, blocker, end + (end - start) + MIN_VALIDITY.toNanos()));
+    answers.put(id, new Answer(questions, blocker, end + (end - start) + MIN_VALIDITY.toNanos()));
     return blocker;
   }
 

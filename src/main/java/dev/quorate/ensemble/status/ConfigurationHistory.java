@@ -63,6 +63,7 @@ final class ConfigurationHistory {
       return Optional.of(entryWithoutKeys(revision, now));
     }
     return findAppliedTemplate(planned)
+        .filter(applied -> applied.revision().equals(desired))
         .map(applied ->
             live.isPresent()
                 ? entryWithKeys(revision, ConfigurationDiff.changedKeys(live.get(), applied), now)

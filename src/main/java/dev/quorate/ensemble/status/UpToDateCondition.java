@@ -12,8 +12,7 @@ import java.util.Set;
 
 /**
  * Computes the UpToDate condition: whether everything in the spec has been applied, except for the
- * membership. Pods that do not exist yet are ignored, because they will be created from the newest
- * template.
+ * membership. Only existing pods are compared with the spec.
  */
 final class UpToDateCondition {
   private static final Set<Reason> FAILED_WRITE_REASONS =

@@ -10,6 +10,7 @@ import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetStatusBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,5 +75,21 @@ class StatefulSetReaderTest {
                 .get(Role.VOTER))
         .extracting(StatefulSetFacts::replicas)
         .isEqualTo(3);
+  }
+
+  @Test
+  void statefulSetIsObservedOnlyWhenItsStatusHasTheCurrentGeneration() {
+    var set = STATEFUL_SET.toBuilder().editMetadata().withGeneration(2L).endMetadata().build();
+    assertThat(read(set).version().observed()).isFalse();
+
+    set.setStatus(new StatefulSetStatusBuilder().withObservedGeneration(1L).build());
+    assertThat(read(set).version().observed()).isFalse();
+
+    set.getStatus().setObservedGeneration(2L);
+    assertThat(read(set).version().observed()).isTrue();
+  }
+
+  private static StatefulSetFacts read(StatefulSet set) {
+    return StatefulSetReader.read(NAMES, new LiveObjects("zk", List.of(set))).get(Role.VOTER);
   }
 }

@@ -35,6 +35,10 @@ public final class PlannerFixture {
   }
 
   PlannerFixture(DisruptionPolicy disruptionPolicy) {
+    this(new RuleEvaluator(DecisionOrder.RULES, disruptionPolicy));
+  }
+
+  PlannerFixture(RuleEvaluator evaluator) {
     planner =
         new Planner(
             (ensemble, topology) -> {
@@ -42,7 +46,7 @@ public final class PlannerFixture {
               return Renderings.of(ensemble, topology, SCRIPTS);
             },
             new ReconcileIntervals(Duration.ofSeconds(10), Duration.ofSeconds(1)),
-            new RuleEvaluator(DecisionOrder.RULES, disruptionPolicy));
+            evaluator);
   }
 
   public static Revisions revisions(Ensemble ensemble) {
@@ -69,7 +73,11 @@ public final class PlannerFixture {
   }
 
   Plan plan(Ensemble ensemble, ObservedState state, RecentObservations recentObservations) {
-    return planner.plan(ensemble, state, ChangeSlot.granted(), recentObservations);
+    return plan(ensemble, state, ChangeSlot.granted(), recentObservations);
+  }
+
+  Plan plan(Ensemble ensemble, ObservedState state, ChangeSlot slot, RecentObservations recent) {
+    return planner.plan(ensemble, state, slot, recent);
   }
 
   /**

@@ -73,6 +73,17 @@ class PodAdmissionCheckTest extends ApiServerTestBase {
     assertThat(server.requestLog().entries()).isEmpty();
   }
 
+  /** The plan removes no pod, but Kubernetes would recreate every pod from the new template. */
+  @Test
+  void newRevisionIsCheckedBeforeTheStatefulSetGetsIt() {
+    var template = ((StatefulSet) live).getSpec().getTemplate();
+    template.getMetadata().getAnnotations().put(Labels.REVISION, "gfr7t5bwxk");
+    rejectPods();
+
+    assertThat(ask(upToDate().podMissing(2)).orElseThrow().member()).contains("zk-1");
+    assertThat(ask(ObservedStates.starting(3))).isEmpty();
+  }
+
   @Test
   void eachMemberGetsANewAnswer() {
     assertThat(askForRestartOf(1)).isEmpty();

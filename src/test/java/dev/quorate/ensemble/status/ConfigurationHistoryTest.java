@@ -160,6 +160,15 @@ class ConfigurationHistoryTest {
   }
 
   @Test
+  void heldChangeIsNotRecordedWhenTheStatefulSetIsScaled() {
+    var before = applySpec(defaultSpec());
+    List<Action> scaled = List.of(new Action.Apply(desired(defaultSpec().build()).voters()));
+    var changed = defaultSpec().config("tickTime", "1900").build();
+
+    assertThat(updateStatus(reconcile(changed, scaled, scaled))).isEqualTo(before);
+  }
+
+  @Test
   void firstRevisionIsRecordedWithoutKeys() {
     assertThat(applySpec(defaultSpec()))
         .containsExactly(

@@ -59,7 +59,7 @@ public final class PodDryRun {
               Blocker.of(
                   Reason.POD_REFUSED,
                   pod,
-                  ("the pod keeps running, because Kubernetes would reject its replacement: %s; revert"
+                  ("the member is left as it is, because Kubernetes would reject its new pod: %s; revert"
                           + " or correct the spec, or change that policy or quota. If only the operator's dry run is"
                           + " rejected, annotate the ZookeeperCluster with %s=true")
                       .formatted(cause, Labels.SKIP_ADMISSION_CHECK)));
@@ -68,7 +68,7 @@ public final class PodDryRun {
           Blocker.of(
               Reason.API_REFUSED,
               pod,
-              "the pod keeps running until a dry run shows that Kubernetes would admit its replacement: "
+              "the member is left as it is until a dry run shows that Kubernetes would admit its new pod: "
                   + ApiRejection.message(e)));
     }
   }
@@ -130,7 +130,10 @@ public final class PodDryRun {
         || Stream.of("failed calling webhook", "insufficient quota").anyMatch(response::contains);
   }
 
-  /** The cached pod lacks its resources, and the operator may list pods but not get them. */
+  /**
+   * The cached pod lacks its resources, and the operator may list pods but not get them. A member
+   * without a pod frees nothing.
+   */
   private Optional<String> findQuotaShortage(Pod pod, String response) {
     String namespace = pod.getMetadata().getNamespace();
     return client
@@ -141,12 +144,13 @@ public final class PodDryRun {
         .getItems()
         .stream()
         .findFirst()
-        .flatMap(old ->
+        .map(old ->
             new QuotaCheck(
                     new PodQuotaUsage(old.getSpec()),
                     new PodQuotaUsage(pod.getSpec()),
                     listQuotas(namespace))
-                .findShortage(response));
+                .findShortage(response))
+        .orElse(Optional.of(response));
   }
 
   private List<ResourceQuota> listQuotas(String namespace) {

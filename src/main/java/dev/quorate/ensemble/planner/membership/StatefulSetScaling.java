@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.planner.membership;
 
+import dev.quorate.ensemble.plan.PendingTemplate;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.planner.volume.PvcTemplates;
 import dev.quorate.ensemble.state.ObservedState;
@@ -50,9 +51,13 @@ final class StatefulSetScaling {
         && state.isWithinReplicas(id);
   }
 
-  /** Returns the StatefulSet to apply, with the given replica count. */
+  /** Returns the StatefulSet to apply, with the given replica count. Scaling releases no change. */
   static StatefulSet withReplicas(Role role, PlanInput input, int replicas) {
-    var set = input.desired().statefulSet(role).orElseThrow();
+    var desired = input.desired().statefulSet(role).orElseThrow();
+    var set =
+        PendingTemplate.of(input, role)
+            .map(change -> change.keepLiveTemplateIn(desired))
+            .orElse(desired);
     return new StatefulSetBuilder(PvcTemplates.withApplicableTemplates(role, set, input.state()))
         .editSpec()
         .withReplicas(replicas)

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.planner.restart;
 
+import dev.quorate.ensemble.plan.BegunRollout;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedMember;
@@ -131,10 +132,11 @@ public record CanaryCheck(PlanInput input, ObservedMember member, List<ObservedM
     return Blocker.of(
         Reason.CANARY_REGRESSED,
         podName(),
-        "%s; the rollout of revision %s is stopped. Revert the spec, or continue anyway: %s"
+        "%s; the rollout of revision %s is stopped%s. Revert the spec, or continue anyway: %s"
             .formatted(
                 message,
                 pod().revision().orElseThrow(),
+                BegunRollout.describe(input.state()).map("; %s"::formatted).orElse(""),
                 ShellLine.format(
                     "kubectl annotate pod %s -n %s %s=%s",
                     podName(), input.names().namespace(), Labels.CANARY, Labels.ACCEPTED)));

@@ -1,7 +1,9 @@
 package dev.quorate.ensemble.planner.restart;
 
 import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.BegunRollout;
 import dev.quorate.ensemble.plan.Blocker;
+import dev.quorate.ensemble.plan.PendingTemplate;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
@@ -110,7 +112,10 @@ public record RollingRestartRule(RestartGate gate) implements PlanningRule {
           Blocker.of(
               Reason.ROLLOUT_PAUSED,
               input.podName(next),
-              "spec.rollout.paused is true; set it to false to continue the rolling restart"));
+              "spec.rollout.paused is true; set it to false to continue the rolling restart"
+                  + BegunRollout.describe(input.state())
+                      .map("; %s; to revert it, restore the previous spec"::formatted)
+                      .orElse("")));
     }
     blockers.addAll(gate.blockers(input, next));
     return blockers.isEmpty() ? restart(input, outdated) : waitFor(input, outdated, blockers);
@@ -151,6 +156,7 @@ public record RollingRestartRule(RestartGate gate) implements PlanningRule {
     var limit = input.state().now().minus(MAX_RECONNECT_TIME);
     return !input.isServing(id)
         && !BrokenPods.awaitsContainerRestart(input, pod)
+        && !PendingTemplate.protects(input, id)
         && (!pod.process().wasReadySinceStart()
             || pod.serverUnreadySince().filter(limit::isAfter).isPresent());
   }

@@ -139,4 +139,15 @@ class PodDryRunTest extends ApiServerTestBase {
     reject("list", "resourcequotas", 403, "forbidden");
     assertThat(ask().orElseThrow().message()).contains("exceeded quota: few");
   }
+
+  @Test
+  void fullQuotaRejectsTheNewPodOfAMemberWithoutOne() {
+    limitPods(1);
+    assertThat(
+            new PodDryRun(client)
+                .findBlocker(live, statefulSet("new"), "zk-1")
+                .orElseThrow()
+                .message())
+        .contains("exceeded quota: few");
+  }
 }

@@ -1,0 +1,138 @@
+package dev.quorate.ensemble.planner;
+
+import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.PendingStep;
+import dev.quorate.ensemble.plan.PendingTemplate;
+import dev.quorate.ensemble.plan.PlanInput;
+import dev.quorate.ensemble.plan.RuleResult;
+import dev.quorate.ensemble.plan.Stage;
+import dev.quorate.ensemble.planner.volume.PvcTemplates;
+import dev.quorate.ensemble.state.ObservedMember;
+import dev.quorate.ensemble.state.ObservedPodTemplate;
+import dev.quorate.model.MemberId;
+import dev.quorate.model.NewHistoryRequest;
+import dev.quorate.model.Reason;
+import dev.quorate.model.Role;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The next action, if it concerns the pods of a role, and what it needs from their pod template.
+ *
+ * @param isAllowedDisruption whether it has passed the {@link DisruptionPolicy}
+ */
+record PodStep(
+    PlanInput input, Stage stage, Action action, Role role, boolean isAllowedDisruption) {
+  static Optional<PodStep> of(PlanInput input, RuleResult result) {
+    return switch (result) {
+      case RuleResult.Act(var stage, var action) ->
+          findRole(input, action).map(role -> new PodStep(input, stage, action, role, false));
+      case RuleResult.Disrupt(var stage, var action) ->
+          findRole(input, action).map(role -> new PodStep(input, stage, action, role, true));
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<Role> findRole(PlanInput input, Action action) {
+    return switch (action) {
+      case Action.StopMembers stop -> roleOfSet(input, stop.statefulSet());
+      case Action.RemovePods remove -> roleOfSet(input, remove.statefulSet());
+      case Action.BeginHistory begin -> roleOfSet(input, begin.statefulSet());
+      case Action.ReplaceVolumes replace ->
+          replace.volumes().stream().map(volume -> volume.member().role()).findFirst();
+      default -> PendingStep.targetMember(action).map(MemberId::role);
+    };
+  }
+
+  static Role roleOf(PlanInput input, String statefulSet) {
+    return statefulSet.equals(input.names().observersStatefulSet()) ? Role.OBSERVER : Role.VOTER;
+  }
+
+  private static Optional<Role> roleOfSet(PlanInput input, StatefulSet set) {
+    return Optional.of(roleOf(input, set.getMetadata().getName()));
+  }
+
+  /** Whether the step is the first one of the change, or is pointless without it. */
+  boolean needs(PendingTemplate change) {
+    if (stopsMembersForRestore()) {
+      return true;
+    }
+    boolean mayStartChange = isAllowedDisruption && !input.ensemble().rollout().paused();
+    return role == change.role()
+        && (restartsForTemplate()
+            || (createsMember() && (mayStartChange || needsNewStatefulSet())));
+  }
+
+  /** The backup is loaded by an init container, which only the desired template has. */
+  private boolean stopsMembersForRestore() {
+    return action instanceof Action.StopMembers stop
+        && stop.reason() == Reason.RECOVERING
+        && input.ensemble().requests().newHistory().flatMap(NewHistoryRequest::backup).isPresent();
+  }
+
+  /** Other repairs, such as a quarantine, work with the template that the member has. */
+  private boolean restartsForTemplate() {
+    boolean isForTemplate =
+        switch (action) {
+          case Action.EvictPod _ ->
+              isAllowedDisruption || stage.reason() == Reason.RESTARTING_MEMBERS;
+          case Action.DeletePod delete -> isAllowedDisruption || delete.reason() == Reason.HEALING;
+          default -> false;
+        };
+    return isForTemplate
+        && PendingStep.targetMember(action)
+            .map(input.state()::member)
+            .filter(member -> !input.runsDesiredRevision(member))
+            .flatMap(ObservedMember::pod)
+            .filter(pod -> !pod.isInTerminalPhase())
+            .isPresent();
+  }
+
+  private boolean createsMember() {
+    return switch (action) {
+      case Action.AddPod _, Action.ReplaceVolumes _ -> true;
+      case Action.Reconfigure change ->
+          stage.reason() == Reason.REPLACING_MEMBER && !change.change().leaving().isEmpty();
+      default -> false;
+    };
+  }
+
+  /** New volumes need the volumeClaimTemplates of the spec, and so a replaced StatefulSet. */
+  private boolean needsNewStatefulSet() {
+    var desired = input.desired().statefulSet(role).orElseThrow();
+    return !PvcTemplates.withApplicableTemplates(role, desired, input.state())
+        .getSpec()
+        .getVolumeClaimTemplates()
+        .equals(desired.getSpec().getVolumeClaimTemplates());
+  }
+
+  /** Returns empty if the step can run with the template that the StatefulSet has now. */
+  Optional<RuleResult> waitForTemplate(List<PendingTemplate> held) {
+    if (held.stream().anyMatch(change -> change.role() == role)) {
+      // Only a rejected dry run holds back a template that a restart needs.
+      return input
+          .recent()
+          .podRejection()
+          .filter(_ -> restartsForTemplate())
+          .map(rejection -> new RuleResult.Wait(stage, List.of(rejection)));
+    }
+    if (PendingTemplate.of(input, role).isEmpty()
+        && (!restartsForTemplate() || isTemplateInEffect())) {
+      return Optional.empty();
+    }
+    String message =
+        "waiting until StatefulSet %s has the new pod template; next: %s"
+            .formatted(input.names().statefulSet(role), stage.message());
+    return Optional.of(new RuleResult.Wait(new Stage(stage.reason(), message), List.of()));
+  }
+
+  private boolean isTemplateInEffect() {
+    var desired = PendingStep.targetMember(action).flatMap(input.desired().revisions()::forMember);
+    return input.state().statefulSet(role).stream()
+        .allMatch(set ->
+            set.version().observed()
+                && set.template().flatMap(ObservedPodTemplate::revision).stream()
+                    .allMatch(live -> desired.stream().allMatch(live::equals)));
+  }
+}
