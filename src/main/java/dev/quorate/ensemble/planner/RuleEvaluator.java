@@ -60,7 +60,7 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
   private static RuleResult guard(PlanInput input, RuleResult result) {
     return TemplateHold.wouldLoseTemplate(input, result)
         ? RuleResult.notApplicable()
-        : result;
+        : TerminatingPvcGuard.check(input, result);
   }
 
   /**

@@ -2,6 +2,12 @@ package dev.quorate.ensemble.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.ensemble.plan.Action;
+import dev.quorate.ensemble.plan.PlanningRule;
+import dev.quorate.ensemble.plan.RuleResult;
+import dev.quorate.ensemble.plan.Stage;
+import dev.quorate.model.MemberId;
+import dev.quorate.model.Reason;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;
@@ -31,5 +37,27 @@ class TerminatingPvcTest {
   void ensembleIsNotStopped() {
     assertThat(next(Ensembles.of(3).stopped(), 3))
         .containsExactly("wait for RestartWouldLoseData zk-0");
+  }
+
+  @Test
+  void ruleThatIgnoresThePvcCannotRemoveItsPod() {
+    assertThat(isDeletedByAnyRule(ObservedStates.healthy(1))).isFalse();
+    assertThat(isDeletedByAnyRule(ObservedStates.healthy(3).electing())).isFalse();
+    assertThat(isDeletedByAnyRule(ObservedStates.healthy(3)))
+        .as("with a leader to copy from")
+        .isTrue();
+  }
+
+  private static boolean isDeletedByAnyRule(ObservedStates states) {
+    var id = new MemberId(1);
+    PlanningRule rule =
+        input ->
+            new RuleResult.Act(
+                new Stage(Reason.HEALING, ""),
+                Action.DeletePod.of(id, input.pod(id).orElseThrow(), Reason.HEALING, ""));
+    var planner =
+        new PlannerFixture(new RuleEvaluator(List.of(rule), DecisionOrder.DISRUPTION_POLICY));
+    return planner.plan(Ensembles.three(), states.pvcTerminating(1)).actions().stream()
+        .anyMatch(Action::isDisruptive);
   }
 }

@@ -83,9 +83,6 @@ public final class RecoveryRule implements PlanningRule {
 
   private static RuleResult nextStep(PlanInput input, NewHistoryRequest request) {
     String member = input.podName(request.member());
-    if (request.backup().isEmpty() && input.state().member(request.member()).losesPvcWithPod()) {
-      return refuseForTerminatingPvc(input, member);
-    }
     for (Role role : List.of(Role.OBSERVER, Role.VOTER)) {
       if (input.state().replicas(role) > 0) {
         String message =
@@ -105,18 +102,6 @@ public final class RecoveryRule implements PlanningRule {
       return RuleResult.waitFor(Reason.RECOVERING, message);
     }
     return beginHistory(input, request, input.state().numbering().ordinal(request.member()) + 1);
-  }
-
-  private static RuleResult refuseForTerminatingPvc(PlanInput input, String member) {
-    var names = input.names();
-    return RuleResult.waitFor(
-        Reason.RECOVERY_REFUSED,
-        "stopping %s would delete the data on its terminating PVC. Keep the pod, and download the data for a new ensemble (docs/how-to/disaster-recovery.md): %s"
-            .formatted(
-                member,
-                ShellLine.format(
-                    "kubectl zk backup %s -n %s --from %s",
-                    names.cluster(), names.namespace(), member)));
   }
 
   /**

@@ -1,7 +1,6 @@
 package dev.quorate.ensemble.planner.membership;
 
 import dev.quorate.ensemble.plan.Action;
-import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
@@ -23,10 +22,6 @@ public final class StopEnsembleRule implements PlanningRule {
     if (!input.ensemble().requests().stopped()) {
       return RuleResult.notApplicable();
     }
-    var blockers = findTerminatingPvcs(input);
-    if (!blockers.isEmpty()) {
-      return RuleResult.waitIfBlocked(blockers);
-    }
     for (Role role : List.of(Role.OBSERVER, Role.VOTER)) {
       if (input.state().replicas(role) > 0) {
         var stage = stage("stopping all %ss; their PVCs are kept".formatted(role.label()));
@@ -41,21 +36,6 @@ public final class StopEnsembleRule implements PlanningRule {
         ? new RuleResult.Report(
             stage("all members are stopped, and their PVCs are kept"), List.of())
         : new RuleResult.Wait(stage("waiting for these pods to terminate: " + pods), List.of());
-  }
-
-  private static List<Blocker> findTerminatingPvcs(PlanInput input) {
-    return input
-        .state()
-        .expectedMembers()
-        .filter(member -> member.id().role() == Role.VOTER && member.losesPvcWithPod())
-        .map(member ->
-            Blocker.of(
-                Reason.RESTART_WOULD_LOSE_DATA,
-                input.podName(member.id()),
-                "stopping would delete the data on a terminating PVC; set spec.stopped to false, and"
-                    + " replace the member first: "
-                    + input.replaceCommand(member.id())))
-        .toList();
   }
 
   private static Stage stage(String message) {
