@@ -112,8 +112,10 @@ public record PendingTemplate(
         || mayLockOutClients();
   }
 
+  /** Such a restart waits for the plaintext sessions to end. A stopped ensemble has none. */
   private boolean mayLockOutClients() {
-    return new ObservedPodTemplate(desired, Map.of()).rejectsPlaintext()
+    return input.state().replicas(role) > 0
+        && new ObservedPodTemplate(desired, Map.of()).rejectsPlaintext()
         && !live.rejectsPlaintext()
         && input.ensemble().tls().filter(TlsSettings::forceRejectPlaintext).isEmpty();
   }

@@ -19,6 +19,7 @@ import dev.quorate.model.MaintenanceWindow;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
+import dev.quorate.model.TlsStage;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Renderings;
@@ -391,6 +392,20 @@ class TemplateHoldTest {
 
     assertThat(plan.revisions().orElseThrow().voters()).isNotEqualTo(OLD_REVISION);
     assertHeld(plan);
+  }
+
+  @Test
+  void recreatedPodDoesNotLockOutPlaintextClients() {
+    var accepting = render(Ensembles.of(3).tls(false).build());
+    var states =
+        ObservedStates.healthy(3).tls(TlsStage.REQUIRED).revision(accepting.revisions().voters());
+    states.template(Role.VOTER, template(accepting, Role.VOTER)).creating(1);
+
+    var plan = planner.plan(Ensembles.of(3).tls(true).build(), states.build());
+    assertThat(revisionOf(applied(plan, "zk"))).isEqualTo(accepting.revisions().voters());
+
+    states.podMissing(1).podMissing(2).podMissing(3).replicas(0);
+    assertReleased(planner.plan(Ensembles.of(3).tls(true).stopped().build(), states.build()));
   }
 
   @Test
