@@ -314,13 +314,17 @@ bootstrap() {
 }
 
 refuse_without_other_voter() {
+  local adoption_advice=
   if has_snapshot "$data" && ! has_database; then
     refuse "$NOBODY_TO_JOIN" "the transaction logs are lost: $log has none, and there is no other voter to copy the data from." \
       "Nothing was changed. A recovery cannot use this member. Restore its log volume or a backup, recover from a different" \
       "member, or salvage a snapshot; see docs/how-to/disaster-recovery.md."
   fi
+  if [[ ${QUORATE_ADOPTED:-} == true && ! -e $record ]]; then
+    adoption_advice="First check that spec.adopt.subPath is the directory of the volume that contains version-2. "
+  fi
   refuse "$NOBODY_TO_JOIN" "$volume_problem, $bootstrap_blocker, and there is no other voter to copy the data from." \
-    "Nothing was changed. $(recovery_advice) If none has, restore the volume of server.$id or a backup."
+    "Nothing was changed. $adoption_advice$(recovery_advice) If none has, restore the volume of server.$id or a backup."
 }
 
 join() {

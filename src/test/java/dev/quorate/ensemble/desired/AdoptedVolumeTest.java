@@ -55,6 +55,13 @@ class AdoptedVolumeTest extends MemberScriptTestBase {
   }
 
   @Test
+  void onlyServerThatFindsNoDataPointsToTheSubPath() throws Exception {
+    ensemble.membership(List.of(member.serverLine("participant")));
+
+    assertThat(startDecision()).contains("the volume is empty", "check that spec.adopt.subPath");
+  }
+
+  @Test
   void volumeOfAnotherServerOfTheEnsembleIsStillRejected() throws Exception {
     new MemberVolume(member).withMyId(1).withDatabase();
 
