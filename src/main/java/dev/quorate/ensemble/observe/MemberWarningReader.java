@@ -21,7 +21,8 @@ import java.util.function.Predicate;
  * Reads the warning event that explains why a member has no pod or why its pod does not start.
  * Kubernetes reports a rejected pod creation or a failed volume mount only in events. Events are
  * too numerous to watch, so they are listed for a single object and only after a delay. They serve
- * as explanations; no action depends on them.
+ * as explanations, and show that a member needs a corrected spec. No working member is disturbed
+ * because of them.
  *
  * @param missingPods names of the pods that were already missing in the previous reconciliation
  */

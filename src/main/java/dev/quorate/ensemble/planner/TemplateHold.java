@@ -88,8 +88,13 @@ record TemplateHold(List<PendingTemplate> held, RuleResult result) {
                 .noneMatch(pod -> pod.ready() && pod.revision().equals(change.live().revision())));
   }
 
+  /** A pod that waits for the deletion of its old PVC is not rejected for its template. */
   private static boolean isRejectedByApiServer(ObservedMember member) {
-    return member.pod().isEmpty() && member.knownWarning().isPresent();
+    return member.pod().isEmpty()
+        && member
+            .knownWarning()
+            .filter(event -> !event.message().endsWith(" is being deleted"))
+            .isPresent();
   }
 
   private static boolean isRejectedByKubelet(PodFacts pod) {

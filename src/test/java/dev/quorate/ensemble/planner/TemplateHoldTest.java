@@ -242,6 +242,13 @@ class TemplateHoldTest {
             running(1).podFailed(1, "SysctlForbidden: Pod was rejected: forbidden sysctl")));
   }
 
+  @Test
+  void podThatWaitsForItsOldPvcDoesNotCountAsRejected() {
+    var states = warned(running(3).podMissing(1), "FailedCreate", "pvc data-zk-0 is being deleted");
+
+    assertHeld(Hold.PAUSE.plan(changed(3), states));
+  }
+
   private static ObservedStates downFor(int seconds, ObservedStates states) {
     return states.change(1, m -> m.unreadySince = Optional.of(NOW.minusSeconds(seconds)));
   }
