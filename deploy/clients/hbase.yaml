@@ -40,7 +40,7 @@ data:
       </property>
       <property>
         <name>hbase.zookeeper.property.ssl.trustStore.location</name>
-        <value>/zookeeper-tls/ca.pem</value>
+        <value>/zookeeper-tls/ca.p12</value>
       </property>
       <!-- Add your hbase.rootdir here. -->
     </configuration>

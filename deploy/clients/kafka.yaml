@@ -28,7 +28,7 @@ data:
     zookeeper.ssl.client.enable=true
     zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
     zookeeper.ssl.keystore.location=/zookeeper-tls/client.pem
-    zookeeper.ssl.truststore.location=/zookeeper-tls/ca.pem
+    zookeeper.ssl.truststore.location=/zookeeper-tls/ca.p12
     zookeeper.set.acl=true
     listeners=PLAINTEXT://:9092
     advertised.listeners=PLAINTEXT://${env:POD_NAME}.kafka:9092

@@ -54,8 +54,8 @@ spec:
               prop_replace nifi.zookeeper.client.secure true
               prop_replace nifi.zookeeper.security.keystore /zookeeper-tls/client.pem
               prop_replace nifi.zookeeper.security.keystoreType PEM
-              prop_replace nifi.zookeeper.security.truststore /zookeeper-tls/ca.pem
-              prop_replace nifi.zookeeper.security.truststoreType PEM
+              prop_replace nifi.zookeeper.security.truststore /zookeeper-tls/ca.p12
+              prop_replace nifi.zookeeper.security.truststoreType PKCS12
               exec /opt/nifi/scripts/start.sh
           env:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}

@@ -55,7 +55,7 @@ spec:
                 -Dzookeeper.client.secure=true
                 -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
                 -Dzookeeper.ssl.keyStore.location=/zookeeper-tls/client.pem
-                -Dzookeeper.ssl.trustStore.location=/zookeeper-tls/ca.pem
+                -Dzookeeper.ssl.trustStore.location=/zookeeper-tls/ca.p12
             # Solr's security manager allows reading only from listed paths.
             - {name: SOLR_OPTS, value: $(SOLR_ZK_CREDS_AND_ACLS) -Dsolr.allowPaths=/zookeeper-tls}
           ports:

@@ -58,7 +58,7 @@ spec:
                 -Dzookeeper.client.secure=true
                 -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
                 -Dzookeeper.ssl.keyStore.location=/zookeeper-tls/client.pem
-                -Dzookeeper.ssl.trustStore.location=/zookeeper-tls/ca.pem
+                -Dzookeeper.ssl.trustStore.location=/zookeeper-tls/ca.p12
           ports:
             - {name: spark, containerPort: 7077}
           volumeMounts:

@@ -10,7 +10,7 @@ extraConfig: |
   zookeeper.ssl.client.enable=true
   zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
   zookeeper.ssl.keystore.location=/zookeeper-tls/client.pem
-  zookeeper.ssl.truststore.location=/zookeeper-tls/ca.pem
+  zookeeper.ssl.truststore.location=/zookeeper-tls/ca.p12
   zookeeper.set.acl=true
 extraVolumes:
   - name: zookeeper

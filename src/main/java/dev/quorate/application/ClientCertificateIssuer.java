@@ -47,10 +47,8 @@ record ClientCertificateIssuer(String name, Supplier<String> passwordGenerator) 
    * @param caSecret the decoded data of the ensemble's CA Secret
    * @param additionalCas the PEM certificates of additional CAs that sign the server certificates
    *     that clients see
-   * @param usesTrustStore whether {@code client.properties} refers to a trust store with all of
-   *     these CAs
    */
-  record CaMaterial(Map<String, String> caSecret, String additionalCas, boolean usesTrustStore) {
+  record CaMaterial(Map<String, String> caSecret, String additionalCas) {
     /**
      * Returns the Secret entries with the CAs that the client must trust.
      *
@@ -59,10 +57,8 @@ record ClientCertificateIssuer(String name, Supplier<String> passwordGenerator) 
     SortedMap<String, String> trustData() throws GeneralSecurityException {
       var pemFiles = EnsembleCas.read(caSecret).clientTrustData(additionalCas);
       var data = new TreeMap<>(SecretData.encode(pemFiles));
-      if (usesTrustStore) {
-        var cas = pemFiles.get(ResourceKeys.MEMBERS_CA);
-        data.put(ResourceKeys.TRUST_STORE, base64(Pkcs12Stores.createPasswordlessTrustStore(cas)));
-      }
+      var cas = pemFiles.get(ResourceKeys.MEMBERS_CA);
+      data.put(ResourceKeys.TRUST_STORE, base64(Pkcs12Stores.createPasswordlessTrustStore(cas)));
       return data;
     }
   }

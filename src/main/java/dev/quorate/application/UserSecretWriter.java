@@ -407,8 +407,7 @@ final class UserSecretWriter {
     var clients = SecretData.decodeAll(data(names.namespace(), names.clientTlsSecret()));
     return new ClientCertificateIssuer.CaMaterial(
         LockoutCheck.readCas(cas, members, clients).toSecretData(),
-        members.getOrDefault(ResourceKeys.SERVER_CA, ""),
-        ensemble.topology().security().usesTrustStore());
+        members.getOrDefault(ResourceKeys.SERVER_CA, ""));
   }
 
   private ConditionValue readyCondition(

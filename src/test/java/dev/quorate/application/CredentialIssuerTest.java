@@ -29,7 +29,7 @@ class CredentialIssuerTest {
   private final CredentialIssuer issuer =
       new CredentialIssuer("orders.shop", () -> "secret-" + generatedPasswords.incrementAndGet());
   private final ClientCertificateIssuer.CaMaterial caMaterial =
-      new ClientCertificateIssuer.CaMaterial(EnsembleCas.create(NOW).toSecretData(), "", true);
+      new ClientCertificateIssuer.CaMaterial(EnsembleCas.create(NOW).toSecretData(), "");
 
   private static UserAcls acls(Optional<String> blocker, boolean areUpdated) {
     return new UserAcls() {

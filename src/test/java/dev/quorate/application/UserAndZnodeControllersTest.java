@@ -241,6 +241,7 @@ class UserAndZnodeControllersTest extends UserZnodeTestBase {
     var memberCa = fixture.cas().current().members().certificatePem();
     assertThat(List.of("ca.crt", "ca.pem"))
         .allSatisfy(key -> assertThat(texts.get(key)).startsWith(memberCa));
+    assertThat(texts).containsKey("ca.p12");
   }
 
   /**

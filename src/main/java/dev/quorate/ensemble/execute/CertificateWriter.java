@@ -8,7 +8,9 @@ import dev.quorate.ensemble.certificate.LockoutCheck;
 import dev.quorate.ensemble.certificate.Pkcs12Stores;
 import dev.quorate.ensemble.desired.CertificateHostNames;
 import dev.quorate.ensemble.desired.CertificateSecrets;
+import dev.quorate.ensemble.plan.ExternalCertificateCheck;
 import dev.quorate.ensemble.plan.WriteResult;
+import dev.quorate.ensemble.state.ExternalCertificate;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceKeys;
@@ -63,6 +65,11 @@ record CertificateWriter(
   void createCertificates(Instant now) throws GeneralSecurityException {
     var signing = loadOrCreateSigningKeys(now);
     var previous = cachedData(ensemble.names().tlsSecret());
+    if (!previous.isEmpty() && lacksTrustStore()) {
+      // A new member certificate would restart the grace period of a CA rotation.
+      writeClientSecret(signing, previous.getOrDefault(ResourceKeys.SERVER_CA, ""), now);
+      return;
+    }
     var serverKeys = serverKeys(previous, signing.firstCreatedAt(), now);
     var member = CertificateReader.read(previous.getOrDefault(ResourceKeys.MEMBER_PEM, ""));
     var hosts = CertificateHostNames.forMembers(ensemble, member.dnsNames());
@@ -79,30 +86,29 @@ record CertificateWriter(
       }
       memberEntries.putAll(serverKeys.get().toSecretData(memberEntries));
     }
-    var current = data(cachedSecret.apply(ensemble.names().clientTlsSecret()));
     var serverCas = serverKeys.map(ClientFacingCertificate::additionalCaPem).orElse("");
-    var clientSecret =
-        clientSecret(
-            signing.issueForClient("client", SecretData.decodeAll(current), serverCas, now),
-            current);
+    writeClientSecret(signing, serverCas, now);
+    new ObjectWriter(client).apply(CertificateSecrets.membersSecret(ensemble, memberEntries));
+  }
+
+  /** Earlier releases wrote the trust store only if two CAs had the same name. */
+  private boolean lacksTrustStore() {
+    var current = data(cachedSecret.apply(ensemble.names().clientTlsSecret()));
+    return !current.isEmpty() && !current.containsKey(ResourceKeys.TRUST_STORE);
+  }
+
+  private void writeClientSecret(EnsembleCas signing, String serverCas, Instant now)
+      throws GeneralSecurityException {
+    var current = data(cachedSecret.apply(ensemble.names().clientTlsSecret()));
+    var texts = signing.issueForClient("client", SecretData.decodeAll(current), serverCas, now);
+    var clientSecret = CertificateSecrets.clientSecret(ensemble, texts);
+    var store = Pkcs12Stores.createPasswordlessTrustStore(texts.get(ResourceKeys.MEMBERS_CA));
+    clientSecret.getData().put(ResourceKeys.TRUST_STORE, Base64.getEncoder().encodeToString(store));
     // Skip an unchanged Secret. Otherwise an operator that crashes after every write would never
     // reach the next one.
     if (!clientSecret.getData().equals(current)) {
       new ObjectWriter(client).apply(clientSecret);
     }
-    new ObjectWriter(client).apply(CertificateSecrets.membersSecret(ensemble, memberEntries));
-  }
-
-  private Secret clientSecret(Map<String, String> texts, Map<String, String> current)
-      throws GeneralSecurityException {
-    var secret = CertificateSecrets.clientSecret(ensemble, texts);
-    var trusted = texts.get(ResourceKeys.MEMBERS_CA);
-    if (current.containsKey(ResourceKeys.TRUST_STORE)
-        || CertificateReader.hasDuplicateSubjects(trusted)) {
-      var store = Pkcs12Stores.createPasswordlessTrustStore(trusted);
-      secret.getData().put(ResourceKeys.TRUST_STORE, Base64.getEncoder().encodeToString(store));
-    }
-    return secret;
   }
 
   /**
@@ -167,16 +173,16 @@ record CertificateWriter(
   /** An invalid certificate is ignored here; the planner has already reported the problem. */
   private Optional<ExternalServerCertificate> readExternalCertificate(
       Map<String, String> texts, Map<String, String> previous, Instant now) {
-    var presented = CertificateReader.readPresented(previous);
+    var member = CertificateReader.read(previous.getOrDefault(ResourceKeys.MEMBER_PEM, ""));
+    var check =
+        new ExternalCertificateCheck(
+            ensemble, member, CertificateReader.readPresented(previous), now);
     try {
       var certificate = LockoutCheck.readServerCertificate(texts, previous, now);
-      boolean isRenewal =
-          ClientFacingCertificate.withCurrent(previous, now).pem().isPresent()
-              && certificate.assessClientTrust(previous, now).isEstablished();
-      var missingHost =
-          CertificateHostNames.findUncoveredHost(
-              ensemble, certificate.facts()::matchesHost, presented::matchesHost, isRenewal);
-      return missingHost.isEmpty() ? Optional.of(certificate) : Optional.empty();
+      var offered =
+          new ExternalCertificate.Usable(
+              certificate.facts(), certificate.assessClientTrust(previous, now));
+      return Optional.of(certificate).filter(_ -> check.findMissingHost(offered).isEmpty());
     } catch (GeneralSecurityException _) {
       return Optional.empty();
     }

@@ -113,9 +113,10 @@ public final class TlsReader {
         memberData.getOrDefault(ResourceKeys.MEMBERS_CA, "")
             + memberData.getOrDefault(ResourceKeys.SERVER_CA, "");
     boolean hasTrustStore = clientData.containsKey(ResourceKeys.TRUST_STORE);
-    boolean hasAllFormats = hasTrustStore || !CertificateReader.hasDuplicateSubjects(cas);
+    String published = clientData.getOrDefault(ResourceKeys.TLS_CA, "");
     return new ClientSecret(
-        hasAllFormats && cas.equals(clientData.get(ResourceKeys.TLS_CA)), hasTrustStore);
+        hasTrustStore && cas.equals(published),
+        hasTrustStore && CertificateReader.hasDuplicateSubjects(published));
   }
 
   private static Optional<CaFacts> readCas(

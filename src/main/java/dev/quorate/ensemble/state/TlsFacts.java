@@ -49,10 +49,11 @@ public record TlsFacts(
   /**
    * The state of the Secret for applications.
    *
-   * @param isCurrent whether it has the CAs that the members' Secret records, in all needed formats
-   * @param hasTrustStore whether it has the trust store that Java needs if two CAs share a name
+   * @param isCurrent whether it has the CAs that the members' Secret records, in all formats
+   * @param requiresTrustStore whether Java clients must read its trust store instead of the PEM
+   *     file, because two CAs share a name
    */
-  public record ClientSecret(boolean isCurrent, boolean hasTrustStore) {}
+  public record ClientSecret(boolean isCurrent, boolean requiresTrustStore) {}
 
   /** The state of an ensemble without certificates. */
   public static final TlsFacts NONE =

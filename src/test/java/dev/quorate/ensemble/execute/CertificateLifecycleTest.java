@@ -10,6 +10,7 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.planner.PlannerFixture;
 import dev.quorate.ensemble.state.CaFacts.RotationStep;
+import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.model.CertificateSource;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceKeys;
@@ -201,11 +202,31 @@ class CertificateLifecycleTest extends ApiServerTestBase {
     assertThat(CertificateReader.read(presented()).dnsNames()).contains("zk.example.com");
   }
 
+  /** A new member certificate would restart the grace period of a CA rotation. */
+  @Test
+  void trustStoreIsAddedToTheSecretOfAnEarlierReleaseWithoutReissuingAnything() throws Exception {
+    provide(issue(company));
+    var members = secret("zk-tls");
+    var clients = secret("zk-client-tls");
+    assertThat(clients).containsKey(ResourceKeys.TRUST_STORE);
+    client
+        .secrets()
+        .withName("zk-client-tls")
+        .accept(earlier -> earlier.getData().remove(ResourceKeys.TRUST_STORE));
+
+    passDays(1);
+
+    assertThat(secret("zk-client-tls")).isEqualTo(clients);
+    assertThat(secret("zk-tls")).isEqualTo(members);
+  }
+
   @Test
   void noticeOfANewCaNamesWhatARestartDoesNotFix() throws Exception {
     provide(issue(company));
     passDays(1);
     var sameName = new ExternalCa("EC");
+    assertThat(TlsObservations.read(ensemble, client, now).clientSecret())
+        .isEqualTo(new TlsFacts.ClientSecret(true, false));
     provide(issue(sameName));
     assertThat(blockers()).contains("ca.p12").doesNotContain("zk-client,");
     hosts.remove("zk-client");

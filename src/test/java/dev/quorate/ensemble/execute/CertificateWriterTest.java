@@ -21,7 +21,10 @@ import dev.quorate.testing.ObservedStates;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import java.io.ByteArrayInputStream;
+import java.security.KeyStore;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -105,14 +108,21 @@ class CertificateWriterTest extends ApiServerTestBase {
     var hosts = new TreeSet<>(CertificateHostNames.all(ensemble));
     var certificate = new TreeMap<>(new ExternalCa("EC").issueSecret(hosts));
     writeWithExternalCertificate(ensemble, certificate);
-    assertThat(secret("zk-client-tls").getData()).doesNotContainKey(ResourceKeys.TRUST_STORE);
+    int before = trustStoreSize();
 
     certificate.merge(
         ResourceKeys.TLS_CA,
         new ExternalCa("EC").issueSecret(hosts).get(ResourceKeys.TLS_CA),
         String::concat);
     writeWithExternalCertificate(ensemble, certificate);
-    assertThat(secret("zk-client-tls").getData()).containsKey(ResourceKeys.TRUST_STORE);
+    assertThat(trustStoreSize()).isEqualTo(before + 1);
+  }
+
+  private int trustStoreSize() throws Exception {
+    var encoded = secret("zk-client-tls").getData().get(ResourceKeys.TRUST_STORE);
+    var store = KeyStore.getInstance("PKCS12");
+    store.load(new ByteArrayInputStream(Base64.getDecoder().decode(encoded)), null);
+    return store.size();
   }
 
   private void writeWithExternalCertificate(Ensemble ensemble, Map<String, String> certificate) {

@@ -85,7 +85,7 @@ public final class TopologyResolver {
             tls,
             NextAuthStage.of(ensemble, state),
             hasServerCertificate(ensemble, state),
-            state.tls().clientSecret().hasTrustStore(),
+            state.tls().clientSecret().requiresTrustStore(),
             AdminAddressDefault.isLoopback(state),
             state.hasTlsOnlyMember(),
             ensemble.tls().isEmpty() && tls.servesTls() && state.auth().hasClientCas()),

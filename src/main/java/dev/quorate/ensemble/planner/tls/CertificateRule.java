@@ -209,7 +209,7 @@ public final class CertificateRule implements PlanningRule {
     var trustStore = " Java clients must use ca.p12 instead of ca.pem.";
     var address = " The certificate is not valid for " + service + ", so use the full name.";
     return (next.matchesHost(service) ? "" : address)
-        + (certificates.tls().clientSecret().hasTrustStore() ? trustStore : "");
+        + (certificates.tls().clientSecret().requiresTrustStore() ? trustStore : "");
   }
 
   private static Optional<Blocker> checkRootCa(String secret, ExternalCertificate.Usable offered) {

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.planner.tls;
 
 import dev.quorate.ensemble.desired.CertManagerCertificate;
 import dev.quorate.ensemble.desired.CertificateHostNames;
+import dev.quorate.ensemble.plan.ExternalCertificateCheck;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.CaFacts;
 import dev.quorate.ensemble.state.CaFacts.RotationStep;
@@ -118,8 +119,7 @@ public record CertificateState(PlanInput input) {
    * one.
    */
   boolean usesFallbackCertificate() {
-    return !tls().presentsExternalCertificate()
-        || tls().serverCertificate().stream().noneMatch(server -> server.isUsableAt(now()));
+    return !externalCertificateCheck().isExternalCertificateInUse();
   }
 
   boolean isServedToClients(CertificateFacts offered) {
@@ -161,10 +161,15 @@ public record CertificateState(PlanInput input) {
   }
 
   Optional<String> findMissingHost(ExternalCertificate.Usable offered) {
-    var presented = tls().clientFacingCertificate().orElse(CertificateFacts.UNREADABLE);
-    boolean isRenewal = !usesFallbackCertificate() && offered.trust().isEstablished();
-    return CertificateHostNames.findUncoveredHost(
-        ensemble(), offered.certificate()::matchesHost, presented::matchesHost, isRenewal);
+    return externalCertificateCheck().findMissingHost(offered);
+  }
+
+  private ExternalCertificateCheck externalCertificateCheck() {
+    return new ExternalCertificateCheck(
+        ensemble(),
+        tls().memberCertificate().orElse(CertificateFacts.UNREADABLE),
+        tls().clientFacingCertificate().orElse(CertificateFacts.UNREADABLE),
+        now());
   }
 
   /**
