@@ -27,12 +27,19 @@ import java.util.List;
 final class AdoptionBlockers {
   private static final ZooKeeperVersion MIN_VERSION = new ZooKeeperVersion(3, 6, 0);
 
-  private static final String IMPORT_OFFLINE =
+  static final String IMPORT_OFFLINE =
       "import its data offline (docs/how-to/migrate.md#migrate-offline)";
 
   private AdoptionBlockers() {}
 
   static List<String> of(SourceEnsemble source, AdoptionMode mode) {
+    if (source.objects().filter(objects -> objects.firstOrdinal() != 0).isPresent()) {
+      return List.of(
+          "The StatefulSet sets spec.ordinals.start, but Quorate can adopt or replace only pods that are numbered from 0. Migrate the"
+              + " source like virtual machines, with --servers, or "
+              + IMPORT_OFFLINE
+              + ".");
+    }
     if (source.isStandalone() && (!mode.inPlace() || source.members().size() > 1)) {
       return List.of(
           "The source is a standalone server, which new members cannot join. It can only be adopted in place, as the only pod of"

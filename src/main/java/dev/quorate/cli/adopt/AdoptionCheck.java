@@ -4,10 +4,13 @@ import dev.quorate.cli.adopt.manifest.AdoptionManifest;
 import dev.quorate.cli.adopt.manifest.AdoptionMode;
 import dev.quorate.cli.adopt.source.SourceEnsemble;
 import dev.quorate.cli.adopt.source.SourceEnsembleReader;
+import dev.quorate.cli.adopt.source.SourceLayout;
 import dev.quorate.cli.adopt.source.SourcePreparation;
+import dev.quorate.cli.text.CommandHints;
 import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.ensemble.validation.context.VersionTable;
+import dev.quorate.ensemble.validation.rule.OriginRules;
 import dev.quorate.model.ZooKeeperVersion;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
@@ -58,6 +61,7 @@ public record AdoptionCheck(
       SecurityBlockers.findMissingImage(source, manifest).ifPresent(blockers::add);
     }
     List<String> warnings = new ArrayList<>();
+    findLayoutWarning(source, mode).ifPresent(warnings::add);
     findBlockedRelease(source.versions(), tables.versions())
         .ifPresent(problem ->
             warnings.add(
@@ -92,6 +96,34 @@ public record AdoptionCheck(
               .formatted(OperatorDefaults.builtIn().namespace(), mode.name()));
     }
     return new AdoptionCheck(source, mode, manifest, blockers, policies, warnings);
+  }
+
+  /** Returns the one of the {@link #warnings} that concerns an unknown layout. */
+  public Optional<String> layoutWarning() {
+    return findLayoutWarning(source, mode);
+  }
+
+  private static Optional<String> findLayoutWarning(SourceEnsemble source, AdoptionMode mode) {
+    return SourceLayout.findDeviation(source)
+        .map(deviation ->
+            "The check does not recognize the source's layout (%s), so it may miss data or settings. %s"
+                .formatted(deviation, layoutAdvice(source, mode)));
+  }
+
+  private static String layoutAdvice(SourceEnsemble source, AdoptionMode mode) {
+    if (!mode.inPlace()) {
+      return "Compare the manifest with the source's zoo.cfg and JVM options.";
+    }
+    if (source.members().size() < OriginRules.MIN_VOTERS_TO_MIGRATE
+        || source.credentials().hasSasl()
+        || source.credentials().needsTls()) {
+      return "New members cannot join this source. Back it up first, or "
+          + AdoptionBlockers.IMPORT_OFFLINE
+          + ".";
+    }
+    return "A migration to new members is safer, because it leaves the source's volumes unchanged: "
+        + new CommandHints(source.namespace(), source.name())
+            .command("adopt check", "--to", AdoptionMode.migrationName(source));
   }
 
   private static List<String> tlsWarnings(SourceEnsemble source) {

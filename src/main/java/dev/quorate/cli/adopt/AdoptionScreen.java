@@ -36,6 +36,13 @@ public record AdoptionScreen(AdoptionCheck check, ColorMode colorMode) {
                 blockers.isEmpty()
                     ? colorMode.style(Tone.GOOD, "can " + modeText)
                     : colorMode.style(Tone.BAD, "cannot %s yet".formatted(modeText))));
+    if (source.objects().isPresent()) {
+      textPage.line(
+          "Layout: "
+              + (check.layoutWarning().isEmpty()
+                  ? "recognized"
+                  : colorMode.style(Tone.WARNING, "not recognized")));
+    }
     addListSection(textPage, "Why in-place adoption is not possible", mode.inPlaceBlockers());
     addListSection(textPage, "Fix these problems first", blockers);
     if (!check.policiesToAdd().isEmpty()) {

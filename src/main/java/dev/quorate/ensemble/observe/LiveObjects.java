@@ -11,9 +11,11 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetOrdinals;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,10 +125,21 @@ public final class LiveObjects {
           Set.of(LiveObject.Flag.LEFT);
       case PodDisruptionBudget pdb when blocksEvictions(pdb) ->
           Set.of(LiveObject.Flag.BLOCKS_EVICTIONS);
-      case StatefulSet set when deletesWhenScaled(set) ->
-          Set.of(LiveObject.Flag.DELETES_CLAIMS_WHEN_SCALED);
+      case StatefulSet set -> statefulSetFlags(set);
       default -> Set.of();
     };
+  }
+
+  private static Set<LiveObject.Flag> statefulSetFlags(StatefulSet set) {
+    var flags = EnumSet.noneOf(LiveObject.Flag.class);
+    if (deletesWhenScaled(set)) {
+      flags.add(LiveObject.Flag.DELETES_CLAIMS_WHEN_SCALED);
+    }
+    var ordinals = Optional.ofNullable(set.getSpec()).map(StatefulSetSpec::getOrdinals);
+    if (ordinals.map(StatefulSetOrdinals::getStart).orElse(0) > 0) {
+      flags.add(LiveObject.Flag.SKIPS_ORDINALS);
+    }
+    return Set.copyOf(flags);
   }
 
   private static boolean blocksEvictions(PodDisruptionBudget pdb) {

@@ -69,7 +69,9 @@ public record LiveObject(
     /** A PDB has {@code maxUnavailable: 0}. */
     BLOCKS_EVICTIONS,
     /** A StatefulSet has the PVC retention policy {@code whenScaled: Delete}. */
-    DELETES_CLAIMS_WHEN_SCALED
+    DELETES_CLAIMS_WHEN_SCALED,
+    /** A StatefulSet has {@code ordinals.start} above 0. */
+    SKIPS_ORDINALS
   }
 
   public boolean has(Flag flag) {

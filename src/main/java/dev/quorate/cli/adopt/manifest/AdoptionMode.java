@@ -72,12 +72,16 @@ public record AdoptionMode(
       return new AdoptionMode(false, List.of(), source.namespace(), source.name());
     }
     var reasons = findInPlaceBlockers(source, source.objects().get());
-    String migrationName = source.name().equals("zk") ? "ensemble" : "zk";
     return new AdoptionMode(
         reasons.isEmpty(),
         reasons,
         source.namespace(),
-        reasons.isEmpty() ? source.name() : migrationName);
+        reasons.isEmpty() ? source.name() : migrationName(source));
+  }
+
+  /** Returns the name that is suggested for the new cluster of a migration. */
+  public static String migrationName(SourceEnsemble source) {
+    return source.name().equals("zk") ? "ensemble" : "zk";
   }
 
   private static List<String> findInPlaceBlockers(SourceEnsemble source, SourceObjects objects) {

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetOrdinals;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,13 @@ public record SourceObjects(
 
   public int replicas() {
     return Objects.requireNonNullElse(statefulSet().getSpec().getReplicas(), 1);
+  }
+
+  /** Returns the number in the name of the first pod. */
+  public int firstOrdinal() {
+    return Optional.ofNullable(statefulSet().getSpec().getOrdinals())
+        .map(StatefulSetOrdinals::getStart)
+        .orElse(0);
   }
 
   public Map<String, String> podLabels() {

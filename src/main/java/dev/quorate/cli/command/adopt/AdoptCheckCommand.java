@@ -54,6 +54,10 @@ final class AdoptCheckCommand extends KubernetesCommand {
       print(new AdoptionScreen(check, colorMode()).lines());
     }
     context.out().flush();
+    if (manifest) {
+      check.layoutWarning().ifPresent(warning -> context.err().println("Warning: " + warning));
+      context.err().flush();
+    }
     if (manifest && !blockers.isEmpty()) {
       context.err().print(Lines.join(blockers));
       context.err().flush();

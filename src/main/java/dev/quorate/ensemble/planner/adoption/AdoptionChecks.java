@@ -4,6 +4,7 @@ import dev.quorate.ensemble.desired.pod.MemberVolumes;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.planner.volume.PvcTemplates;
 import dev.quorate.ensemble.state.DataPvcFacts;
+import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.ServerFacts.Serving;
@@ -106,7 +107,8 @@ final class AdoptionChecks {
   }
 
   static Optional<Blocker> findBlocker(Ensemble ensemble, ObservedState state) {
-    return checkNoPvcTerminating(state)
+    return checkOrdinals(ensemble, state)
+        .or(() -> checkNoPvcTerminating(state))
         .or(() -> checkStorageMatches(ensemble, state))
         .or(() -> checkNoExtraVolumes(state))
         .or(() -> checkNotStandalone(state))
@@ -116,6 +118,17 @@ final class AdoptionChecks {
         .or(() -> checkMinVersion(state))
         .or(() -> checkNotStaticAndEphemeral(ensemble, state))
         .or(() -> checkMembersMatchSpec(ensemble, state));
+  }
+
+  /** The operator's StatefulSet would have other pods, and with them other volumes. */
+  private static Optional<Blocker> checkOrdinals(Ensemble ensemble, ObservedState state) {
+    return AdoptionPlanner.findPreviousStatefulSet(ensemble, state)
+        .filter(set -> set.has(LiveObject.Flag.SKIPS_ORDINALS))
+        .flatMap(set ->
+            blocked(
+                ("StatefulSet %s sets spec.ordinals.start, but the operator numbers its pods from"
+                        + " 0; kubectl zk adopt check shows the alternatives")
+                    .formatted(set.name())));
   }
 
   /** A terminating PVC is deleted together with its pod, so that pod must not be restarted. */

@@ -148,6 +148,30 @@ class AdoptionPlannerTest {
   }
 
   @Test
+  void ordinalsThatDoNotStartAtZeroBlockTheAdoption() {
+    var none = Optional.<String>empty();
+    var flags = Set.of(LiveObject.Flag.SKIPS_ORDINALS);
+    var set =
+        new LiveObject(
+            "StatefulSet",
+            "zk",
+            "uid",
+            "1",
+            false,
+            none,
+            none,
+            false,
+            none,
+            Optional.empty(),
+            Optional.empty(),
+            flags);
+    var states = ObservedStates.formedByOtherOperator(3).object(set);
+
+    assertBlocked(
+        steps.planWithActualRevisions(ADOPTED, states), Reason.ADOPTION_HELD, "ordinals.start");
+  }
+
+  @Test
   void separateLogDirectoryWithoutALogVolumeBlocksTheAdoption() {
     assertBlocked(
         plan(PVCS_RELABELLED, ObservedStates.formedByOtherOperator(3).separateLogDirs()),
