@@ -168,6 +168,32 @@ class CliCommandsTest {
   }
 
   @Test
+  void statusWarnsIfNoOperatorIsActive() {
+    var before = cliRunner.run("status", "zk", "-o", "json");
+    assertThat(before.err()).as("a Lease that is not found is no evidence").isEmpty();
+    client
+        .resource(
+            """
+            apiVersion: coordination.k8s.io/v1
+            kind: Lease
+            metadata: {name: second, namespace: team-a}
+            spec: {leaseDurationSeconds: 15}
+            """)
+        .create();
+    var cluster = client.resources(ZookeeperCluster.class).inNamespace("default").withName("zk");
+    new OwnershipStatusWriter(client).writeOwner(cluster.get(), "team-a/second");
+
+    var after = cliRunner.run("status", "zk", "-o", "json");
+
+    var warning = "No operator is active: the Lease in namespace team-a";
+    assertThat(after.err()).contains(warning);
+    assertThat(after.out()).startsWith("{").doesNotContain(warning);
+    assertThat(after.exitCode()).isEqualTo(before.exitCode());
+    assertThat(cliRunner.run("status", "zk").err()).contains(warning);
+    assertThat(cliRunner.run("status").err()).containsOnlyOnce(warning);
+  }
+
+  @Test
   void statusWithoutANameListsClusters() {
     assertThat(cliRunner.run("status").out()).contains("asks", "zk").doesNotContain("alone");
     assertThat(cliRunner.run("status", "-A").out()).contains("NAMESPACE", "team-a", "alone");

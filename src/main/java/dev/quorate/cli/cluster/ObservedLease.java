@@ -23,4 +23,8 @@ public record ObservedLease(
   public boolean isHeld() {
     return holder.isPresent() && unchangedFor.compareTo(leaseDuration) < 0;
   }
+
+  boolean wasRenewedRecently(Instant now) {
+    return lastWritten.filter(time -> time.plus(leaseDuration).isAfter(now)).isPresent();
+  }
 }

@@ -48,7 +48,8 @@ public record OperatorHealth(List<String> problems, List<String> notes) {
         + " found. Set --operator-namespace and --lease to locate it.";
   }
 
-  private static Optional<String> checkLease(ObservedLease lease) {
+  /** Returns the problem if the Lease shows that no operator is active. */
+  public static Optional<String> checkLease(ObservedLease lease) {
     if (lease.isHeld()) {
       return Optional.empty();
     }

@@ -4,6 +4,7 @@ import dev.quorate.ensemble.state.Probed;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -47,6 +48,21 @@ public final class OperatorLeaseWatch {
       return Probed.unknown(
           "Cannot check whether the operator is running: the check was interrupted.");
     }
+  }
+
+  /**
+   * Like {@link #observe}, but returns immediately if the API server recorded a renewal within the
+   * lease duration. A local clock that is behind delays the detection by its offset.
+   */
+  public Probed<Optional<ObservedLease>> observeUnlessRenewedRecently(Instant now) {
+    var observed = observeOnce();
+    boolean isRecent =
+        observed
+            .ifKnown()
+            .flatMap(lease -> lease)
+            .filter(l -> l.wasRenewedRecently(now))
+            .isPresent();
+    return isUndecided(observed) && !isRecent ? observe() : observed;
   }
 
   private boolean isUndecided(Probed<Optional<ObservedLease>> observed) {

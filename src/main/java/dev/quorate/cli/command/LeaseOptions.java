@@ -1,11 +1,17 @@
 package dev.quorate.cli.command;
 
+import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.ClusterReader;
 import dev.quorate.cli.cluster.OperatorHealth;
 import dev.quorate.cli.cluster.OperatorLeaseWatch;
 import dev.quorate.cli.screen.ClusterCheckup;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /**
@@ -25,6 +31,10 @@ public final class LeaseOptions {
       description = "Name of the operator's leader election Lease (default: quorate).")
   private String name;
 
+  private final Map<Location, OperatorLeaseWatch> watches = new HashMap<>();
+
+  private record Location(String namespace, String name) {}
+
   public String namespace() {
     return Objects.requireNonNullElse(namespace, "quorate-system");
   }
@@ -34,18 +44,51 @@ public final class LeaseOptions {
    * status is up to date. Unless the options are set, the status selects the installation.
    */
   public ClusterCheckup examine(ClusterFacts facts, ClusterReader reader) {
-    var recorded = facts.status().map(status -> status.operator()).map(owner -> owner.name());
-    var parts = recorded.orElse("").split("/", -1);
-    if (parts.length == 2 && (namespace == null || namespace.equals(parts[0]))) {
-      namespace = parts[0];
-      name = Objects.requireNonNullElse(name, parts[1]);
-    }
+    var location = locate(facts.resource());
+    namespace = location.namespace();
+    name = location.name();
     var operator = OperatorHealth.of(facts, watch(reader).observe());
     return ClusterCheckup.of(
         facts, operator, reader.describeRequests(facts), reader.findLastChange(facts).orElse(null));
   }
 
+  /**
+   * Returns a warning for each installation that manages one of the clusters and has no active
+   * operator. A Lease that is missing or unreadable causes none.
+   */
+  public List<String> findInactiveOperators(
+      List<ZookeeperCluster> clusters, ClusterReader reader, Instant now) {
+    return clusters.stream()
+        .map(this::locate)
+        .distinct()
+        .map(location -> watch(location, reader).observeUnlessRenewedRecently(now))
+        .flatMap(observed -> observed.ifKnown().flatMap(lease -> lease).stream())
+        .flatMap(lease -> OperatorHealth.checkLease(lease).stream())
+        .toList();
+  }
+
   public OperatorLeaseWatch watch(ClusterReader reader) {
-    return reader.watchLease(namespace(), Objects.requireNonNullElse(name, "quorate"));
+    return watch(configuredLocation(), reader);
+  }
+
+  /** Reuses a watch, because only its first observation takes time. */
+  private OperatorLeaseWatch watch(Location location, ClusterReader reader) {
+    return watches.computeIfAbsent(
+        location, _ -> reader.watchLease(location.namespace(), location.name()));
+  }
+
+  private Location locate(ZookeeperCluster cluster) {
+    var recorded =
+        Optional.ofNullable(cluster.getStatus())
+            .map(status -> status.operator())
+            .map(owner -> owner.name());
+    var parts = recorded.orElse("").split("/", -1);
+    return parts.length == 2 && (namespace == null || namespace.equals(parts[0]))
+        ? new Location(parts[0], Objects.requireNonNullElse(name, parts[1]))
+        : configuredLocation();
+  }
+
+  private Location configuredLocation() {
+    return new Location(namespace(), Objects.requireNonNullElse(name, "quorate"));
   }
 }

@@ -8,6 +8,7 @@ import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.KubernetesCommand;
+import dev.quorate.cli.command.LeaseOptions;
 import dev.quorate.cli.command.OutputOption;
 import dev.quorate.cli.screen.ClusterList;
 import dev.quorate.cli.screen.ClusterScreen;
@@ -16,6 +17,7 @@ import dev.quorate.cli.text.Lines;
 import dev.quorate.cli.text.TerminalSanitizer;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +33,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Show the status of an ensemble.",
       "Shows the quorum, members and problems, and why the operator is"
-          + " waiting. Without NAME, lists the ensembles in the namespace."
+          + " waiting. Warns if no operator is active. Without NAME, lists the ensembles in the namespace."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -64,6 +66,8 @@ public final class StatusCommand extends KubernetesCommand {
           "With --watch: maximum time between two queries to the members (default: ${DEFAULT-VALUE}).")
   private int interval;
 
+  @Mixin private LeaseOptions lease;
+
   @Mixin private OutputOption output;
 
   public StatusCommand(CommandContext context) {
@@ -81,6 +85,7 @@ public final class StatusCommand extends KubernetesCommand {
       var facts = readFacts();
       output.print(
           context, () -> ClusterScreen.of(facts, colorMode()), () -> StatusReport.of(facts));
+      printOperatorWarnings(List.of(facts.resource()));
       return facts.isComplete() ? ExitCode.OK : ExitCode.PROBLEMS;
     }
     return ExitCode.OK;
@@ -107,6 +112,20 @@ public final class StatusCommand extends KubernetesCommand {
     var items =
         allNamespaces ? clusterFinder.listInAllNamespaces() : clusterFinder.listInNamespace();
     output.print(context, () -> formatClusterList(items, api().namespace()), () -> items);
+    printOperatorWarnings(items);
+  }
+
+  /** Comes after the status, because it can take the lease duration to be sure. */
+  private void printOperatorWarnings(List<ZookeeperCluster> clusters) {
+    context.out().flush();
+    findOperatorWarnings(clusters).forEach(context.err()::println);
+    context.err().flush();
+  }
+
+  private List<String> findOperatorWarnings(List<ZookeeperCluster> clusters) {
+    return lease.findInactiveOperators(clusters, reader(), context.clock().instant()).stream()
+        .map(problem -> "Warning: " + problem)
+        .toList();
   }
 
   private List<String> formatClusterList(List<ZookeeperCluster> items, String namespace) {
@@ -126,7 +145,10 @@ public final class StatusCommand extends KubernetesCommand {
   }
 
   private String renderStatus() {
-    return Lines.join(ClusterScreen.of(readFacts(), colorMode()));
+    var facts = readFacts();
+    var lines = new ArrayList<>(findOperatorWarnings(List.of(facts.resource())));
+    lines.addAll(ClusterScreen.of(facts, colorMode()));
+    return Lines.join(lines);
   }
 
   private void watch() {
