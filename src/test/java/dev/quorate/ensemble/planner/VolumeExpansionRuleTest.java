@@ -6,6 +6,7 @@ import dev.quorate.api.RetentionPolicy;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Plan;
+import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.planner.volume.PvcTemplates;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedState;
@@ -23,6 +24,7 @@ import dev.quorate.testing.VolumeStateBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -108,6 +110,19 @@ class VolumeExpansionRuleTest {
     var expanded = VolumeStateBuilder.of(Role.VOTER, healthy(3).electing(3).build());
     assertThat(next(LARGER, expanded.requested("data-zk-2", "20Gi").build()))
         .containsExactly("wait for MemberElecting zk-2");
+  }
+
+  /** All members write the same data, so the quorum would end with the next full volume. */
+  @Test
+  void fillingVolumeOfAServingMemberIsExpandedWhileAnotherIsDown() {
+    var expanded = VolumeStateBuilder.of(Role.VOTER, healthy(3).electing(3).build());
+    var state = expanded.requested("data-zk-2", "20Gi").build();
+    var filling = new RecentObservations(Map.of("data-zk-1", 10L << 30), Optional.empty());
+
+    assertThat(steps(new PlannerFixture().plan(LARGER, state, filling)))
+        .containsExactly("grow data-zk-1 from 10Gi to 20Gi");
+    assertThat(steps(new PlannerFixture().plan(LARGER, withMembersDown(3), filling)))
+        .containsExactly("grow data-zk-2 from 10Gi to 20Gi");
   }
 
   /** Disks keep filling up while a rollout is paused or its canary soaks. */

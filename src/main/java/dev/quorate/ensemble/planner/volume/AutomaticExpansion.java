@@ -55,9 +55,7 @@ public final class AutomaticExpansion {
     var settled = all.stream().filter(AutomaticExpansion::hasRequestedCapacity).toList();
     var filling =
         settled.stream()
-            .filter(volume ->
-                bytes(volume.requested())
-                    <= recentObservations.fillingPvcs().getOrDefault(volume.pvcName(), 0L))
+            .filter(volume -> isFilling(volume, recentObservations))
             .flatMap(volume ->
                 limitToMaxSize(
                         expansion,
@@ -73,6 +71,11 @@ public final class AutomaticExpansion {
                 limitToMaxSize(expansion, volume, largestRequest(all, volume))
                     .map(size -> expansion.expand(volume, size)));
     return Stream.concat(filling, following);
+  }
+
+  /** A warning about a volume that has been expanded since does not count. */
+  static boolean isFilling(VolumeFacts volume, RecentObservations recent) {
+    return bytes(volume.requested()) <= recent.fillingPvcs().getOrDefault(volume.pvcName(), 0L);
   }
 
   /**

@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 public final class UrgentExpansion {
   private UrgentExpansion() {}
 
-  /** Expands the volume of an unsynced member instead of only waiting for that member. */
+  /**
+   * Expands a volume instead of only waiting for an unsynced member: first that member's volume,
+   * and then those of serving members that are filling up.
+   */
   public static Optional<RuleResult> expandForUnsyncedMember(PlanInput input, Stage stage) {
     return VolumeExpansion.all(input)
         .filter(expansion -> expansion.findViolations().isEmpty())
@@ -48,8 +51,11 @@ public final class UrgentExpansion {
   }
 
   private static Stream<Action> pendingExpansions(PlanInput input, VolumeExpansion expansion) {
-    return expansion.volumes().stream()
-        .filter(v -> input.health().containsKey(v.member()) && !input.isServing(v.member()))
+    var volumes = expansion.volumes();
+    return Stream.concat(
+            volumes.stream().filter(volume -> !input.isServing(volume.member())),
+            volumes.stream().filter(volume -> AutomaticExpansion.isFilling(volume, input.recent())))
+        .filter(volume -> input.health().containsKey(volume.member()))
         .filter(expansion::needsNewRequest)
         .map(expansion::expand);
   }
