@@ -34,6 +34,7 @@ public final class BackupSelector {
   private final BackupRepository backupRepository;
   private final BackupListing listing;
   private final RestoreParameters request;
+  private final StorageDamage damage;
 
   /** The requested backup name; null for the newest backup. */
   private final String name;
@@ -46,6 +47,7 @@ public final class BackupSelector {
       throws IOException {
     this.backupRepository = backupRepository;
     this.request = request;
+    this.damage = damage;
     this.name = request.backup();
     this.path = request.place().path();
     boolean needsOneBackup = name != null && request.until() == null;
@@ -58,7 +60,24 @@ public final class BackupSelector {
     long zxid = matching.stream().max(BY_ZXID).orElseThrow().zxid();
     var newest = matching.stream().filter(backup -> backup.zxid() == zxid).toList();
     requireNoLostManifest(newest.getFirst(), zxid);
+    warnIfZxidDecreased(matching);
     return newest;
+  }
+
+  /** An ensemble with ephemeral storage keeps its uid when it starts again without data. */
+  private void warnIfZxidDecreased(List<StoredBackup> backups) {
+    var highest = backups.stream().max(BY_ZXID).orElseThrow();
+    var latest =
+        backups.stream()
+            .max(Comparator.comparing(StoredBackup::takenAt).thenComparing(BY_ZXID))
+            .orElseThrow();
+    if (latest.zxid() != highest.zxid()) {
+      damage.addSuspicion(
+          ("backup %s was taken later than %s but has a lower zxid, as after an empty start. A"
+                  + " restore prefers the higher zxid; for the later data, name that backup in"
+                  + " spec.restoreFrom.backup without until")
+              .formatted(latest.file(), highest.file()));
+    }
   }
 
   /**
@@ -67,6 +86,7 @@ public final class BackupSelector {
    */
   List<StoredBackup> selectNewestOfEnsemble() throws IOException {
     var candidates = candidates(Instant.MAX);
+    warnIfZxidDecreased(candidates);
     var byEnd = new TreeMap<Long, List<StoredBackup>>(Comparator.reverseOrder());
     for (var backup : candidates) {
       long end = lastReachableZxid(backup);

@@ -257,4 +257,30 @@ class RestoreJobTest {
         .withMessageContainingAll("several ensembles", "nightly.earlier", "nightly.team");
     assertThat(read("nightly.team", RestoreSource.LATEST)).contains("after-failback");
   }
+
+  /** An ensemble with ephemeral storage that has lost all pods starts again at a low zxid. */
+  @Test
+  void laterBackupWithALowerZxidCausesAWarning(@TempDir Path other) throws IOException {
+    server.create("/before-the-loss", NIGHT);
+    server.backUp(backupRepository, "before", "team/zk", NIGHT);
+    assertThat(warningFor(null, null)).isEmpty();
+
+    new FakeServerLog(other).backUp(backupRepository, "after", "team/zk", hours(1));
+
+    for (var until : new Instant[] {null, RestoreSource.LATEST}) {
+      assertThat(warningFor(null, until).orElseThrow())
+          .contains(
+              "backup after.team was taken later than before.team", "spec.restoreFrom.backup");
+    }
+    assertThat(warningFor("after.team", null)).isEmpty();
+    assertThat(read("after.team", null)).doesNotContain("before-the-loss");
+  }
+
+  private Optional<String> warningFor(String name, Instant until) throws IOException {
+    var parameters = new RestoreParameters(storageLocation(), name, until, false);
+    return new BackupReader(parameters, Optional.empty(), InstantSource.fixed(hours(24)), _ -> {})
+        .read(Files.createTempDirectory(folder, "work"))
+        .damage()
+        .describe();
+  }
 }
