@@ -3,6 +3,7 @@ package dev.quorate.application;
 import static dev.quorate.application.ZnodePath.wasProvisioned;
 
 import dev.quorate.api.Condition;
+import dev.quorate.api.ZnodeProtection;
 import dev.quorate.api.ZookeeperZnode;
 import dev.quorate.application.tree.DesiredSubtree;
 import dev.quorate.application.tree.OperatorZnodes;
@@ -238,6 +239,25 @@ record CompetingZnodes(
         .filter(other -> readyReason(other).stream().allMatch(PENDING_REASONS::contains))
         .map(other -> "ZookeeperZnode " + name(other))
         .findFirst();
+  }
+
+  /**
+   * Returns the name of the enclosing resource if it protects all of its znodes and this one does
+   * not. It would rewrite the ACLs of this subtree as soon as this resource is deleted.
+   */
+  Optional<String> findStricterOuterZnode() {
+    return candidates.stream()
+        .filter(
+            other -> other.getMetadata().getNamespace().equals(znode.getMetadata().getNamespace()))
+        .filter(other ->
+            index.hasPath(other) && ZnodePath.isBelow(ZnodePath.of(znode), ZnodePath.of(other)))
+        .max(Comparator.comparingInt(other -> ZnodePath.of(other).length()))
+        .filter(outer -> protectsEverything(outer) && !protectsEverything(znode))
+        .map(outer -> outer.getMetadata().getName());
+  }
+
+  private static boolean protectsEverything(ZookeeperZnode resource) {
+    return resource.getSpec().protect() == ZnodeProtection.EVERYTHING;
   }
 
   private static Optional<String> readyReason(ZookeeperZnode znode) {

@@ -66,6 +66,9 @@ record SubtreeSynchronizer(
       "the znode existed before this resource, so its type is unknown: if it is a container"
           + " or TTL znode, ZooKeeper deletes it when it has no children, and the operator"
           + " recreates it within a minute";
+  private static final String STRICTER_OUTER_NOTE =
+      "warning: ZookeeperZnode %s has protect: Everything, so recreating this resource would lock"
+          + " out its clients; set spec.protect to Everything here too";
   private static final ConditionValue NO_OWNER =
       ConditionValue.ofFalse(
           Reason.OPEN_NODES,
@@ -249,9 +252,7 @@ record SubtreeSynchronizer(
         var savedState = saveState(state, tree, Optional.of(origin), walkStatus.isCurrent());
         updateIndex(state, tree, walkStatus, savedState);
         yield new Result(
-            lostUser
-                .or(() -> quotaError)
-                .orElseGet(() -> readyCondition(tree, origin, state.now())),
+            lostUser.or(() -> quotaError).orElseGet(() -> readyCondition(state, tree, origin)),
             protectedCondition(state, tree, walkStatus),
             true,
             false,
@@ -403,11 +404,11 @@ record SubtreeSynchronizer(
   }
 
   private static ConditionValue readyCondition(
-      DesiredSubtree tree, RootZnodeOrigin origin, Instant now) {
+      ReconcileState state, DesiredSubtree tree, RootZnodeOrigin origin) {
     var text = new StringJoiner("; ").add(READY.message());
     var previousOwners =
         tree.ownership().previousOwners().entrySet().stream()
-            .filter(end -> end.getValue().isAfter(now))
+            .filter(end -> end.getValue().isAfter(state.now()))
             .map(end -> end.getKey() + " until " + end.getValue().truncatedTo(ChronoUnit.SECONDS))
             .toList();
     if (tree.ownership().hasUserOwner() && !previousOwners.isEmpty()) {
@@ -416,6 +417,11 @@ record SubtreeSynchronizer(
     if (origin == RootZnodeOrigin.FOUND) {
       text.add(ADOPTED_ROOT_NOTE);
     }
+    state
+        .competitors()
+        .findStricterOuterZnode()
+        .map(STRICTER_OUTER_NOTE::formatted)
+        .ifPresent(text::add);
     return ConditionValue.ofTrue(READY.reason(), text.toString());
   }
 

@@ -158,4 +158,19 @@ class SubtreeProtectionTest extends UserZnodeTestBase {
       assertThat(previous.mayRead("/shop/demoted/own")).isTrue();
     }
   }
+
+  @Test
+  void nestedZnodeWarnsIfOnlyTheOuterOneProtectsEverything() throws Exception {
+    startApplication("outer", "Password", ", protect: Everything").close();
+    fixture.znode("shop", "inner", "path: /shop/outer/inner, owner: outer");
+    awaitCondition(
+        "shop", "inner", "Ready", "True", "ZookeeperZnode outer has protect: Everything");
+
+    fixture.znode("shop", "inner", "path: /shop/outer/inner, owner: outer, protect: Everything");
+
+    fixture.await(() ->
+        assertThat(fixture.conditionText("shop", "inner", "Ready"))
+            .startsWith("True")
+            .doesNotContain("protect: Everything"));
+  }
 }
