@@ -30,7 +30,7 @@ final class ActionDescription {
                       ? "the ensemble starts with empty data"
                       : "the ensemble has already formed");
       case Action.RetryStart r ->
-          "make the kubelet sync pod %s again, because its server has not responded for %s"
+          "make the kubelet sync pod %s again, because its server does not serve (pod age: %s)"
               .formatted(r.pod(), r.elapsed());
       case Action.Prune p -> "delete unused %s %s".formatted(p.kind().text(), p.name());
       case Action.Reconfigure r -> "change the membership (%s)".formatted(r.message());

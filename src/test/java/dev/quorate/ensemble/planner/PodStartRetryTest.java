@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.state.PodFacts.Bootstrap;
 import dev.quorate.ensemble.state.PodFacts.VolumeContent;
+import dev.quorate.ensemble.state.Probed;
+import dev.quorate.model.MemberId;
+import dev.quorate.model.Role;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.RecordedMemberships;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -51,6 +55,32 @@ class PodStartRetryTest {
 
     states.change(2, m -> m.startAwaited = Optional.of(elapsed));
     assertThat(retries(states)).isEmpty();
+  }
+
+  /** Otherwise the kubelet takes a minute, in which the empty members back off from elections. */
+  @Test
+  void survivorOfAnEphemeralRecoveryIsSyncedSoThatItGetsTheNewMembershipList() {
+    var requested = Ensembles.of(3).ephemeral().recoverFrom(2).build();
+    var survivor = requested.names().serverLine(new MemberId(2), Role.VOTER);
+    var history = Optional.of(requested.requests().newHistory().orElseThrow().marker());
+    var membership = RecordedMemberships.of(List.of(survivor), true, history, false);
+    var states =
+        ObservedStates.healthy(3)
+            .pvcTemplates()
+            .electing()
+            .crashLooping(1, 48, 2)
+            .crashLooping(3, 48, 2)
+            .podCreatedAt(2, ObservedStates.NOW.minusSeconds(603))
+            .membership(Probed.known(Optional.of(membership)));
+    IntStream.rangeClosed(1, 3).forEach(id -> states.change(id, m -> m.hasPvc = false));
+
+    assertThat(planner.plan(requested, states).actions())
+        .filteredOn(Action.RetryStart.class::isInstance)
+        .containsExactly(retryOfSecondPod("600s"));
+
+    states.change(2, m -> m.startAwaited = Optional.of("600s"));
+    assertThat(planner.plan(requested, states).actions())
+        .noneMatch(Action.RetryStart.class::isInstance);
   }
 
   @Test

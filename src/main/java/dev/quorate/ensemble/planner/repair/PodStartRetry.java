@@ -2,11 +2,14 @@ package dev.quorate.ensemble.planner.repair;
 
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
+import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.health.EphemeralData;
+import dev.quorate.model.NewHistoryRequest;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -29,24 +32,38 @@ public final class PodStartRetry {
    */
   private static final Duration SERVER_START_TIMEOUT = Duration.ofSeconds(12);
 
-  private static final int CONFIRMATION_INTERVAL_SECONDS = 5;
+  private static final int REFRESH_INTERVAL_SECONDS = 5;
 
   private PodStartRetry() {}
 
   public static Stream<Action> of(PlanInput input) {
-    return input.topology().data().needsEmptyConfirmation()
-        ? promptConfirmations(input)
+    if (input.topology().data().needsEmptyConfirmation()) {
+      return refreshMembership(input, EphemeralData::isUnconfirmed);
+    }
+    return isRecoveringInRunningPods(input)
+        ? refreshMembership(input, ObservedMember::isElecting)
         : retryStuckStarts(input);
   }
 
-  /** The kubelet also updates the mounted membership ConfigMap, which has the question. */
-  private static Stream<Action> promptConfirmations(PlanInput input) {
+  /** The servers of an ephemeral recovery restart only after they have the new membership list. */
+  private static boolean isRecoveringInRunningPods(PlanInput input) {
+    var request = input.ensemble().requests().newHistory().filter(r -> r.backup().isEmpty());
+    return input.ensemble().hasEphemeralStorage()
+        && !input.quorum().isAvailable()
+        && input.topology().voterIds().size() == 1
+        && request.isPresent()
+        && input.state().history().equals(request.map(NewHistoryRequest::marker));
+  }
+
+  /** A sync also updates the mounted membership ConfigMap, which otherwise takes a minute. */
+  private static Stream<Action> refreshMembership(
+      PlanInput input, Predicate<ObservedMember> needsIt) {
     return input.state().members().values().stream()
-        .filter(EphemeralData::isUnconfirmed)
+        .filter(needsIt)
         .flatMap(member -> member.pod().stream())
         .flatMap(pod -> {
           long age = Duration.between(pod.createdAt(), input.state().now()).toSeconds();
-          return syncOnce(pod, (age - age % CONFIRMATION_INTERVAL_SECONDS) + "s").stream();
+          return syncOnce(pod, (age - age % REFRESH_INTERVAL_SECONDS) + "s").stream();
         });
   }
 
