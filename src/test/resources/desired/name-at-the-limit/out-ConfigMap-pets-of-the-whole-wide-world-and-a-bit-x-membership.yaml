@@ -18,6 +18,9 @@ metadata:
     uid: "6f0c1d3e-0000-4000-8000-000000000001"
 data:
   cluster-uid: "6f0c1d3e-0000-4000-8000-000000000001"
+  connection-limits: |
+    maxClientCnxns=0
+    maxCnxns=0
   formed: "true"
   servers: |
     server.1=pets-of-the-whole-wide-world-and-a-bit-x-0.pets-of-the-whole-wide-world-and-a-bit-x-members.shop.svc.cluster.local:2888:3888:participant;pets-of-the-whole-wide-world-and-a-bit-x-0.pets-of-the-whole-wide-world-and-a-bit-x-members.shop.svc.cluster.local:2181

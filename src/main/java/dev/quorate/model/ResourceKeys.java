@@ -55,6 +55,9 @@ public final class ResourceKeys {
   /** Membership ConfigMap: makes each member without data exit, which proves that it is empty. */
   public static final String CONFIRM_EMPTY = "confirm-empty";
 
+  /** Membership ConfigMap: the connection limits of the spec. Running members adopt higher ones. */
+  public static final String CONNECTION_LIMITS = "connection-limits";
+
   /** Membership ConfigMap: makes pods report the number of plaintext client sessions. */
   public static final String COUNT_PLAINTEXT = "count-plaintext";
 

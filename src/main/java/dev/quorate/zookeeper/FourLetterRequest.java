@@ -1,6 +1,7 @@
 package dev.quorate.zookeeper;
 
 import dev.quorate.zookeeper.FourLetterResponse.Cause;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
@@ -8,6 +9,7 @@ import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.Locale;
+import javax.net.ssl.SSLHandshakeException;
 
 /**
  * One four-letter word command for one member. It builds the {@link FourLetterResponse.Failed} for
@@ -30,6 +32,8 @@ record FourLetterRequest(String host, int port, FourLetterCommand command, Deadl
       case SocketException _ when Thread.currentThread().isInterrupted() -> interrupted();
       case SocketException _ when messageContains(e, "unreachable") ->
           failed(Cause.UNREACHABLE, "network unreachable");
+      case SSLHandshakeException _ when e.getCause() instanceof EOFException ->
+          failed(Cause.NO_ANSWER, "the server closed the connection during the TLS handshake");
       // A channel reports a failed write as a plain IOException.
       case IOException _ when messageContains(e, "reset") || messageContains(e, "broken pipe") ->
           failed(Cause.RESET, "connection reset");

@@ -5,6 +5,7 @@ import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.PodReadinessIssue;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.state.ServerFacts;
 import dev.quorate.ensemble.state.ServerFacts.Load;
 import dev.quorate.ensemble.state.ServerFacts.Timings;
 import dev.quorate.model.MemberId;
@@ -62,6 +63,12 @@ abstract class MemberStateBuilder<S extends MemberStateBuilder<S>> {
   public S unreachable(int id) {
     return change(
         id, m -> m.setUnresponsive("no answer from " + resourceNames.pod(m.id) + " within 2 s"));
+  }
+
+  /** The member's server has reached a connection limit, so its pod is no longer ready. */
+  public S full(int id) {
+    var result = (Probed.Unknown<ServerFacts>) ServerFacts.CLOSES_CONNECTIONS;
+    return change(id, m -> m.setUnresponsive(result.reason())).change(id, m -> m.served = true);
   }
 
   /** The member's server has been started and has not responded yet. */

@@ -209,6 +209,19 @@ class FourLetterClientTest {
     }
   }
 
+  /** A member at its connection limit does this. */
+  @Test
+  void connectionThatIsClosedDuringTheTlsHandshakeIsReportedAsNoAnswer() throws Exception {
+    try (var server = ScriptedServer.running(Socket::shutdownOutput)) {
+      assertFailed(
+          client
+              .overTls()
+              .send(ScriptedServer.HOST, server.port(), FourLetterCommand.SRVR, LONG_TIMEOUT),
+          Cause.NO_ANSWER,
+          "the server closed the connection during the TLS handshake");
+    }
+  }
+
   @Test
   void commandOutsideTheWhitelistIsReportedAsNotAllowed() throws Exception {
     var text = "srvr is not executed because it is not in the whitelist.\n";

@@ -10,6 +10,8 @@ import dev.quorate.model.Topology;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Builds the membership ConfigMap that a member reads before it starts. It lists the servers to
@@ -25,6 +27,7 @@ final class MembershipConfigMap {
     data.put(ResourceKeys.FORMED, Boolean.toString(topology.formed()));
     data.put(ResourceKeys.SERVERS, new QuorumConfig(0, topology.servers()).renderForJoiners());
     data.put(ResourceKeys.VERSION, ensemble.version().toString());
+    data.put(ResourceKeys.CONNECTION_LIMITS, connectionLimits(ensemble));
     topology
         .data()
         .lastRunningVersion()
@@ -49,5 +52,12 @@ final class MembershipConfigMap {
         .withMetadata(ObjectMetadata.of(ensemble, ensemble.names().membershipConfigMap()))
         .withData(data)
         .build();
+  }
+
+  /** A limit that is not set is listed as 0, so that its removal reaches full members too. */
+  private static String connectionLimits(Ensemble ensemble) {
+    return Stream.of("maxClientCnxns", "maxCnxns")
+        .map(key -> key + "=" + ensemble.config().getOrDefault(key, "0") + "\n")
+        .collect(Collectors.joining());
   }
 }

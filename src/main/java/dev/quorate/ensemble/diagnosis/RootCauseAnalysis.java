@@ -74,9 +74,12 @@ record RootCauseAnalysis(List<FiringRule> firings, EnsembleSample now) {
 
   /** A problem of one follower does not explain a problem of another member. */
   private boolean canAffect(FiringRule cause, FiringRule other) {
-    if (cause.rule().name().equals("ConnectionLimit")
-        && other.rule().name().equals("MemberMissing")) {
-      return now.members().get(other.member().orElseThrow()).isOutOfConnections();
+    if (other.rule().name().equals("MemberMissing")) {
+      // A member that is out of connections runs, so no other problem explains its absence.
+      boolean isLimit = cause.rule().name().equals("ConnectionLimit");
+      if (isLimit != now.members().get(other.member().orElseThrow()).isOutOfConnections()) {
+        return false;
+      }
     }
     return cause.member().isEmpty()
         || other.member().isEmpty()

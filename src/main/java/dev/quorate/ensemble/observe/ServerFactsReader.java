@@ -28,6 +28,9 @@ public final class ServerFactsReader {
 
   /** Reads a server that allows {@code srvr}, {@code mntr} and {@code conf}. */
   public static Probed<ServerFacts> read(MemberReports reports) {
+    if (reports.srvr().failedWith(Cause.RESET) || reports.srvr().failedWith(Cause.NO_ANSWER)) {
+      return ServerFacts.CLOSES_CONNECTIONS;
+    }
     return reports.srvr() instanceof ParsedResponse.NotServing
         ? Probed.known(new ServerFacts.NotServing())
         : toProbed("srvr: ", reports.srvr()).map(srvr -> serving(srvr, reports));

@@ -78,6 +78,17 @@ public record ObservedMember(
     return server.equals(Probed.known(new ServerFacts.NotServing()));
   }
 
+  /**
+   * Whether the server runs, but closes new connections as it does at a connection limit. It may
+   * still vote and serve the clients that it has, although its pod is not ready.
+   */
+  public boolean mayBeFull() {
+    return server.equals(ServerFacts.CLOSES_CONNECTIONS)
+        && pod.filter(p -> !p.terminating())
+            .filter(p -> p.container().equals(new PodFacts.ContainerState.Running(true)))
+            .isPresent();
+  }
+
   public boolean isTerminating() {
     return pod.filter(PodFacts::terminating).isPresent();
   }

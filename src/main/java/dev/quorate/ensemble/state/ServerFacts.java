@@ -11,6 +11,9 @@ import java.util.OptionalLong;
  * {@code mntr} and {@code conf}.
  */
 public sealed interface ServerFacts {
+  /** The result of probing a server that has reached a connection limit, or is exiting. */
+  Probed<ServerFacts> CLOSES_CONNECTIONS =
+      Probed.unknown("the server closes new connections without a response");
 
   /**
    * Returns a copy without the values that change while the ensemble is idle: load, totals and the

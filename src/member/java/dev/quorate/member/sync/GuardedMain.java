@@ -4,6 +4,7 @@ import java.io.IOException;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.audit.ZKAuditProvider;
 import org.apache.zookeeper.server.ExitCode;
+import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
@@ -16,7 +17,10 @@ import org.apache.zookeeper.util.ServiceUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a ZooKeeper server with a {@link GuardedDatabase} and an {@link ExitingSnapLog}. */
+/**
+ * Runs a ZooKeeper server with a {@link GuardedDatabase}, an {@link ExitingSnapLog} and {@link
+ * ConnectionLimits}.
+ */
 public final class GuardedMain extends QuorumPeerMain {
   private static final Logger LOG = LoggerFactory.getLogger(QuorumPeerMain.class);
 
@@ -87,6 +91,18 @@ public final class GuardedMain extends QuorumPeerMain {
     public void setZKDatabase(ZKDatabase unguarded) {
       unguarded.getDataTree().shutdownWatcher();
       super.setZKDatabase(new GuardedDatabase(getTxnFactory(), this::withholdsSnapshots));
+    }
+
+    @Override
+    public void setCnxnFactory(ServerCnxnFactory factory) {
+      super.setCnxnFactory(factory);
+      ConnectionLimits.followSpec(factory);
+    }
+
+    @Override
+    public void setSecureCnxnFactory(ServerCnxnFactory factory) {
+      super.setSecureCnxnFactory(factory);
+      ConnectionLimits.followSpec(factory);
     }
 
     /** A quarantined leader sends its data only until it has a quorum, which may depend on that. */

@@ -55,6 +55,18 @@ class OutageCausesTest {
   }
 
   @Test
+  void connectionLimitAndNotAnEarlierRestartExplainsAFullMember() {
+    String rejected = "ERROR ServerCnxnFactory - Too many connections 10 - max is 10";
+    driver
+        .addSamples(4, OutageCausesTest::afterRestartsOfFirstMember)
+        .addSamplesForMinutes(
+            3, () -> afterRestartsOfFirstMember().withState(s -> s.full(1)).withLog(1, rejected));
+
+    assertThat(driver.problems()).contains("ContainerRestarted of zk-0");
+    assertThat(driver.problem("MemberMissing").consequenceOf()).hasValue("ConnectionLimit");
+  }
+
+  @Test
   void causeOfAnOutagePrecedesAnOlderCriticalProblem() {
     driver
         .addSamples(4, OutageCausesTest::afterRestartsOfFirstMember)

@@ -84,6 +84,15 @@ class RecoveryTest {
         .noneMatch(step -> step.startsWith("stop"));
   }
 
+  /** Their pods are not ready, but they keep serving the clients that they have. */
+  @Test
+  void fullMembersDoNotCountAsLost() {
+    assertThat(
+            steps.nextSteps(RECOVERY_REQUESTED, ObservedStates.healthy(3).full(1).full(2).full(3)))
+        .isNotEmpty()
+        .noneMatch(step -> step.startsWith("stop"));
+  }
+
   /**
    * With a wrong key or a gap in the transaction log archive, stopping the members would cause an
    * outage.

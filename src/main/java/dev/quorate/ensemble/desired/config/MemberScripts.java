@@ -42,6 +42,7 @@ public record MemberScripts(
           "dev/quorate/member/ServiceTicket",
           "dev/quorate/member/SessionsCommand",
           "dev/quorate/member/sync/AppliedOrder",
+          "dev/quorate/member/sync/ConnectionLimits",
           "dev/quorate/member/sync/ExitingSnapLog",
           "dev/quorate/member/sync/GuardedDatabase",
           "dev/quorate/member/sync/GuardedMain",

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.state.health;
 
+import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
@@ -22,7 +23,8 @@ import java.util.Optional;
  * @param reason QUORUM_UNKNOWN, NO_LEADER or QUORUM_LOST
  * @param voters the number of voters
  * @param mayServe the voters that report that they serve, or that are unreachable but have a ready
- *     pod
+ *     pod or may be full
+ * @param mayBeFull whether a voter closes new connections, as it does at a connection limit
  * @param electing the voters that respond, are looking for a leader and may have a vote
  * @param withoutData the voters that have lost their data and therefore their vote
  * @param isEphemeral whether the voters have no PVCs
@@ -32,6 +34,7 @@ public record LeaderAbsence(
     Reason reason,
     int voters,
     int mayServe,
+    boolean mayBeFull,
     int electing,
     int withoutData,
     boolean isEphemeral,
@@ -51,6 +54,7 @@ public record LeaderAbsence(
         reason(mayServe, electing, majority),
         voters.size(),
         mayServe,
+        voters.stream().map(state::member).anyMatch(ObservedMember::mayBeFull),
         electing,
         withoutData,
         isEphemeral,
@@ -78,6 +82,7 @@ public record LeaderAbsence(
     }
     var member = state.member(id);
     return member.serving().filter(serving -> serving.mode() != ServerMode.READ_ONLY).isPresent()
+        || member.mayBeFull()
         || (member.server() instanceof Probed.Unknown<ServerFacts>
             && member.pod().map(PodFacts::ready).orElse(false));
   }
@@ -142,8 +147,14 @@ public record LeaderAbsence(
     return switch (reason) {
       case QUORUM_UNKNOWN ->
           ("%d of %d voters may be serving, majority is %d, but the operator cannot confirm a"
-                  + " quorum; check the network between the operator and the members")
-              .formatted(mayServe, voters, majority());
+                  + " quorum; check %s")
+              .formatted(
+                  mayServe,
+                  voters,
+                  majority(),
+                  mayBeFull
+                      ? "the connection limits maxCnxns and maxClientCnxns"
+                      : "the network between the operator and the members");
       case NO_LEADER ->
           ("%d of %d voters are running without a leader, majority is"
                   + " %d: a leader election is in progress")

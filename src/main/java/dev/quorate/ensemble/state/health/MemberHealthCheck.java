@@ -215,6 +215,12 @@ public final class MemberHealthCheck {
                           .ifKnown()
                           .map(ServerFacts.Sync::peerState)
                           .orElse("state unknown")));
+      case Probed.Unknown<ServerFacts>(String detail) when member.mayBeFull() ->
+          health(
+              Reason.MEMBER_UNREACHABLE,
+              detail
+                  + ", as it does at the limit maxCnxns or maxClientCnxns; if spec.config sets"
+                  + " one, raise it as the runbook ConnectionLimit describes");
       case Probed.Unknown<ServerFacts>(String detail) ->
           hasStarted(pod)
               ? health(

@@ -252,8 +252,8 @@ public final class ConfigValueRules {
       report.warn(
           "spec.config.maxCnxns",
           "a member that reaches this limit also rejects the operator and the readiness"
-              + " probe, so it gets no new clients and changes wait for it; set the limit far"
-              + " above the number of clients, or limit each client with maxClientCnxns");
+              + " probe, so it gets no new clients, and other changes wait until you raise the"
+              + " limit; set it far above the number of clients, or limit each client with maxClientCnxns");
     }
     long perClient = numberOrDefault(input, "maxClientCnxns", 0);
     if (perClient > 0 && perClient < MIN_CONNECTIONS_PER_CLIENT) {
