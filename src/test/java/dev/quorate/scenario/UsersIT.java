@@ -1,6 +1,7 @@
 package dev.quorate.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.api.Condition;
@@ -268,10 +269,15 @@ class UsersIT extends EnsembleTestBase {
           .isInstanceOf(KeeperException.QuotaExceededException.class);
       assertThatThrownBy(() -> payments.createOpen("/zookeeper/quota/shop/other"))
           .isInstanceOf(KeeperException.NoAuthException.class);
+      user.apply(
+          Manifests.znode(
+              "shop", "small", "owner: payments\n  quota: {nodes: 3, enforcement: Hard}"));
+      cluster.await(() ->
+          assertThatCode(() -> payments.create("/shop/small/two")).doesNotThrowAnyException());
       user.apply(Manifests.znode("shop", "small", "owner: payments"));
       cluster.await(
           "the quota goes", () -> !payments.exists("/zookeeper/quota/shop/small/zookeeper_limits"));
-      payments.create("/shop/small/two");
+      payments.create("/shop/small/three");
       delete(ZookeeperZnode.class, "small");
       assertThat(payments.exists("/zookeeper/quota/shop")).isFalse();
     }
