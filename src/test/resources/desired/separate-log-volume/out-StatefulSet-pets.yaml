@@ -229,6 +229,7 @@ spec:
     metadata:
       annotations:
         zookeeper.quorate.dev/created-for: "6f0c1d3e-0000-4000-8000-000000000001 f8k8bjhfpt"
+        zookeeper.quorate.dev/settings: "annotation:zookeeper.quorate.dev/created-for"
       labels:
         app.kubernetes.io/component: "server"
         app.kubernetes.io/managed-by: "quorate"
@@ -248,6 +249,7 @@ spec:
     metadata:
       annotations:
         zookeeper.quorate.dev/created-for: "6f0c1d3e-0000-4000-8000-000000000001 gs6p9hkn7g"
+        zookeeper.quorate.dev/settings: "annotation:zookeeper.quorate.dev/created-for"
       labels:
         app.kubernetes.io/component: "server"
         app.kubernetes.io/managed-by: "quorate"

@@ -36,8 +36,23 @@ public record PvcSettings(
     String record = metadata.getAnnotations().getOrDefault(Labels.PVC_SETTINGS, "");
     return new PvcSettings(
         select(metadata.getLabels(), entries(record, LABEL)),
-        select(metadata.getAnnotations(), entries(record, ANNOTATION)),
+        select(
+            metadata.getAnnotations(),
+            entries(record, ANNOTATION).stream()
+                .filter(key -> !key.equals(Labels.CREATED_FOR))
+                .toList()),
         entries(record, CLASS).stream().findFirst());
+  }
+
+  /**
+   * Returns the annotations of a volumeClaimTemplate. The record also lists the origin, although it
+   * is no setting. After a rollback, an earlier release then replaces the StatefulSet, instead of
+   * failing to remove an annotation from its immutable templates.
+   */
+  public Map<String, String> templateAnnotations(PvcOrigin origin) {
+    var withOrigin = new TreeMap<>(annotations);
+    withOrigin.put(Labels.CREATED_FOR, origin.toAnnotationValue());
+    return new PvcSettings(labels, withOrigin, attributesClass).annotationsWithRecord();
   }
 
   /** Returns the annotations together with the record of these settings. */

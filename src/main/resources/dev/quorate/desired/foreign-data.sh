@@ -3,7 +3,8 @@
 # host name or log volume. It may be the only copy, and intact for the right spec. So it is set aside only after the member
 # has left the membership list, and only while a quorum serves without it.
 
-readonly RECREATION_GUIDE=docs/how-to/delete.md
+# The StatefulSet exists by now, so with whenDeleted: Delete, the deletion of the resource would delete the data.
+readonly RECREATE="make sure that spec.storage.retention.whenDeleted is Retain, and recreate the ZookeeperCluster"
 
 # Sets $foreign to the short reason $1, and $foreign_details to the further arguments.
 mark_as_foreign() {
@@ -32,7 +33,7 @@ first_id_advice() {
   if [[ $1 =~ ^[0-9]{1,2}$ ]]; then
     first=$((10#$1 - id + 10#$QUORATE_ID_OFFSET))
     if ((first >= 0)); then
-      printf ' If all members report this, recreate the ZookeeperCluster with spec.firstServerId: %s (%s).' "$first" "$RECREATION_GUIDE"
+      printf ' If all members report this, %s with spec.firstServerId: %s.' "$RECREATE" "$first"
     fi
   fi
 }
@@ -44,12 +45,12 @@ check_log_layout() {
     if [[ $log != "$data" ]]; then
       mark_as_foreign "the data was written without a log volume" \
         "the volume at $data has its transaction logs beside its snapshots, but this pod has a log volume. Nothing was changed." \
-        "Recreate the ZookeeperCluster without spec.storage.log ($RECREATION_GUIDE)."
+        "To use the data, $RECREATE without spec.storage.log."
     fi
   elif [[ $log == "$data" ]] && has_snapshot "$data" && last_start_had_log_volume; then
     mark_as_foreign "the data was written with a log volume" \
       "the volume at $data has its transaction logs on a log volume, which this pod does not have. Nothing was changed." \
-      "Recreate the ZookeeperCluster with spec.storage.log ($RECREATION_GUIDE)."
+      "To use the data, $RECREATE with spec.storage.log."
   fi
 }
 
@@ -76,7 +77,7 @@ check_own_name_on_volume() {
   fi
   mark_as_foreign "the volume comes from another cluster" \
     "the volume at $data comes from another cluster: in ${1##*/}, server.$id is not $own_name. Nothing was changed." \
-    "If you added or removed spec.adopt, recreate the ZookeeperCluster as it was ($RECREATION_GUIDE)." \
+    "If you added or removed spec.adopt, $RECREATE as it was." \
     "To discard the data and join empty, delete the PVC; to import the data, copy it from its source with a ZooKeeper client."
 }
 

@@ -124,7 +124,8 @@ public final class StatusComputer {
 
   /**
    * {@code status.formed} keeps its value when the configuration changes. It is removed only with
-   * the last copy of ephemeral data. It is not set for refused PVCs, which the user may delete.
+   * the last copy of ephemeral data, and for refused PVCs, which the user may delete to start
+   * empty.
    */
   private static Optional<FormedStatus> formedStatus(
       StatusView before, ReconcileSummary summary, Instant now) {
@@ -132,10 +133,13 @@ public final class StatusComputer {
       return before.formed();
     }
     var plan = planned.plan();
+    if (plan.stage().reason() == Reason.RETAINED_DATA_MISMATCH) {
+      return Optional.empty();
+    }
     if (before.formed().isPresent() && plan.stage().reason() != Reason.EPHEMERAL_DATA_LOST) {
       return before.formed();
     }
-    return mayStillRestore(planned) || plan.stage().reason() == Reason.RETAINED_DATA_MISMATCH
+    return mayStillRestore(planned)
         ? Optional.empty()
         : plan.formedVersion().map(version -> new FormedStatus(version, Timestamps.format(now)));
   }

@@ -10,6 +10,7 @@ import dev.quorate.ensemble.state.PodFacts.VolumeContent;
 import dev.quorate.ensemble.state.VolumeFacts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
+import dev.quorate.model.PvcSettings;
 import dev.quorate.model.Role;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
@@ -115,7 +116,7 @@ class BootstrapCorrectionTest {
   @Test
   void existingStatefulSetKeepsTheOriginInItsTemplates() {
     var template = MemberVolumes.pvcTemplates(CORRECTED, Role.VOTER).getFirst();
-    template.getMetadata().getAnnotations().remove(Labels.CREATED_FOR);
+    template.getMetadata().getAnnotations().clear();
 
     var plan = planner.plan(CORRECTED, ObservedStates.healthy(1).pvcTemplates(template));
 
@@ -124,6 +125,28 @@ class BootstrapCorrectionTest {
         .anyMatch(action ->
             action instanceof Action.Apply(StatefulSet set)
                 && set.getSpec().getVolumeClaimTemplates().equals(List.of(template)));
+  }
+
+  /** Earlier releases replace a StatefulSet whose record lists a setting that the spec lacks. */
+  @Test
+  void originIsInTheRecordOfSettingsButIsNoSetting() {
+    var template = MemberVolumes.pvcTemplates(CORRECTED, Role.VOTER).getFirst();
+
+    assertThat(template.getMetadata().getAnnotations())
+        .containsEntry(Labels.PVC_SETTINGS, "annotation:" + Labels.CREATED_FOR);
+    assertThat(PvcSettings.of(template)).isEqualTo(PvcSettings.NONE);
+  }
+
+  @Test
+  void boundPvcThatMayHaveDataGetsNoDeleteCommand() {
+    var states = ObservedStates.starting(1).revision(PlannerFixture.revisions(CORRECTED).voters());
+    var state =
+        VolumeStateBuilder.of(Role.VOTER, states.build())
+            .templatesOf(CORRECTED)
+            .provisioned("data-zk-0", "20Gi")
+            .build();
+
+    assertThat(planner.plan(CORRECTED, state).stage().message()).doesNotContain("kubectl delete");
   }
 
   private static ObservedStates onePodFits() {

@@ -52,6 +52,26 @@ class RetainedDataTest {
   }
 
   @Test
+  void adoptedPvcsWithoutTheirStatefulSetAreNotServedWithoutTheirLogs() {
+    var adopted = Ensembles.of(3).adopted().build();
+    var states = ObservedStates.withNames(adopted.names()).emptyPvc(1).object(logPvc(0));
+
+    assertRefused(adopted, states, "with spec.storage.log");
+  }
+
+  /** For example, the deleted resource's StatefulSet still existed at the first reconciliation. */
+  @Test
+  void refusalRemovesAnEarlierRecordOfTheFirstQuorumFromTheStatus() {
+    var earlier = status(WITHOUT_LOG, retained(1, 2, 3));
+    assertThat(earlier.formed()).isNotNull();
+
+    var refused = ReconcileSummaries.planned(WITH_LOG, retained(1, 2, 3));
+
+    assertThat(new StatusComputer().compute(earlier, 2, refused, ObservedStates.NOW).formed())
+        .isNull();
+  }
+
+  @Test
   void addedLogVolumeIsRefused() {
     assertRefused(WITH_LOG, retained(1, 2, 3), "without spec.storage.log");
     assertStarts(WITHOUT_LOG, retained(1, 2, 3));

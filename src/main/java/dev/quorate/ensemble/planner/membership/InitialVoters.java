@@ -67,9 +67,12 @@ public record InitialVoters(Ensemble ensemble, ObservedState state, FormationSta
     return pod.bootstrap().allowed().orElse(false);
   }
 
-  /** Whether no pod is left that could have read the outdated list. */
+  /** Whether no voter's pod is left that could have read the outdated list. */
   boolean mayChangeNow() {
-    return areOutdated() && state.replicas(Role.VOTER) == 0 && state.pods().findAny().isEmpty();
+    return areOutdated()
+        && state.replicas(Role.VOTER) == 0
+        && state.members().values().stream()
+            .noneMatch(m -> m.id().role() == Role.VOTER && m.pod().isPresent());
   }
 
   /** Stops the pods. {@link TopologyResolver} then changes the list, and starts them again. */

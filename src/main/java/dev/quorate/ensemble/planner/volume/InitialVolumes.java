@@ -83,7 +83,7 @@ public final class InitialVolumes {
   /** Returns advice to append to the status message, or an empty string. */
   public String describeObstacles() {
     var kept = volumes().stream().filter(volume -> !mayBeRecreated(volume)).toList();
-    var differing = kept.stream().filter(this::differsFromSpec).toList();
+    var differing = kept.stream().filter(v -> differsFromSpec(v) && mayBeAnObstacle(v)).toList();
     if (!differing.isEmpty()) {
       return describeDiffering(differing);
     }
@@ -100,6 +100,13 @@ public final class InitialVolumes {
     return templates.hasWrongStorageClass(volume)
         || PvcTemplates.isLess(size, volume.requested())
         || (volume.capacity().isEmpty() && PvcTemplates.isLess(volume.requested(), size));
+  }
+
+  /** A bound PVC whose member is about to report its content may have data that the user wants. */
+  private boolean mayBeAnObstacle(VolumeFacts volume) {
+    return volume.capacity().isEmpty()
+        || isUnschedulable(volume.member())
+        || input.state().member(volume.member()).reportedVolumeContent().isPresent();
   }
 
   private boolean isUnschedulable(MemberId member) {

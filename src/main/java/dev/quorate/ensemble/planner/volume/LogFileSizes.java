@@ -21,7 +21,7 @@ public final class LogFileSizes {
   public static Ensemble forCurrentVolumes(Ensemble ensemble, ObservedState state) {
     return state
         .statefulSet(Role.VOTER)
-        .filter(set -> hasSmallVolume(ensemble, set) && writesSmallFiles(set))
+        .filter(set -> hasSmallVolume(ensemble, set) && writesSmallFiles(ensemble, set))
         .map(_ -> ensemble.withConfigDefaults(ZooCfg.SMALL_VOLUME_DEFAULTS))
         .orElse(ensemble);
   }
@@ -35,13 +35,14 @@ public final class LogFileSizes {
   }
 
   /** Members that already write large files do not restart to write small ones again. */
-  private static boolean writesSmallFiles(StatefulSetFacts set) {
+  private static boolean writesSmallFiles(Ensemble ensemble, StatefulSetFacts set) {
     var settings =
         set.template().stream()
             .flatMap(
                 template -> template.configFiles().getOrDefault(ConfigFiles.ZOO_CFG, "").lines())
             .toList();
     return ZooCfg.SMALL_VOLUME_DEFAULTS.entrySet().stream()
+        .filter(setting -> !ensemble.config().containsKey(setting.getKey()))
         .anyMatch(setting -> settings.contains(setting.getKey() + "=" + setting.getValue()));
   }
 }

@@ -4,7 +4,6 @@ import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.VolumeFacts;
-import dev.quorate.model.Labels;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.PvcOrigin;
 import dev.quorate.model.PvcSettings;
@@ -52,11 +51,11 @@ public record PvcTemplates(
 
   /** The live template may be from an earlier resource, or from a release that wrote no origin. */
   private PersistentVolumeClaim withLiveOrigin(PersistentVolumeClaim template) {
-    var metadata = template.edit().editMetadata().removeFromAnnotations(Labels.CREATED_FOR);
-    liveOrigin(name(template))
-        .ifPresent(
-            origin -> metadata.addToAnnotations(Labels.CREATED_FOR, origin.toAnnotationValue()));
-    return metadata.endMetadata().build();
+    return find(live, name(template))
+        .map(current -> current.getMetadata().getAnnotations())
+        .map(annotations ->
+            template.edit().editMetadata().withAnnotations(annotations).endMetadata().build())
+        .orElse(template);
   }
 
   /** Returns the origin that a new PVC gets. */

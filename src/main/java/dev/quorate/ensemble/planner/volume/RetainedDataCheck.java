@@ -74,7 +74,8 @@ public final class RetainedDataCheck {
     var names = input.names();
     return ("the operator starts no member, because the spec does not fit the data that an earlier"
             + " ensemble has left in %s. To use that data, delete this ZookeeperCluster (%s), which"
-            + " keeps the PVCs, and apply it again %s. To delete the data permanently and start"
+            + " keeps the PVCs, and apply it again %s. If the spec is right, because a log PVC is"
+            + " lost or unused, see docs/how-to/delete.md. To delete the data permanently and start"
             + " empty, run: %s")
         .formatted(
             String.join(", ", retained.names()),

@@ -35,15 +35,36 @@ record RetainedPvcs(List<DataPvcFacts> data, List<LiveObject> logs, ServerIdMapp
             .toList();
     var logs =
         input.names().firstVoterIds(Ensemble.MAX_VOTERS).stream()
-            .filter(id -> input.state().member(id).pvc().map(data::contains).orElse(true))
+            .filter(id ->
+                input
+                    .state()
+                    .member(id)
+                    .pvc()
+                    .map(pvc -> mayHaveCurrentLog(input, pvc))
+                    .orElse(true))
             .flatMap(id -> findLogPvc(input, id).stream())
             .toList();
-    return new RetainedPvcs(data, logs, input.names().serverIdMapping());
+    boolean hasUnusedLogs =
+        !DataLayout.of(input.ensemble()).hasLogVolume() && servesWithoutLogVolume(input);
+    return new RetainedPvcs(
+        data, hasUnusedLogs ? List.of() : logs, input.names().serverIdMapping());
   }
 
   /** Voters that were allowed to bootstrap may have formed a quorum that the operator never saw. */
   private static boolean mayHaveCurrentData(DataPvcFacts pvc) {
     return !pvc.beingDeleted() && (pvc.hasFormed() || !pvc.records().members().isEmpty());
+  }
+
+  /** The PVCs of an ensemble that is being adopted have data, but no records yet. */
+  private static boolean mayHaveCurrentLog(PlanInput input, DataPvcFacts pvc) {
+    return mayHaveCurrentData(pvc) || (input.names().isAdopted() && !pvc.beingDeleted());
+  }
+
+  /** Such a server proves that a log PVC is left over from another ensemble. */
+  private static boolean servesWithoutLogVolume(PlanInput input) {
+    return input.state().members().values().stream()
+        .flatMap(member -> member.serving().stream())
+        .anyMatch(server -> !server.hasSeparateLogDir());
   }
 
   private static Optional<LiveObject> findLogPvc(PlanInput input, MemberId id) {
