@@ -88,6 +88,8 @@ final class CureTable {
           cure("HeapPressure", MORE_MEMORY, ofAll(UNRESPONSIVE), ofOnlyVoter(UNRESPONSIVE))
               .then(STOP_AND_START),
           cure("KilledForMemory", MORE_MEMORY, ofAnyVoters(OUT_OF_MEMORY)),
+          cure("KilledForMemory", MORE_MEMORY, ofAll(OUT_OF_MEMORY), ofOnlyVoter(OUT_OF_MEMORY))
+              .from("{rollout: {paused: true}}"),
           tested(
               "KilledForMemory",
               "spec.pod.resources",

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.planner.PlannerFixture;
+import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.validation.EnsembleValidator;
 import dev.quorate.ensemble.validation.ValidationContext;
@@ -22,6 +24,8 @@ import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.Role;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
+import dev.quorate.testing.Renderings;
+import dev.quorate.testing.Topologies;
 import dev.quorate.testing.VolumeStateBuilder;
 import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -44,6 +48,7 @@ import java.util.stream.Stream;
 final class TroubledEnsemble {
   private static final EnsembleValidator VALIDATOR =
       new EnsembleValidator(ValidationTables.fromClasspath());
+  private static final MemberScripts SCRIPTS = MemberScripts.fromClasspath();
 
   private final PlannerFixture planner = new PlannerFixture();
   private final Incident incident;
@@ -52,6 +57,7 @@ final class TroubledEnsemble {
   private final Map<Ensemble, String> revisions = new HashMap<>();
   private JsonNode spec;
   private Ensemble desired;
+  private ObservedPodTemplate template;
   private boolean hasHigherLimits;
 
   /**
@@ -65,6 +71,7 @@ final class TroubledEnsemble {
             parse(settings));
     original = validate(new ValidationContext(OperatorDefaults.builtIn(), Optional.empty()));
     desired = original;
+    template = render(original);
   }
 
   static JsonNode parse(String yaml) {
@@ -112,6 +119,7 @@ final class TroubledEnsemble {
   }
 
   private Optional<Integer> podToReplace() {
+    applyTemplate();
     return plan().actions().stream()
         .flatMap(action ->
             switch (action) {
@@ -120,6 +128,19 @@ final class TroubledEnsemble {
               default -> Stream.empty();
             })
         .findFirst();
+  }
+
+  /** The planner decides when a change reaches the StatefulSet. */
+  private void applyTemplate() {
+    if (applied(StatefulSet.class).anyMatch(this::hasDesiredTemplate)) {
+      template = render(desired);
+    }
+  }
+
+  private static ObservedPodTemplate render(Ensemble ensemble) {
+    var objects = Renderings.of(ensemble, Topologies.formed(ensemble), SCRIPTS);
+    return new ObservedPodTemplate(
+        objects.voters().getSpec().getTemplate(), objects.configuration().getData());
   }
 
   /** A full member reads the limits from this ConfigMap, as {@code ConnectionLimitIT} shows. */
@@ -141,6 +162,7 @@ final class TroubledEnsemble {
     assertThat(applied(StatefulSet.class))
         .as("the StatefulSet creates pods with the change")
         .anyMatch(this::hasDesiredTemplate);
+    applyTemplate();
     restarted.addAll(incident.affected());
   }
 
@@ -149,12 +171,14 @@ final class TroubledEnsemble {
     edit("{stopped: true}");
     assertThat(nextSteps()).containsExactly("stop zk");
     edit("{stopped: false}");
-    var stopped = ObservedStates.healthy(incident.voters()).replicas(0);
+    var stopped =
+        ObservedStates.healthy(incident.voters()).template(Role.VOTER, template).replicas(0);
     ids().forEach(stopped::podMissing);
     assertThat(applied(planner.plan(desired, stopped.build()), StatefulSet.class))
         .as("the StatefulSet creates all pods with the change")
         .anyMatch(
             set -> hasDesiredTemplate(set) && set.getSpec().getReplicas() == incident.voters());
+    template = render(desired);
     ids().forEach(restarted::add);
   }
 
@@ -190,7 +214,7 @@ final class TroubledEnsemble {
   }
 
   private ObservedState state() {
-    var states = ObservedStates.healthy(incident.voters());
+    var states = ObservedStates.healthy(incident.voters()).template(Role.VOTER, template);
     ids()
         .forEach(id -> {
           var ensemble = restarted.contains(id) ? desired : original;
