@@ -22,6 +22,15 @@
     runbook_url: QuorateDown.md
     summary: No replica of the Quorate operator is active
     description: Ensembles keep serving clients, but the operator does not repair or change them and reports no problems. Check the operator's pods and its leader election Lease.
+- alert: QuorateNamespaceMissing
+  expr: max by (namespace) (last_over_time(quorate_namespace_missing[2m])) == 1
+  for: 5m
+  labels:
+    severity: warning
+  annotations:
+    runbook_url: QuorateNamespaceMissing.md
+    summary: The Quorate operator cannot read its watched namespace {{ $labels.namespace }}
+    description: The namespace does not exist, or the operator has no Role in it, so nothing in it is managed. Create the namespace and the Role, or remove it from watch.namespaces.
 - alert: QuorateStranded
   # The liveness probe restarts the operator within 30 seconds, which resets the metric.
   expr: max_over_time(quorate_watchdog_stranded[10m]) > 0

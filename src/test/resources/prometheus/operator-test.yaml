@@ -35,6 +35,22 @@ tests:
       - {eval_time: 9m, alertname: QuorateDown, exp_alerts: []}
       - {eval_time: 30m, alertname: QuorateDown, exp_alerts: []}
 
+  - name: a watched namespace is missing from the tenth minute on, across the restart that follows
+    interval: 1m
+    input_series:
+      - {series: 'quorate_namespace_missing{namespace="orders",pod="quorate-0"}', values: "0x9 1 stale 1x20"}
+      - {series: 'quorate_namespace_missing{namespace="carts",pod="quorate-0"}', values: "0x10 stale 0x20"}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: QuorateNamespaceMissing, exp_alerts: []}
+      - eval_time: 15m
+        alertname: QuorateNamespaceMissing
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: orders}
+            exp_annotations:
+              runbook_url: https://runbooks.example.com/QuorateNamespaceMissing.md
+              summary: The Quorate operator cannot read its watched namespace orders
+              description: The namespace does not exist, or the operator has no Role in it, so nothing in it is managed. Create the namespace and the Role, or remove it from watch.namespaces.
+
   - name: a cluster is stranded for one scrape, until the liveness probe restarts the operator
     interval: 1m
     input_series:

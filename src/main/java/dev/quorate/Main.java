@@ -90,7 +90,8 @@ public final class Main {
       case LEASE_LOST -> Runtime.getRuntime().halt(number);
       // Shut down normally, but from a new thread, because the shutdown may wait for the current
       // one.
-      case FAILED, BAD_CONFIGURATION, BLIND -> Thread.ofPlatform().start(() -> System.exit(number));
+      case FAILED, BAD_CONFIGURATION, BLIND, NAMESPACES_CHANGED ->
+          Thread.ofPlatform().start(() -> System.exit(number));
     }
   }
 }

@@ -120,6 +120,7 @@ public final class UserAndZnodeControllers implements AutoCloseable {
             znodes::isOpen,
             users::resources,
             this::userExists,
+            this::isWatched,
             users::requestReconcile,
             znodes::requestReconcile));
   }
@@ -145,9 +146,13 @@ public final class UserAndZnodeControllers implements AutoCloseable {
   }
 
   /** A user in a namespace that is not watched is missing from the cache, but may exist. */
+  private boolean isWatched(String namespace) {
+    return namespaces.isEmpty() || namespaces.contains(namespace);
+  }
+
   private boolean isDeleted(ResourceID cluster, String name) {
     return users.isOpen()
-        && (namespaces.isEmpty() || namespaces.contains(name.split("/", 2)[0]))
+        && isWatched(name.split("/", 2)[0])
         && cachedUsers()
             .noneMatch(user ->
                 EnsembleLookup.format(ResourceID.fromResource(user)).equals(name)

@@ -50,7 +50,8 @@ final class UserZnodeIndex {
   private final Map<ResourceID, Set<String>> reportedEntries = new ConcurrentHashMap<>();
   private final Map<String, Instant> missingSince = new ConcurrentHashMap<>();
   private volatile Controllers controllers =
-      new Controllers(List::of, () -> false, Stream::empty, _ -> true, _ -> {}, _ -> {});
+      new Controllers(
+          List::of, () -> false, Stream::empty, _ -> true, _ -> false, _ -> {}, _ -> {});
 
   /**
    * Access to the two controllers.
@@ -58,7 +59,8 @@ final class UserZnodeIndex {
    * @param znodes supplies the cached ZookeeperZnodes
    * @param isSynced whether the cache contains all ZookeeperZnodes
    * @param users supplies the cached ZookeeperUsers
-   * @param userExists whether a user exists
+   * @param userExists whether a user exists, as far as the operator can see
+   * @param isWatched whether the operator can see the users of a namespace
    * @param requeueUser requeues a user
    * @param requeueZnode requeues a ZookeeperZnode
    */
@@ -67,6 +69,7 @@ final class UserZnodeIndex {
       BooleanSupplier isSynced,
       Supplier<Stream<ZookeeperUser>> users,
       Predicate<ResourceID> userExists,
+      Predicate<String> isWatched,
       Consumer<ResourceID> requeueUser,
       Consumer<ResourceID> requeueZnode) {}
 
@@ -235,7 +238,10 @@ final class UserZnodeIndex {
 
   /** Returns whether the user has been missing for so long that it is not just being recreated. */
   boolean isPermanentlyDeleted(String name, Instant now) {
-    if (!name.contains(".") || controllers.userExists().test(UserIdentity.toResourceId(name))) {
+    var user = UserIdentity.toResourceId(name);
+    if (!name.contains(".")
+        || !controllers.isWatched().test(user.getNamespace().orElseThrow())
+        || controllers.userExists().test(user)) {
       missingSince.remove(name);
       return false;
     }

@@ -20,7 +20,11 @@ public record OperatorExit(Code code, String message) {
     BLIND(
         4,
         "An informer (a watch cache) stopped permanently, so the operator could not see"
-            + " further changes.");
+            + " further changes."),
+    NAMESPACES_CHANGED(
+        5,
+        "A watched namespace, or the operator's Role in it, has disappeared or returned. After the"
+            + " restart, the operator manages all watched namespaces that it can read.");
 
     private final int number;
     private final String description;

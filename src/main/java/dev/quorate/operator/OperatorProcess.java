@@ -55,6 +55,7 @@ public final class OperatorProcess implements AutoCloseable {
   private final OperatorMeters operatorMeters = new OperatorMeters(registry);
   private final ClusterMeters clusterMeters = new ClusterMeters(InstantSource.system());
   private final KubernetesClient client;
+  private final WatchedNamespaces namespaces;
   private final ControlLoop<ZookeeperCluster> loop;
   private final Optional<WebhookNotifier> webhookNotifier;
   private final Controllers controllers;
@@ -104,11 +105,13 @@ public final class OperatorProcess implements AutoCloseable {
     client =
         KubernetesConnection.open(
             apiAccess, config.apiTimeout(), traffic, watchMonitor, ClusterObjectReader.TYPES);
+    namespaces = new WatchedNamespaces(client, config.namespaces());
+    var effectiveConfig = config.withNamespaces(namespaces.selected());
     webhookNotifier = config.notifications().map(this::webhookNotifier);
     controllers =
         factory.create(
             new SharedDependencies(
-                config,
+                effectiveConfig,
                 client,
                 clusterMeters,
                 operatorMeters,
@@ -120,9 +123,14 @@ public final class OperatorProcess implements AutoCloseable {
         new ControlLoop<>(
             client,
             controllers.reconciler(),
-            loopSettings(config),
+            loopSettings(effectiveConfig),
             operatorMeters,
             new ControlLoop.Callbacks(this::forgetCluster, this::exitAfterInformerStopped));
+    registerMetrics();
+    endpoint = HttpEndpoint.start(config.http().host(), config.http().port(), endpointContents());
+  }
+
+  private void registerMetrics() {
     registry.getPrometheusRegistry().register(clusterMeters);
     operatorMeters.registerGauge(
         Metric.WATCHDOG_STRANDED, () -> allLoops().mapToInt(LoopHealth::stuckResourceCount).sum());
@@ -134,7 +142,10 @@ public final class OperatorProcess implements AutoCloseable {
     operatorMeters.registerGauge(
         Metric.NOTIFICATIONS_WAITING,
         () -> webhookNotifier.map(WebhookNotifier::queuedCount).orElse(0));
-    endpoint = HttpEndpoint.start(config.http().host(), config.http().port(), endpointContents());
+    for (var name : config.namespaces()) {
+      operatorMeters.registerGauge(
+          Metric.NAMESPACE_MISSING, () -> namespaces.isMissing(name) ? 1 : 0, "namespace", name);
+    }
   }
 
   /** A replica that cannot watch its resources manages nothing, although it holds the Lease. */
@@ -185,6 +196,7 @@ public final class OperatorProcess implements AutoCloseable {
       if (closed) {
         return;
       }
+      namespaces.monitor(config.loop().resync(), this::exitAfterNamespacesChanged);
       if (config.lease().enabled()) {
         // A replica that cannot watch would keep the Lease from one that can.
         loop.whenSynced(this::startLeaderElection);
@@ -215,6 +227,11 @@ public final class OperatorProcess implements AutoCloseable {
 
   private void exitAfterInformerStopped(String reason) {
     operatorExit.accept(new OperatorExit(OperatorExit.Code.BLIND, reason));
+  }
+
+  private void exitAfterNamespacesChanged(String reason) {
+    namespaces.close();
+    operatorExit.accept(new OperatorExit(OperatorExit.Code.NAMESPACES_CHANGED, reason));
   }
 
   /** Warms up the JVM while this replica has nothing else to do. */
@@ -282,6 +299,7 @@ public final class OperatorProcess implements AutoCloseable {
     log.atInfo()
         .addKeyValue("reason", "Stopping")
         .log("shutting down; waiting for running reconciles to finish");
+    namespaces.close();
     loop.close();
     controllers.stop().run();
     webhookNotifier.ifPresent(WebhookNotifier::close);

@@ -1,6 +1,7 @@
 package dev.quorate.apiserver;
 
 import dev.quorate.Main;
+import dev.quorate.artifacts.HelmCommand;
 import dev.quorate.local.controllers.ClusterInformers;
 import dev.quorate.local.controllers.PersistentVolumeController;
 import dev.quorate.local.controllers.PodScheduler;
@@ -181,6 +182,12 @@ final class ControlPlaneCluster implements AutoCloseable {
   /** Runs kubectl with all permissions and returns its output. Fails if the exit code is not 0. */
   String kubectl(String... arguments) {
     return new Kubectl(controlPlane.kubeconfig()).runOrFail("", arguments);
+  }
+
+  /** Returns helm, with all permissions. */
+  HelmCommand helm() {
+    return new HelmCommand(
+        controlPlane.helm(), controlPlane.kubeconfig(), controlPlane.folder().resolve("helm"));
   }
 
   /** Runs kubectl and returns its result, even if it fails. */

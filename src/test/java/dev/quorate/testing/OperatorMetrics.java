@@ -74,6 +74,14 @@ public record OperatorMetrics(String host, int port) {
         .toList();
   }
 
+  /** Returns the watched namespaces that are reported as missing. */
+  public List<String> missingNamespaces() {
+    return samples("quorate_namespace_missing{")
+        .filter(line -> parseValue(line) == 1)
+        .map(line -> line.replaceAll(".*namespace=\"([^\"]+)\".*", "$1"))
+        .toList();
+  }
+
   /** Whether any metric of the performance probe exists. */
   public boolean isProbing() {
     return samples("quorate_probe_").findAny().isPresent();

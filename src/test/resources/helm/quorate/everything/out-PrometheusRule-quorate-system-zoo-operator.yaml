@@ -1061,6 +1061,19 @@ spec:
       for: "5m"
       labels:
         severity: "warning"
+    - alert: "QuorateNamespaceMissing"
+      annotations:
+        description: "The namespace does not exist, or the operator has no Role in\
+          \ it, so nothing in it is managed. Create the namespace and the Role, or\
+          \ remove it from watch.namespaces."
+        runbook_url: "https://git.example.com/quorate/docs/runbooks/QuorateNamespaceMissing.md"
+        summary: "The Quorate operator cannot read its watched namespace {{ $labels.namespace\
+          \ }}"
+      expr: "max by (namespace) (last_over_time(quorate_namespace_missing[2m])) ==\
+        \ 1"
+      for: "5m"
+      labels:
+        severity: "warning"
     - alert: "QuorateStranded"
       annotations:
         description: "The liveness probe (/livez) fails, so Kubernetes restarts the\

@@ -64,6 +64,14 @@ final class OperatorDashboard {
             .withColorScheme(PanelColorScheme.ZERO_IS_GOOD)
             .withSeries("stranded", "max(quorate_watchdog_stranded)"),
         Panel.stat(
+                "Missing namespaces",
+                PanelUnit.COUNT,
+                "The number of watched namespaces that do not exist, or in which the operator has no Role.",
+                "if the value is not 0 (docs/runbooks/QuorateNamespaceMissing.md).")
+            .withColorScheme(PanelColorScheme.ZERO_IS_GOOD)
+            .withSeries(
+                "missing", "sum(max by (namespace) (quorate_namespace_missing)) or vector(0)"),
+        Panel.stat(
                 "Reconcile queue",
                 PanelUnit.COUNT,
                 "The number of ensembles that are waiting for a free worker.",

@@ -42,6 +42,24 @@ public record OperatorConfig(
     namespaces = Set.copyOf(namespaces);
   }
 
+  /** Returns a copy that watches different namespaces. */
+  public OperatorConfig withNamespaces(Set<String> watched) {
+    return new OperatorConfig(
+        watched,
+        clusterDomain,
+        stablePodAddresses,
+        servesPravegaApi,
+        images,
+        loop,
+        diagnosis,
+        probeTimeout,
+        apiTimeout,
+        lease,
+        http,
+        log,
+        notifications);
+  }
+
   /**
    * The default container images.
    *

@@ -51,6 +51,12 @@ public enum Metric {
       "quorate_clusters_elsewhere",
       "Number of watched clusters that this operator ignores because a different operator"
           + " installation manages them."),
+  NAMESPACE_MISSING(
+      Type.GAUGE,
+      "quorate_namespace_missing",
+      "1 if a namespace in QUORATE_NAMESPACES does not exist or the operator has no Role in it,"
+          + " otherwise 0.",
+      Scope.NAMESPACE),
   LEADING(
       Type.GAUGE,
       "quorate_leading",
@@ -225,6 +231,7 @@ public enum Metric {
     RESULT("result"),
     CONTROLLER("controller", "result"),
     REQUEST("verb", "code"),
+    NAMESPACE("namespace"),
     CLUSTER("namespace", "cluster"),
     BLOCKER("namespace", "cluster", "reason"),
     ACTION("namespace", "cluster", "action"),

@@ -97,10 +97,15 @@ public final class OperatorMeters {
     return counter(Metric.NOTIFICATIONS, "result", result);
   }
 
-  /** Registers a gauge whose value is read at every scrape. */
-  public void registerGauge(Metric metric, IntSupplier value) {
+  /**
+   * Registers a gauge whose value is read at every scrape.
+   *
+   * @param tags the names and values of its labels, alternating
+   */
+  public void registerGauge(Metric metric, IntSupplier value, String... tags) {
     Gauge.builder(metric.meterName(), value, IntSupplier::getAsInt)
         .description(metric.help())
+        .tags(tags)
         .strongReference(true)
         .register(registry);
   }

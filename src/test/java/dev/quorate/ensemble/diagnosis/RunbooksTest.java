@@ -29,6 +29,7 @@ class RunbooksTest {
   private static final Set<String> HAND_WRITTEN =
       Set.of(
           "QuorateDown.md",
+          "QuorateNamespaceMissing.md",
           "QuorateStranded.md",
           "ZookeeperBackupOverdue.md",
           "ZookeeperBlocked.md",

@@ -70,6 +70,7 @@ class MetricTest {
             Metric.CHANGING_CLUSTERS,
             Metric.CHANGING_CLUSTERS_LIMIT,
             Metric.CLUSTERS_ELSEWHERE,
+            Metric.NAMESPACE_MISSING,
             Metric.NOTIFICATIONS_WAITING)) {
       loop.registerGauge(gauge, () -> 0);
     }
