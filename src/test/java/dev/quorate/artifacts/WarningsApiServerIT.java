@@ -9,6 +9,7 @@ import dev.quorate.ensemble.validation.context.ValidationTables;
 import dev.quorate.model.Labels;
 import dev.quorate.testing.Eventually;
 import dev.quorate.testing.Kubectl;
+import dev.quorate.testing.Manifests;
 import dev.quorate.testing.ValidationCorpusFile;
 import java.io.IOException;
 import java.util.List;
@@ -103,6 +104,25 @@ class WarningsApiServerIT {
         assertThat(apply(config))
             .contains("The operator will reject this spec: spec.config." + message)
             .containsOnlyOnce("Warning"));
+  }
+
+  @Test
+  void changedClusterRefOfAUserIsAcceptedWithAWarning() {
+    var user = Manifests.user("default", "app", "Password");
+    Eventually.passes(
+        () -> assertThat(kubectl.runOrFail(user, "apply", "-f", "-")).doesNotContain("Warning"));
+    Eventually.passes(() ->
+        assertThat(dryRun(user.replace("name: zk", "name: other")))
+            .contains("spec.clusterRef: the user keeps its access", "configured")
+            .containsOnlyOnce("Warning"));
+
+    assertThat(dryRun(user.replace("zk, namespace: default", "zk"))).doesNotContain("Warning");
+    assertThat(dryRun(user.replace("zk, namespace: default", "zk, namespace: b")))
+        .contains("spec.clusterRef");
+  }
+
+  private String dryRun(String manifest) {
+    return kubectl.runOrFail(manifest, "apply", "--dry-run=server", "-f", "-");
   }
 
   @Test

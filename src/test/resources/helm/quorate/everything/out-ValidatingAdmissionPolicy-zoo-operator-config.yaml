@@ -24,6 +24,7 @@ spec:
       - "UPDATE"
       resources:
       - "zookeeperclusters"
+      - "zookeeperusers"
   validations:
   - expression: "variables.nested.size() == 0"
     messageExpression: "'The operator will reject this spec: spec.config.' + variables.nested.join(',\
@@ -313,6 +314,13 @@ spec:
     message: "The operator will reject this spec: spec.observers.pod.template.spec.containers:\
       \ a container uses one of ZooKeeper's ports [2181, 2888, 3888, 7000, 8080];\
       \ use a different port"
+  - expression: "oldObject == null || !has(oldObject.spec.clusterRef) || [object.spec.clusterRef.name,\
+      \ 'namespace' in object.spec.clusterRef ? object.spec.clusterRef['namespace']\
+      \ : oldObject.metadata['namespace']] == [oldObject.spec.clusterRef.name, 'namespace'\
+      \ in oldObject.spec.clusterRef ? oldObject.spec.clusterRef['namespace'] : oldObject.metadata['namespace']]"
+    message: "spec.clusterRef: the user keeps its access to the previous ensemble,\
+      \ and revocations no longer reach it. To end that access, change the field back\
+      \ and revoke the user first"
   variables:
   - expression: "has(object.spec.config) ? object.spec.config.filter(k, object.spec.config[k]\
       \ != null) : []"

@@ -21,7 +21,8 @@ import java.util.stream.IntStream;
 /**
  * Generates the ValidatingAdmissionPolicy that warns about mistakes that the CRD accepts: unknown
  * keys in {@code spec.config}, forbidden keys and invalid values that the operator will reject, and
- * the {@link OpenObjectRules}. The bounds of hexadecimal numbers are left to the operator.
+ * the {@link OpenObjectRules}. It also warns when a user moves to a different ensemble. The bounds
+ * of hexadecimal numbers are left to the operator.
  */
 final class ConfigWarningPolicy {
   private static final String POLICY =
@@ -37,7 +38,7 @@ final class ConfigWarningPolicy {
           - apiGroups: [zookeeper.quorate.dev]
             apiVersions: ["*"]
             operations: [CREATE, UPDATE]
-            resources: [zookeeperclusters]
+            resources: [zookeeperclusters, zookeeperusers]
       """;
 
   private static final String BINDING =
@@ -76,6 +77,7 @@ final class ConfigWarningPolicy {
     generator.warnAboutOtherValues();
     generator.warnAboutUnknownKeys();
     OpenObjectRules.all(keys).forEach(generator::warnUnless);
+    generator.warnAboutChangedClusterRef();
     return CrdYamlWriter.write(generator.policy) + BINDING;
   }
 
@@ -219,6 +221,21 @@ final class ConfigWarningPolicy {
     addValidation(
         "unknown",
         "'spec.config: unknown keys are not written to zoo.cfg: ' + variables.unknown.join(', ') + (variables.meant.size() == 0 ? '; check the spelling' : '; did you mean ' + variables.meant.join(', ') + '?')");
+  }
+
+  /** The operator revokes a user only in the ensemble that its spec names. */
+  private void warnAboutChangedClusterRef() {
+    String target =
+        "[%1$s.spec.clusterRef.name, 'namespace' in %1$s.spec.clusterRef ? %1$s.spec.clusterRef['namespace'] : oldObject.metadata['namespace']]";
+    validations
+        .addObject()
+        .put(
+            "expression",
+            "oldObject == null || !has(oldObject.spec.clusterRef) || %s == %s"
+                .formatted(target.formatted("object"), target.formatted("oldObject")))
+        .put(
+            "message",
+            "spec.clusterRef: the user keeps its access to the previous ensemble, and revocations no longer reach it. To end that access, change the field back and revoke the user first");
   }
 
   private void warnUnless(OpenObjectRules.Rule rule) {
