@@ -74,15 +74,24 @@ public final class RetainedDataCheck {
     var names = input.names();
     return ("the operator starts no member, because the spec does not fit the data that an earlier"
             + " ensemble has left in %s. To use that data, delete this ZookeeperCluster (%s), which"
-            + " keeps the PVCs, and apply it again %s. If the spec is right, because a log PVC is"
-            + " lost or unused, see docs/how-to/delete.md. To delete the data permanently and start"
+            + " keeps the PVCs, and apply it again %s.%s To delete the data permanently and start"
             + " empty, run: %s")
         .formatted(
             String.join(", ", retained.names()),
             ShellLine.format("kubectl delete zkc %s -n %s", names.cluster(), names.namespace()),
             String.join(" and ", needed),
+            describeDoubt(input, retained),
             ShellLine.format(
                 "kubectl delete pvc -l %s=%s -n %s",
                 Labels.CLUSTER, names.cluster(), names.namespace()));
+  }
+
+  /** Without a record, only the presence of log PVCs shows whether the data has a log volume. */
+  private static String describeDoubt(PlanInput input, RetainedPvcs retained) {
+    boolean desired = DataLayout.of(input.ensemble()).hasLogVolume();
+    return retained.recorded(DataLayout::hasLogVolume).isEmpty()
+            && findDifferent(desired, retained.hasLogVolume()).isPresent()
+        ? " If the log PVCs are lost or were never used, see docs/how-to/delete.md."
+        : "";
   }
 }
