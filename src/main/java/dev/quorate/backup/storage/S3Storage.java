@@ -11,6 +11,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -26,8 +27,8 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
 /** Stores backup files under a key prefix in a bucket of AWS S3 or an S3-compatible service. */
 public final class S3Storage implements BackupStorageBackend {
-  /** The size limit of a single PUT request. */
-  private static final long MAX_OBJECT_BYTES = 5L << 30;
+  /** The size limit of a single PUT request. Cloudflare R2 accepts 5 MiB less than AWS. */
+  private static final long MAX_OBJECT_BYTES = (5L << 30) - (5 << 20);
 
   private static final BackoffStrategy DEFAULT_BACKOFF =
       BackoffStrategy.exponentialDelayHalfJitter(Duration.ofSeconds(1), Duration.ofSeconds(20));
@@ -39,8 +40,11 @@ public final class S3Storage implements BackupStorageBackend {
 
   private static final long LARGE_UPLOAD_BYTES = 4 << 20;
 
+  private static final long MIN_UPLOAD_BYTES_PER_SECOND = 256 << 10;
+
   private final S3Connection connection;
   private final S3Connection largeUploads;
+  private final LongFunction<Duration> uploadTimeout;
   private final String bucket;
   private final String prefix;
   private final Optional<String> kmsKeyId;
@@ -78,26 +82,49 @@ public final class S3Storage implements BackupStorageBackend {
    * @param backoff the backoff between attempts
    */
   S3Storage(S3Bucket bucket, String path, BackoffStrategy backoff) {
+    this(bucket, path, backoff, S3Storage::uploadTimeout);
+  }
+
+  /**
+   * Creates a storage.
+   *
+   * @param uploadTimeout how long one attempt to upload so many bytes may take
+   */
+  S3Storage(
+      S3Bucket bucket, String path, BackoffStrategy backoff, LongFunction<Duration> uploadTimeout) {
     this.connection = new S3Connection(bucket, backoff, TIMEOUT);
     this.largeUploads = new S3Connection(bucket, backoff, LARGE_UPLOAD_TIMEOUT);
+    this.uploadTimeout = uploadTimeout;
     this.bucket = bucket.name();
     this.prefix = path + "/";
     this.kmsKeyId = bucket.kmsKeyId();
   }
 
+  /**
+   * The socket timeout applies only to reads. Without this limit, a server that stops reading would
+   * block the upload indefinitely.
+   */
+  static Duration uploadTimeout(long bytes) {
+    var response = bytes < LARGE_UPLOAD_BYTES ? TIMEOUT : LARGE_UPLOAD_TIMEOUT;
+    return response.plusSeconds(Math.ceilDiv(bytes, MIN_UPLOAD_BYTES_PER_SECOND));
+  }
+
   /** Sends Content-MD5, which buckets with Object Lock require. */
   @Override
   public void put(String name, Path file) throws IOException {
-    if (Files.size(file) > MAX_OBJECT_BYTES) {
+    long bytes = Files.size(file);
+    if (bytes > MAX_OBJECT_BYTES) {
       throw new IOException(
-          "the file is larger than 5 GiB, which is the limit for a single S3 upload");
+          "the file is larger than 4.995 GiB, which is the limit for a single S3 upload");
     }
     var digest = Base64.getEncoder().encodeToString(BackupRepository.digest(file, "MD5"));
     var request = PutObjectRequest.builder().bucket(bucket).key(prefix + name).contentMD5(digest);
     kmsKeyId.ifPresent(
         id -> request.serverSideEncryption(ServerSideEncryption.AWS_KMS).ssekmsKeyId(id));
+    request.overrideConfiguration(
+        settings -> settings.apiCallAttemptTimeout(uploadTimeout.apply(bytes)));
     execute(
-        Files.size(file) < LARGE_UPLOAD_BYTES ? Operation.WRITE : Operation.WRITE_LARGE,
+        bytes < LARGE_UPLOAD_BYTES ? Operation.WRITE : Operation.WRITE_LARGE,
         name,
         client -> client.putObject(request.build(), RequestBody.fromFile(file)));
   }
@@ -157,12 +184,24 @@ public final class S3Storage implements BackupStorageBackend {
                 .toList());
   }
 
+  /** Google Cloud Storage reports a missing object as an error, for example after a retry. */
   @Override
   public void delete(String name) throws IOException {
     execute(
         Operation.DELETE,
         name,
-        client -> client.deleteObject(request -> request.bucket(bucket).key(prefix + name)));
+        client -> {
+          try {
+            client.deleteObject(request -> request.bucket(bucket).key(prefix + name));
+            return true;
+          } catch (AwsServiceException e) {
+            if (e.awsErrorDetails() != null
+                && "NoSuchKey".equals(e.awsErrorDetails().errorCode())) {
+              return false;
+            }
+            throw e;
+          }
+        });
   }
 
   private <T> T execute(Operation operation, String name, Function<S3Client, T> call)

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import dev.quorate.model.S3SecretKey;
 import dev.quorate.testing.ExternalCa;
@@ -13,14 +14,17 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
@@ -94,6 +98,67 @@ class S3StorageTest {
         .isEqualTo(
             Base64.getEncoder()
                 .encodeToString(MessageDigest.getInstance("MD5").digest("data".getBytes(UTF_8))));
+  }
+
+  /** The file is larger than the socket buffers, so the client blocks while it writes. */
+  @Test
+  void uploadToAServerThatStopsReadingIsRepeated() throws Exception {
+    Files.write(file, new byte[8 << 20]);
+    List<Socket> attempts = new CopyOnWriteArrayList<>();
+    try (var frozen = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+        var store =
+            new S3Storage(
+                bucket(URI.create("http://127.0.0.1:" + frozen.getLocalPort()), true),
+                "team/zk",
+                BackoffStrategy.retryImmediately(),
+                _ -> Duration.ofSeconds(2))) {
+      frozen.setReceiveBufferSize(4096);
+      Thread.ofVirtual().start(() -> acceptWithoutReadingTheBody(frozen, attempts));
+
+      var upload =
+          new FutureTask<Void>(() -> {
+            store.put("large", file);
+            return null;
+          });
+      Thread.ofVirtual().start(upload);
+
+      await().untilAsserted(() -> assertThat(attempts).hasSizeGreaterThan(1));
+      upload.cancel(true);
+    } finally {
+      for (var attempt : attempts) {
+        attempt.close();
+      }
+    }
+  }
+
+  private static void acceptWithoutReadingTheBody(ServerSocket listener, List<Socket> accepted) {
+    try {
+      while (!listener.isClosed()) {
+        var socket = listener.accept();
+        accepted.add(socket);
+        socket.getOutputStream().write("HTTP/1.1 100 Continue\r\n\r\n".getBytes(UTF_8));
+      }
+    } catch (IOException _) {
+      // The test has closed the listener.
+    }
+  }
+
+  @Test
+  void uploadTimeoutGrowsWithTheFile() {
+    assertThat(S3Storage.uploadTimeout(1 << 20)).hasSeconds(34);
+    assertThat(S3Storage.uploadTimeout(75 << 20)).hasMinutes(10);
+  }
+
+  /** Google Cloud Storage answers like this, where AWS reports success. */
+  @Test
+  void deletionOfAMissingObjectSucceeds() throws IOException {
+    server.enqueue(404, "<Error><Code>NoSuchKey</Code></Error>");
+
+    try (var store = store(server)) {
+      store.delete("one.json");
+    }
+
+    assertThat(server.requests()).hasSize(1);
   }
 
   @Test
