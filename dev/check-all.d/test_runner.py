@@ -41,11 +41,11 @@ FILES = {
     "dev/on-node": '#!/usr/bin/env bash\nshift && exec "$@"\n',
     "src/main/Main.java": "",
     "src/main/resource": "",
-    "docs/guide.md": "",
-    "docs/other.md": "",
+    "docs/glossary.md": "",
+    "docs/decisions.md": "",
     "docs/runbooks/NoQuorum.md": "",
     f"{TESTS}Base.java": '@Tag("roll") abstract class Base { @Test void inherited() {} }',
-    f"{TESTS}Guide.java": 'class Guide { Path page = Path.of("docs/guide.md"); }',
+    f"{TESTS}Guide.java": 'class Guide { Path page = Path.of("docs/glossary.md"); }',
     f"{TESTS}AIT.java": "class AIT extends Base {}",
     f"{TESTS}BIT.java": '@Tag("roll") class BIT { @Test void reads() { new Guide(); } }',
     f"{TESTS}CIT.java": 'class CIT { @Test @Tag("roll") void tagged() { cli("explain"); } @Test void untagged() {} }',
@@ -129,8 +129,8 @@ class RunnerTest(RepositoryTest):
     def test_a_change_repeats_only_the_classes_that_use_the_file(self) -> None:
         self.calls()
         expected = {
-            "docs/other.md": [],
-            "docs/guide.md": ["BIT"],
+            "docs/decisions.md": [],
+            "docs/glossary.md": ["BIT"],
             "docs/runbooks/NoQuorum.md": ["CIT#tagged"],
             f"{TESTS}Base.java": ["compile", "AIT"],
             f"{TESTS}Guide.java": ["compile", "BIT"],
@@ -171,7 +171,7 @@ class RunnerTest(RepositoryTest):
         self.assertEqual(self.calls(), ["compile", *ALL])
 
     def test_an_edit_of_the_docs_during_a_run_discards_nothing(self) -> None:
-        self.write("target/AIT", "echo edit >docs/other.md")
+        self.write("target/AIT", "echo edit >docs/decisions.md")
         self.calls()
         self.assertEqual(self.calls(), [])
 
@@ -207,7 +207,7 @@ class RunnerTest(RepositoryTest):
 class ChangedPathsTest(RepositoryTest):
     def test_a_range_has_both_names_of_a_moved_file_and_nothing_from_the_other_branch(self) -> None:
         git(self.root, "branch", "feature")
-        self.edit("docs/other.md")
+        self.edit("docs/decisions.md")
         self.commit()
         git(self.root, "switch", "feature")
         git(self.root, "mv", "dev/image", "dev/moved")
