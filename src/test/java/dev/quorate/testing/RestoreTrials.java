@@ -78,6 +78,7 @@ public final class RestoreTrials {
                 size,
                 Optional.empty())),
         Optional.empty(),
-        Set.of());
+        Set.of(),
+        Optional.empty());
   }
 }

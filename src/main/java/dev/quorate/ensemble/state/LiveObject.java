@@ -31,37 +31,6 @@ public record LiveObject(
     Optional<String> staleAddressUser,
     Set<Flag> flags,
     Optional<Quantity> storageRequest) {
-  /** Creates the facts of an object that requests no storage. */
-  @SuppressWarnings("checkstyle:ParameterNumber")
-  public LiveObject(
-      String kind,
-      String name,
-      String uid,
-      String resourceVersion,
-      boolean managed,
-      Optional<String> controllerUid,
-      Optional<String> controllerName,
-      boolean terminating,
-      Optional<String> clusterIp,
-      Optional<RestoreTrialFacts> restoreTrial,
-      Optional<String> staleAddressUser,
-      Set<Flag> flags) {
-    this(
-        kind,
-        name,
-        uid,
-        resourceVersion,
-        managed,
-        controllerUid,
-        controllerName,
-        terminating,
-        clusterIp,
-        restoreTrial,
-        staleAddressUser,
-        flags,
-        Optional.empty());
-  }
-
   /** A fact about the content of an object. */
   public enum Flag {
     /** A PVC is annotated as belonging to a member that has left. */

@@ -41,7 +41,8 @@ class ScaledDownPvcsTest {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Set.of(flags));
+        Set.of(flags),
+        Optional.empty());
   }
 
   private static ObservedStates withPvcs(ObservedStates states, String pod) {

@@ -204,7 +204,8 @@ class StorageClassChangeTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Set.of());
+            Set.of(),
+            Optional.empty());
     var states = ObservedStates.healthy(3).object(old);
     var plan = planner.plan(FAST, standard(states).templatesOf(FAST).build());
     assertThat(plan.actions())

@@ -362,7 +362,8 @@ class TemplateHoldTest {
         clusterIp,
         Optional.empty(),
         Optional.empty(),
-        Set.of());
+        Set.of(),
+        Optional.empty());
   }
 
   @Test

@@ -267,7 +267,8 @@ class TlsChangeTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Set.of());
+            Set.of(),
+            Optional.empty());
     var plan = steps.plan(ENCRYPTED, members(TlsStage.PLAIN).object(unmanaged));
 
     assertThat(plan.actions()).isEmpty();

@@ -58,7 +58,8 @@ class UpkeepTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Set.of()));
+            Set.of(),
+            Optional.empty()));
   }
 
   private static ObservedStates members(TlsFactsBuilder certificates) {

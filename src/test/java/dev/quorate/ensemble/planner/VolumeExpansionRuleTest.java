@@ -372,7 +372,8 @@ class VolumeExpansionRuleTest {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Set.of());
+        Set.of(),
+        Optional.empty());
   }
 
   @Test

@@ -100,7 +100,8 @@ class RestoreOnOldVolumesTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Set.of());
+            Set.of(),
+            Optional.empty());
 
     assertThat(blockedReasons(DESIRED, ObservedStates.healthy(3).object(leftOver)))
         .containsExactly("RestoreRefused");

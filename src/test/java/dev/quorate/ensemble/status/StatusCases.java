@@ -425,7 +425,8 @@ final class StatusCases {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Set.of());
+        Set.of(),
+        Optional.empty());
   }
 
   private static Stream<StatusCase> drift() {

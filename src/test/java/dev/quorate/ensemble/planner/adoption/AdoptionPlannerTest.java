@@ -72,7 +72,8 @@ class AdoptionPlannerTest {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Set.of());
+        Set.of(),
+        Optional.empty());
   }
 
   private Plan plan(Progress progress, ObservedStates states) {
@@ -164,7 +165,8 @@ class AdoptionPlannerTest {
             none,
             Optional.empty(),
             Optional.empty(),
-            flags);
+            flags,
+            Optional.empty());
     var states = ObservedStates.formedByOtherOperator(3).object(set);
 
     assertBlocked(

@@ -71,7 +71,8 @@ class VoterAddressesTest {
             Optional.of("10.96.0.12"),
             Optional.empty(),
             Optional.empty(),
-            Set.of());
+            Set.of(),
+            Optional.empty());
     var states = ObservedStates.healthy(3).object(other);
     assertThat(applied(states, StatefulSet.class).flatMap(VoterAddressesTest::aliases)).isEmpty();
     assertAllButOne(applied(states, Service.class));
@@ -192,6 +193,7 @@ class VoterAddressesTest {
         Optional.of(address),
         Optional.empty(),
         Optional.empty(),
-        Set.of());
+        Set.of(),
+        Optional.empty());
   }
 }
