@@ -124,8 +124,8 @@ public final class StatusComputer {
 
   /**
    * {@code status.formed} keeps its value when the configuration changes. It is removed only with
-   * the last copy of ephemeral data, and for refused PVCs, which the user may delete to start
-   * empty.
+   * the last copy of ephemeral data, and if a new resource refuses retained PVCs, which the user
+   * may delete to start empty.
    */
   private static Optional<FormedStatus> formedStatus(
       StatusView before, ReconcileSummary summary, Instant now) {
@@ -134,7 +134,7 @@ public final class StatusComputer {
     }
     var plan = planned.plan();
     if (plan.stage().reason() == Reason.RETAINED_DATA_MISMATCH) {
-      return Optional.empty();
+      return before.formed().filter(_ -> planned.state().knownMembership().isPresent());
     }
     if (before.formed().isPresent() && plan.stage().reason() != Reason.EPHEMERAL_DATA_LOST) {
       return before.formed();

@@ -244,10 +244,13 @@ class StatusPropertiesTest {
   }
 
   @Test
-  void formedChangesOnlyIfEphemeralDataIsLost() {
+  void formedChangesOnlyIfEphemeralDataIsLostOrRetainedDataIsRefused() {
     var runs =
         RUNS.stream()
             .filter(run -> run.previous().formed() != null && !run.losesEphemeralData())
+            .filter(run ->
+                run.status().blocked().stream()
+                    .noneMatch(blocked -> blocked.reason().equals("RetainedDataMismatch")))
             .toList();
     assertThat(runs).hasSizeGreaterThan(SEEDS / 4);
     checkAll(runs, run -> assertThat(run.status().formed()).isEqualTo(run.previous().formed()));
