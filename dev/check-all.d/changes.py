@@ -1,4 +1,5 @@
 """Chooses the parts that a range of commits touches."""
+
 import fnmatch
 from pathlib import Path
 
@@ -23,7 +24,10 @@ AREAS = {
         main("ensemble/planner/restart/*", "ensemble/planner/preview/*", "ensemble/planner/*Gate.java", "ensemble/desired/*")
         + ["src/main/resources/dev/quorate/validation/*"],
     ),
-    "TLS, certificates, users": ("tls crash clients", main("ensemble/certificate/*", "ensemble/planner/tls/*", "application/*", "*Tls*")),
+    "TLS, certificates, users": (
+        "tls crash clients",
+        main("ensemble/certificate/*", "ensemble/planner/tls/*", "application/*", "*Tls*"),
+    ),
     "SASL": (
         "sasl tls migration versions",
         main("ensemble/planner/auth/*", "application/sasl/*", "*Sasl*", "*Kerberos*") + ["src/member/*"],
@@ -45,7 +49,13 @@ AREAS = {
     ),
     "placement, evictions, NetworkPolicies, volumes": (
         "workers",
-        main("ensemble/planner/volume/*", "ensemble/*Spread*", "ensemble/*Evict*", "ensemble/*Disruption*", "ensemble/*NetworkPolic*"),
+        main(
+            "ensemble/planner/volume/*",
+            "ensemble/*Spread*",
+            "ensemble/*Evict*",
+            "ensemble/*Disruption*",
+            "ensemble/*NetworkPolic*",
+        ),
     ),
     "CRD schemas, conditions, owner references": (
         "flux argocd velero opentofu",
@@ -61,7 +71,8 @@ AREAS = {
     "the CLI": ("cli", main("cli/*", "kubeconfig/*") + ["src/main/cli/*"]),
     "adoption, migration": (
         "migration",
-        main("cli/adopt/*", "ensemble/planner/adoption/*", "ensemble/planner/migration/*", "pravega/*") + ["src/test/resources/sources/*"],
+        main("cli/adopt/*", "ensemble/planner/adoption/*", "ensemble/planner/migration/*", "pravega/*")
+        + ["src/test/resources/sources/*"],
     ),
 }
 

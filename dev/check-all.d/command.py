@@ -1,4 +1,5 @@
 """The command line and the output of dev/check-all."""
+
 import argparse
 import fcntl
 import os

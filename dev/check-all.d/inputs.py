@@ -1,4 +1,5 @@
 """Fingerprints of the files that can change the result of a test."""
+
 import fnmatch
 import hashlib
 import os
@@ -46,7 +47,9 @@ class Inputs:
         self._pages = [path for path in self._files if is_page(path)]
         code = [path for path in self._files if not is_page(path)]
         self.sources = TestSources(root)
-        self.commit = git(root, "rev-parse", "--short=8", "HEAD").strip() + ("+changes" if git(root, "status", "--porcelain") else "")
+        self.commit = git(root, "rev-parse", "--short=8", "HEAD").strip() + (
+            "+changes" if git(root, "status", "--porcelain") else ""
+        )
         # Everything except the documentation.
         self.code = self._fingerprint(code)
         # The same without the Java tests. It concerns the image and every test.

@@ -1,4 +1,5 @@
 """The parts of dev/check-all, and the tests that each of them runs."""
+
 import re
 from dataclasses import replace
 from pathlib import Path
@@ -30,7 +31,9 @@ def upgrades(*arguments: str) -> Step:
 def tls_tests(release: str, *without: str) -> Step:
     """Leaves out the tests that choose their own ZooKeeper releases. They are in the part "versions"."""
     environment = Environment(Layer.LOCAL, (f"-Dquorate.version={release}",))
-    return Step(environment, package="dev.quorate.scenario", containing="tls: {", without=("*VersionsIT", "PlaintextPortIT", *without))
+    return Step(
+        environment, package="dev.quorate.scenario", containing="tls: {", without=("*VersionsIT", "PlaintextPortIT", *without)
+    )
 
 
 def kubernetes_tests(version: str, tests: tuple[str, ...], *setup: str, without: tuple[str, ...] = ()) -> Step:
@@ -67,16 +70,32 @@ LOCAL_PARTS = [
     Part(
         "simulation",
         "simulated bootstraps and membership changes, in many more event orders than the default build tries",
-        [Step(Environment(Layer.UNIT, ("-Dquorate.states=20000", "-Dquorate.schedules=20000")), package="dev.quorate.simulation")],
+        [
+            Step(
+                Environment(Layer.UNIT, ("-Dquorate.states=20000", "-Dquorate.schedules=20000")), package="dev.quorate.simulation"
+            )
+        ],
     ),
     Part(
         "campaign",
         "every member fault on every kind of ensemble, with the printed advice; past failures; ten random sequences",
         local("campaign"),
     ),
-    Part("crash", "the operator crashes after each write of a bootstrap, scaling, rolling restart or volume expansion", local("crash")),
-    Part("roll", "rolling restarts: approval, canary, settings, taking turns, maintenance windows, quotas, several ensembles", local("roll")),
-    Part("versions", "every setting on four ZooKeeper releases, and one ensemble that is upgraded through all of them", local("versions")),
+    Part(
+        "crash",
+        "the operator crashes after each write of a bootstrap, scaling, rolling restart or volume expansion",
+        local("crash"),
+    ),
+    Part(
+        "roll",
+        "rolling restarts: approval, canary, settings, taking turns, maintenance windows, quotas, several ensembles",
+        local("roll"),
+    ),
+    Part(
+        "versions",
+        "every setting on four ZooKeeper releases, and one ensemble that is upgraded through all of them",
+        local("versions"),
+    ),
     Part(
         "tls",
         "every integration test that uses TLS, on the latest patch of the oldest and the newest ZooKeeper minor version",
@@ -89,7 +108,11 @@ LOCAL_PARTS = [
         [Step(Environment(Layer.APISERVER), tags=("clients",))],
     ),
     Part("sasl", "DIGEST-MD5 and Kerberos with a real KDC: switching on and off, Kafka, HBase, Hadoop and kazoo", local("sasl")),
-    Part("membership", "spec edits during a membership change, observers, and reconfigurations made outside the operator", local("membership")),
+    Part(
+        "membership",
+        "spec edits during a membership change, observers, and reconfigurations made outside the operator",
+        local("membership"),
+    ),
     Part(
         "storage",
         "empty and corrupt disks, retained volumes, the start script, volume expansion",
@@ -97,7 +120,11 @@ LOCAL_PARTS = [
         needs={"/usr/sbin/clickhouse-server": "apt-get install clickhouse-server"},
     ),
     Part("cli", "the CLI against a real ensemble, and its kubeconfig handling compared with that of kubectl", local("cli")),
-    Part("failure", "loss of a majority of pods, a frozen operator, lost watch events, two installations of the operator", local("failure")),
+    Part(
+        "failure",
+        "loss of a majority of pods, a frozen operator, lost watch events, two installations of the operator",
+        local("failure"),
+    ),
     Part(
         "diagnosis",
         "causes each problem that can be reproduced, one at a time, and expects the operator to diagnose it",
@@ -116,7 +143,11 @@ LOCAL_PARTS = [
             for layer in (Layer.UNIT, Layer.LOCAL, Layer.APISERVER)
         ],
     ),
-    Part("idle", "ten idle minutes, then restarts and edits that must not cause any write", local("idle", "-Dquorate.rest.seconds=600")),
+    Part(
+        "idle",
+        "ten idle minutes, then restarts and edits that must not cause any write",
+        local("idle", "-Dquorate.rest.seconds=600"),
+    ),
     Part(
         "apiserver",
         "the in-process API server compared with a real one, helm rollback, kubectl wait",
@@ -132,7 +163,11 @@ LOCAL_PARTS = [
             kubernetes_tests("1.37", HELM_TESTS, HELM_4),
         ],
     ),
-    Part("prometheus", "a real Prometheus scrapes the operator and the members", [Step(Environment(Layer.PROMETHEUS), tags=("prometheus",))]),
+    Part(
+        "prometheus",
+        "a real Prometheus scrapes the operator and the members",
+        [Step(Environment(Layer.PROMETHEUS), tags=("prometheus",))],
+    ),
 ]
 
 NODE_PARTS = [
@@ -166,7 +201,11 @@ NODE_PARTS = [
         "three worker nodes: placement, drains, node failures, partitions, NetworkPolicies, full and read-only volumes",
         [Step(WORKERS, tags=("workers",))],
     ),
-    Part("alerts", "three worker nodes and a real Prometheus: outages page, and planned operations do not", [Step(ALERTS, tags=("alerts",))]),
+    Part(
+        "alerts",
+        "three worker nodes and a real Prometheus: outages page, and planned operations do not",
+        [Step(ALERTS, tags=("alerts",))],
+    ),
     Part(
         "flux",
         "Flux installs the operator and ensembles from Git, reports a stalled change and rolls it back, on a real node",

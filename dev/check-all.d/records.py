@@ -3,6 +3,7 @@
 Each run of Maven has two files. Before the run, NAME.json gets the commit, and the key of each class. During the run, the JUnit
 listener ClassResultJournal appends a line to NAME.log for each class that has finished. So a run can be killed at any time.
 """
+
 import json
 from dataclasses import dataclass
 from datetime import datetime, timezone

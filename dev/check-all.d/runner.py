@@ -1,4 +1,5 @@
 """Runs the classes of a part that have not passed with the current files."""
+
 import contextlib
 import hashlib
 import os
@@ -125,7 +126,11 @@ class Runner:
             return f"{self._inputs.shared} {hashlib.file_digest(image, 'sha256').hexdigest()}"
 
     def _build_image(self) -> bool:
-        if (self._root / IMAGE).exists() and self._image_stamp.exists() and self._image_stamp.read_text() == self._describe_image():
+        if (
+            (self._root / IMAGE).exists()
+            and self._image_stamp.exists()
+            and self._image_stamp.read_text() == self._describe_image()
+        ):
             return True
         self._remove(Path("target/image"), Path("target/image-builder"))
         if not self._shell(shlex.join(["dev/image", "-Dtest=none", self._compile_option])):
@@ -140,7 +145,9 @@ class Runner:
 
     def _shell(self, script: str) -> bool:
         """Runs the script. An interruption terminates all its processes, and lets it remove the test node first."""
-        with subprocess.Popen(["bash", "-c", script], cwd=self._root, stdin=subprocess.DEVNULL, start_new_session=True) as process:
+        with subprocess.Popen(
+            ["bash", "-c", script], cwd=self._root, stdin=subprocess.DEVNULL, start_new_session=True
+        ) as process:
             try:
                 return process.wait() == 0
             except KeyboardInterrupt:

@@ -1,4 +1,5 @@
 """Reads the Java tests: their classes, methods and JUnit tags, and the helpers and pages that each of them uses."""
+
 import re
 from dataclasses import dataclass
 from functools import cached_property

@@ -1,4 +1,5 @@
 """The building blocks of a part: which tests a step selects, and the command that runs them."""
+
 import fnmatch
 import shlex
 from dataclasses import dataclass, field
@@ -86,7 +87,9 @@ class Step:
         candidates = [
             test
             for test in sources.classes
-            if self.environment.layer.has(test) and test.name.startswith(self.package + ".") and self.containing in sources.code(test)
+            if self.environment.layer.has(test)
+            and test.name.startswith(self.package + ".")
+            and self.containing in sources.code(test)
         ]
         named = dict(self._resolve(name, candidates) for name in self.only)
         selections = []

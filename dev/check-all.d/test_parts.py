@@ -1,4 +1,5 @@
 """Checks the parts and areas against the tests and files of this repository."""
+
 import fnmatch
 import re
 import unittest
@@ -32,11 +33,15 @@ class PartsTest(unittest.TestCase):
     def test_a_script_runs_every_test_method(self) -> None:
         selected = methods_of(CI_STEPS + [step for part in PARTS.values() for step in part.steps])
         named = classes_that_scripts_name()
-        methods = {f"{test.name}#{method}" for test in SOURCES.classes if test.simple_name not in named for method in test.methods}
+        methods = {
+            f"{test.name}#{method}" for test in SOURCES.classes if test.simple_name not in named for method in test.methods
+        }
         self.assertEqual(sorted(methods - selected), [], "no script runs these; give them the tag of a part in their layer")
 
     def test_every_class_with_the_name_of_an_integration_test_has_tests(self) -> None:
-        files = {file.relative_to(ROOT).as_posix() for file in (ROOT / "src").rglob("*.java") if file.stem.endswith(("IT", "E2E"))}
+        files = {
+            file.relative_to(ROOT).as_posix() for file in (ROOT / "src").rglob("*.java") if file.stem.endswith(("IT", "E2E"))
+        }
         self.assertEqual(files - {test.path for test in SOURCES.classes}, set())
 
     def test_every_class_and_method_that_a_part_names_exists(self) -> None:
@@ -45,7 +50,9 @@ class PartsTest(unittest.TestCase):
                 methods_of(part.steps)
 
     def test_every_exclusion_excludes_something(self) -> None:
-        names = [name for test in SOURCES.classes for name in (test.simple_name, *(f"{test.simple_name}#{m}" for m in test.methods))]
+        names = [
+            name for test in SOURCES.classes for name in (test.simple_name, *(f"{test.simple_name}#{m}" for m in test.methods))
+        ]
         for pattern in {pattern for part in PARTS.values() for step in part.steps for pattern in step.without}:
             self.assertTrue(fnmatch.filter(names, pattern), pattern)
 
@@ -59,8 +66,12 @@ class PartsTest(unittest.TestCase):
         self.assertLess(methods_of(RELEASE.steps), methods_of(others))
 
     def test_the_alert_rows_of_the_release_check_exist(self) -> None:
-        (rows,) = [option for step in RELEASE.steps for option in step.environment.options if option.startswith("-Dquorate.rows=")]
-        enums = "".join((ROOT / f"src/test/java/dev/quorate/e2e/{name}.java").read_text() for name in ("AlertFault", "PlannedOperation"))
+        (rows,) = [
+            option for step in RELEASE.steps for option in step.environment.options if option.startswith("-Dquorate.rows=")
+        ]
+        enums = "".join(
+            (ROOT / f"src/test/java/dev/quorate/e2e/{name}.java").read_text() for name in ("AlertFault", "PlannedOperation")
+        )
         self.assertLess(set(rows.partition("=")[2].split(",")), set(re.findall(r"^  ([A-Z_]+)[(,;]", enums, re.MULTILINE)))
 
     def test_the_nightly_workflow_runs_every_part_that_needs_no_node(self) -> None:

@@ -1,4 +1,5 @@
 """Tests what runs again, in a small repository whose Maven is a script."""
+
 import contextlib
 import io
 import shutil
@@ -76,7 +77,18 @@ class RepositoryTest(unittest.TestCase):
 
     def commit(self) -> str:
         git(self.root, "add", "--all")
-        git(self.root, "-c", "user.name=Test", "-c", "user.email=test@example.com", "-c", "commit.gpgSign=false", "commit", "-m", "Edit")
+        git(
+            self.root,
+            "-c",
+            "user.name=Test",
+            "-c",
+            "user.email=test@example.com",
+            "-c",
+            "commit.gpgSign=false",
+            "commit",
+            "-m",
+            "Edit",
+        )
         return git(self.root, "rev-parse", "--short=8", "HEAD").strip()
 
 

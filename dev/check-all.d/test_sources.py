@@ -1,4 +1,5 @@
 """Tests how the Java sources are read."""
+
 import unittest
 
 from sources import SourceError, read_declaration, without_comments
