@@ -1,6 +1,7 @@
 package dev.quorate.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
@@ -71,7 +72,7 @@ class ClassResultJournalTest {
   static class TeardownFails extends Passing {
     @AfterAll
     static void tearDown() {
-      throw new IllegalStateException("the teardown fails");
+      fail("the teardown fails");
     }
   }
 
