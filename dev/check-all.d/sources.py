@@ -42,6 +42,14 @@ class Declaration:
     methods: dict[str, frozenset[str]]
 
 
+def file_of(class_name: str) -> str:
+    return f"{TESTS}{class_name.replace('.', '/')}.java"
+
+
+def folder_of(path: str) -> str:
+    return path.rpartition("/")[0] + "/"
+
+
 def without_comments(text: str) -> str:
     return LITERAL_OR_COMMENT.sub(lambda match: " " if match[0][0] == "/" else match[0], text)
 
@@ -73,12 +81,9 @@ class TestSources:
             file.relative_to(root).as_posix(): without_comments(file.read_text(encoding="utf-8"))
             for file in sorted((root / TESTS).rglob("*.java"))
         }
-        self._by_simple_name: dict[str, list[str]] = {}
-        for path in self._code:
-            self._by_simple_name.setdefault(Path(path).stem, []).append(path)
-        self._references = {path: self._files_named_in(code) for path, code in self._code.items()}
+        self._references = {path: self._files_named_in(code, folder_of(path)) for path, code in self._code.items()}
         self._pages = {path: self._pages_named_in(code) for path, code in self._code.items()}
-        self._listeners = self._files_named_in(" ".join(file.read_text() for file in (root / SERVICES).glob("*")))
+        self._listeners = self._files_named_in(" ".join(file.read_text() for file in (root / SERVICES).glob("*")), TESTS)
 
     @cached_property
     def classes(self) -> list[TestClass]:
@@ -111,18 +116,27 @@ class TestSources:
 
     def pages_read_by(self, test: TestClass) -> set[str]:
         """Returns the pages and folders of the documentation that the test or one of its helpers names."""
-        return {page for path in self.files_used_by(test) for page in self._pages[path]}
+        pages = set()
+        for path in self.files_used_by(test):
+            # Another unit test only lends its constants. The pages in its assertions and commands do not matter.
+            lends_constants = path != test.path and path.endswith("Test.java")
+            pages |= {page for page in self._pages[path] if not lends_constants or f'Path.of("{page}"' in self._code[path]}
+        return pages
 
     def _resolve(self, simple_name: str | None, user: str) -> str | None:
         """Returns the file of a class that the file `user` imports or has in its package."""
         imported = re.search(rf"^import ([\w.]+\.{simple_name});", self._code[user], re.MULTILINE)
-        path = f"{TESTS}{imported[1].replace('.', '/')}.java" if imported else f"{user.rpartition('/')[0]}/{simple_name}.java"
+        path = file_of(imported[1]) if imported else f"{folder_of(user)}{simple_name}.java"
         return path if path in self._code else None
 
-    def _files_named_in(self, code: str) -> set[str]:
-        return {path for word in set(re.findall(r"\b[A-Z]\w+", code)) for path in self._by_simple_name.get(word, [])}
+    def _files_named_in(self, code: str, folder: str) -> set[str]:
+        """Finds the classes of the folder's package by their simple names, and all others by their qualified names."""
+        neighbors = {f"{folder}{name}.java" for name in re.findall(r"\b[A-Z]\w*", code)}
+        others = {file_of(name) for name in re.findall(r"\b(?:[a-z]\w*\.)+[A-Z]\w*", code)}
+        return (neighbors | others) & self._code.keys()
 
     @staticmethod
     def _pages_named_in(code: str) -> set[str]:
-        pages = set(PAGE_LITERAL.findall(code))
+        # In a source that works with no files, the name of a page is a link in a message.
+        pages = set(PAGE_LITERAL.findall(code)) if re.search(r"\b(Path|File|Files)\b", code) else set()
         return pages | CLI_PAGES if re.search(r'"explain"|zk explain', code) else pages

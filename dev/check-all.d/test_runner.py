@@ -47,7 +47,10 @@ FILES = {
     "docs/runbooks/NoQuorum.md": "",
     f"{TESTS}Base.java": '@Tag("roll") abstract class Base { @Test void inherited() {} }',
     f"{TESTS}Guide.java": 'class Guide { Path page = Path.of("docs/glossary.md"); }',
-    f"{TESTS}AIT.java": "class AIT extends Base {}",
+    f"{TESTS}other/Guide.java": 'class Guide { String link = "docs/decisions.md"; }',
+    f"{TESTS}AIT.java": "import dev.quorate.other.Helper; class AIT extends Base {}",
+    f"{TESTS}other/Helper.java": "class Helper { Guide guide = UnitTest.GUIDE; }",
+    f"{TESTS}other/UnitTest.java": 'class UnitTest { @Test void prints() { expect(cli("explain", Path.of()), "docs/decisions.md"); } }',
     f"{TESTS}BIT.java": '@Tag("roll") class BIT { @Test void reads() { new Guide(); } }',
     f"{TESTS}CIT.java": 'class CIT { @Test @Tag("roll") void tagged() { cli("explain"); } @Test void untagged() {} }',
     f"{TESTS}DE2E.java": "class DE2E extends Base {}",
@@ -146,6 +149,7 @@ class RunnerTest(RepositoryTest):
             "docs/runbooks/NoQuorum.md": ["CIT#tagged"],
             f"{TESTS}Base.java": ["compile", "AIT"],
             f"{TESTS}Guide.java": ["compile", "BIT"],
+            f"{TESTS}other/Guide.java": ["compile", "AIT"],
             "src/main/Main.java": ["compile", *ALL],
         }
         for path, calls in expected.items():
