@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Map;
@@ -120,7 +122,9 @@ final class EndState {
 
   private static Object withoutGeneratedFields(KubernetesClient client, HasMetadata object) {
     var generic =
-        client.getKubernetesSerialization().convertValue(object, GenericKubernetesResource.class);
+        client
+            .getKubernetesSerialization()
+            .convertValue(withoutPvcOrigin(object), GenericKubernetesResource.class);
     SortedMap<String, Object> content = new TreeMap<>();
     for (var key : CONTENT_FIELDS) {
       var value = generic.getAdditionalProperties().get(key);
@@ -134,5 +138,17 @@ final class EndState {
       }
     }
     return content;
+  }
+
+  /** The origin names the UID of the resource, and the size with which a template was created. */
+  private static HasMetadata withoutPvcOrigin(HasMetadata object) {
+    if (!(object instanceof StatefulSet set)) {
+      return object;
+    }
+    var copy = new StatefulSetBuilder(set).build();
+    copy.getSpec()
+        .getVolumeClaimTemplates()
+        .forEach(template -> template.getMetadata().getAnnotations().remove(Labels.CREATED_FOR));
+    return copy;
   }
 }
