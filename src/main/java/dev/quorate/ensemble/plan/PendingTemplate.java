@@ -55,6 +55,11 @@ public record PendingTemplate(
         .isPresent();
   }
 
+  /** Whether the API server refuses to create a pod from the live template. */
+  public boolean isRejectedByApiServer() {
+    return expectedMembers().anyMatch(member -> new ReturningMember(this, member).isRejected());
+  }
+
   private boolean isNewRevision() {
     String revision = desired.getMetadata().getAnnotations().get(Labels.REVISION);
     return live.revision().filter(current -> !current.equals(revision)).isPresent()

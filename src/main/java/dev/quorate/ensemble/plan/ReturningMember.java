@@ -4,6 +4,7 @@ import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.PodReadinessIssue;
+import dev.quorate.ensemble.state.WarningEvent;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -28,9 +29,27 @@ record ReturningMember(PendingTemplate change, ObservedMember member) {
   private static final Set<String> STARTING_REASONS =
       Set.of("ContainerCreating", "PodInitializing");
 
+  /** How validation, the admission plugins and webhooks word a denial. */
+  private static final List<String> DENIALS = List.of("is invalid", "is forbidden", "denied");
+
   /** Whether the member has had enough time to come back with the settings that it has. */
   boolean isOverdue() {
     return member.pod().filter(this::isOverdue).isPresent();
+  }
+
+  /**
+   * Whether admission has denied the member's pod. A timeout or an unreachable webhook says nothing
+   * about the template, and a full quota counts only if the change could lower what the pod needs.
+   */
+  boolean isRejected() {
+    return member.pod().isEmpty()
+        && member
+            .knownWarning()
+            .filter(event -> event.reason().equals("FailedCreate"))
+            .map(WarningEvent::message)
+            .filter(message -> DENIALS.stream().anyMatch(message::contains))
+            .filter(message -> !message.contains("exceeded quota") || affectsScheduling())
+            .isPresent();
   }
 
   private boolean isOverdue(PodFacts pod) {

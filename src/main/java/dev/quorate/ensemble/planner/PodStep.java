@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.PendingTemplate;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
+import dev.quorate.ensemble.planner.membership.RecoveryRule;
 import dev.quorate.ensemble.planner.volume.PvcTemplates;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
@@ -58,7 +59,11 @@ record PodStep(
     if (stopsMembersForRestore()) {
       return true;
     }
-    boolean mayStartChange = isAllowedDisruption && !input.ensemble().rollout().paused();
+    // The voter that joins after a recovery is exempt from approvals and windows.
+    boolean mayStartChange =
+        isAllowedDisruption
+            && !input.ensemble().rollout().paused()
+            && !RecoveryRule.addsSecondVoter(input, action);
     return role == change.role()
         && (restartsForTemplate()
             || (createsMember() && (mayStartChange || needsNewStatefulSet())));
@@ -110,11 +115,11 @@ record PodStep(
   /** Returns empty if the step can run with the template that the StatefulSet has now. */
   Optional<RuleResult> waitForTemplate(List<PendingTemplate> held) {
     if (held.stream().anyMatch(change -> change.role() == role)) {
-      // Only a rejected dry run holds back a template that a restart needs.
+      // Only a rejected dry run holds back a template that a restart or new volumes need.
       return input
           .recent()
           .podRejection()
-          .filter(_ -> restartsForTemplate())
+          .filter(_ -> restartsForTemplate() || (createsMember() && needsNewStatefulSet()))
           .map(rejection -> new RuleResult.Wait(stage, List.of(rejection)));
     }
     if (PendingTemplate.of(input, role).isEmpty()

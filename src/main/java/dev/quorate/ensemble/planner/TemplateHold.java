@@ -7,7 +7,6 @@ import dev.quorate.ensemble.plan.PendingTemplate;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
-import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.model.Role;
 import java.util.List;
@@ -81,7 +80,7 @@ record TemplateHold(List<PendingTemplate> held, RuleResult result) {
   /** Such a member never has a pod that a rule could find broken. */
   private static boolean cannotStartPods(PendingTemplate change) {
     return change.live().configFiles().isEmpty()
-        || change.expectedMembers().anyMatch(TemplateHold::isRejectedByApiServer)
+        || change.isRejectedByApiServer()
         || (change.pods().anyMatch(TemplateHold::isRejectedByKubelet)
             && change
                 .pods()
@@ -89,14 +88,6 @@ record TemplateHold(List<PendingTemplate> held, RuleResult result) {
   }
 
   /** A pod that waits for the deletion of its old PVC is not rejected for its template. */
-  private static boolean isRejectedByApiServer(ObservedMember member) {
-    return member.pod().isEmpty()
-        && member
-            .knownWarning()
-            .filter(event -> !event.message().endsWith(" is being deleted"))
-            .isPresent();
-  }
-
   private static boolean isRejectedByKubelet(PodFacts pod) {
     return pod.isInTerminalPhase()
         && pod.startDelay()

@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,13 +95,13 @@ final class PodAdmissionCheck {
     return new ObservedPodTemplate(set.getSpec().getTemplate(), Map.of()).revision();
   }
 
-  /** A member without a pod is the first to get the new template. */
+  /** A member without a pod is the first to get the new template, and then one that is down. */
   private static MemberId chooseMember(Role role, ObservedState state) {
     return state
         .expectedMembers()
-        .filter(member -> member.id().role() == role && member.pod().isEmpty())
+        .filter(member -> member.id().role() == role && member.serving().isEmpty())
+        .min(Comparator.comparing(member -> member.pod().isPresent()))
         .map(ObservedMember::id)
-        .findFirst()
         .orElseGet(() -> state.numbering().idOf(role, 0));
   }
 

@@ -12,6 +12,7 @@ import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
+import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.ensemble.state.WarningEvent;
 import dev.quorate.model.Ensemble;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests when a change reaches the pod template, from which Kubernetes recreates pods (I17). */
@@ -233,13 +235,55 @@ class TemplateHoldTest {
 
   @Test
   void correctedSpecReachesAMemberWhosePodIsRejected() {
-    var states = warned(running(1).podMissing(1).replicas(1), "FailedCreate", "forbidden");
+    var states =
+        warned(
+            running(1).podMissing(1).replicas(1),
+            "FailedCreate",
+            "pods \"zk-0\" is forbidden: violates PodSecurity");
 
     assertReleased(Hold.APPROVAL.plan(changed(1), states));
     assertReleased(
         Hold.APPROVAL.plan(
             changed(1),
             running(1).podFailed(1, "SysctlForbidden: Pod was rejected: forbidden sysctl")));
+  }
+
+  /** The next attempt of the StatefulSet may succeed, and the change would not help. */
+  @ParameterizedTest
+  @CsvSource({
+    "FailedCreate, Internal error occurred: failed calling webhook",
+    "FailedCreate, etcdserver: request timed out",
+    "FailedCreate, pods \"zk-0\" is forbidden: exceeded quota: compute",
+    "FailedDelete, pods \"zk-0\" not found"
+  })
+  void temporaryFailureToCreateAPodReleasesNothing(String reason, String message) {
+    assertHeld(Hold.APPROVAL.plan(changed(3), warned(running(3).podMissing(1), reason, message)));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"APPROVAL", "WINDOW", "PAUSE"})
+  void votersRejoinAfterARecoveryWithoutTheHeldChange(Hold hold) {
+    var recovering = RecentObservations.NONE.withRecovering(true);
+
+    var plan = planner.plan(hold.addTo(changed(3)).build(), running(1).build(), recovering);
+
+    assertThat(plan.actions())
+        .filteredOn(Action::isDisruptive)
+        .singleElement()
+        .isInstanceOfSatisfying(
+            Action.AddPod.class,
+            add -> assertThat(revisionOf(add.statefulSet())).isEqualTo(OLD_REVISION));
+  }
+
+  @Test
+  void replacementThatNeedsNewVolumeTemplatesWaitsWhileTheDryRunIsRejected() {
+    var spec = changed(3).storage(Ensembles.persistent("10Gi", "fast"));
+    var states =
+        running(3)
+            .creating(1)
+            .change(1, member -> member.requests = new PodFacts.UserRequests(true, false));
+
+    assertHeld(Hold.REJECTED_DRY_RUN.plan(spec, states));
   }
 
   @Test

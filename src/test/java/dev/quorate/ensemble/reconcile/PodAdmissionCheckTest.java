@@ -81,6 +81,7 @@ class PodAdmissionCheckTest extends ApiServerTestBase {
     rejectPods();
 
     assertThat(ask(upToDate().podMissing(2)).orElseThrow().member()).contains("zk-1");
+    assertThat(ask(upToDate().creating(3)).orElseThrow().member()).contains("zk-2");
     assertThat(ask(ObservedStates.starting(3))).isEmpty();
   }
 

@@ -151,9 +151,15 @@ public final class RecoveryRule implements PlanningRule {
 
   /** Whether the action brings back a voter to the only one that a recovery or restore has left. */
   public static boolean addsSecondVoter(PlanInput input, Action action) {
-    return input.recent().isRecovering()
-        && action instanceof Action.AddPod added
+    return action instanceof Action.AddPod added
         && added.member().role() == Role.VOTER
+        && awaitsSecondVoter(input);
+  }
+
+  /** Whether a recovery or restore has left one voter, and the spec asks for more. */
+  public static boolean awaitsSecondVoter(PlanInput input) {
+    return input.recent().isRecovering()
+        && input.ensemble().voters() > 1
         && input.committedConfig().voters().size() == 1;
   }
 

@@ -10,6 +10,7 @@ import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
 import dev.quorate.ensemble.planner.membership.AddMemberRule;
 import dev.quorate.ensemble.planner.membership.BrokenPods;
+import dev.quorate.ensemble.planner.membership.RecoveryRule;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.health.MembershipDiff;
 import dev.quorate.model.MemberId;
@@ -33,7 +34,9 @@ public record RollingRestartRule(RestartGate gate) implements PlanningRule {
 
   @Override
   public RuleResult evaluate(PlanInput input) {
-    if (isMemberJoining(input) || toleratesNoFailure(input)) {
+    if (isMemberJoining(input)
+        || toleratesNoFailure(input)
+        || RecoveryRule.awaitsSecondVoter(input)) {
       return RuleResult.notApplicable();
     }
     var mismatches = findVersionMismatches(input);
