@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,10 @@ public record LocalOperatorImage(Path directory) implements ImageRegistry {
     var jar = directory.toAbsolutePath().resolve("classpath").resolve("quorate.jar");
     try {
       Files.createDirectories(jar.getParent());
-      new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+      // Another pod may be starting from the jar right now.
+      var unfinished = Files.createTempFile(directory, "quorate", ".tmp");
+      new JarOutputStream(Files.newOutputStream(unfinished), manifest).close();
+      Files.move(unfinished, jar, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
