@@ -20,10 +20,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * The scheduler of the local cluster. It binds a pod to a node that matches its {@code
- * nodeSelector} when the pod's PVCs are bound, and spreads the pods of one owner across the nodes.
- * It skips cordoned and unreachable nodes. A pod that fits no node stays Pending with
- * PodScheduled=False. Resources, affinity and taints are ignored.
+ * The scheduler of the local cluster. It binds a pod to a node that meets its {@link
+ * PlacementConstraints} when the pod's PVCs are bound, and spreads the pods of one owner across the
+ * nodes. It skips cordoned and unreachable nodes. A pod that fits no node stays Pending with
+ * PodScheduled=False. Resources, taints and preferences are ignored.
  */
 public final class PodScheduler implements AutoCloseable {
   private final KubernetesClient client;
@@ -45,7 +45,8 @@ public final class PodScheduler implements AutoCloseable {
     this.patcher = new MergePatcher(client);
     this.eventRecorder = new LocalEventRecorder(client, "default-scheduler");
     this.loop = new ControllerWorkQueue("scheduler", this::reconcile);
-    informers.onChange(Pod.class, pod -> loop.enqueue(NamespacedName.of(pod)));
+    // A pod that terminates can free a node for a pod with anti-affinity.
+    informers.onChange(Pod.class, pod -> enqueuePending());
     informers.onChange(Node.class, node -> enqueuePending());
     informers.onChange(PersistentVolumeClaim.class, pvc -> enqueuePending());
   }
@@ -146,11 +147,11 @@ public final class PodScheduler implements AutoCloseable {
   }
 
   private Stream<Node> feasibleNodes(Pod pod) {
-    var selector = pod.getSpec().getNodeSelector();
+    var constraints = new PlacementConstraints(pod, client);
     return informers
         .list(Node.class)
         .filter(node -> !NodeLifecycleController.isUnreachable(node))
-        .filter(node -> !isCordoned(node) && LabelMatcher.matches(selector, node));
+        .filter(node -> !isCordoned(node) && constraints.allow(node));
   }
 
   private static boolean isCordoned(Node node) {
