@@ -1,0 +1,75 @@
+package dev.quorate.mistakes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.model.Labels;
+import dev.quorate.testing.EnsembleObjects;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The settings of an ensemble's objects. Comparing them shows whether a correction has removed
+ * every trace of a mistake, whatever the status says.
+ *
+ * @param values by path, such as {@code Service/zk-client/spec/type}
+ */
+record Snapshot(SortedMap<String, String> values) {
+  private static final Set<String> KINDS =
+      Set.of("StatefulSet", "Service", "NetworkPolicy", "PersistentVolumeClaim");
+
+  /** What Kubernetes assigns, and what the operator records about the past. */
+  private static final Pattern UNRELATED_TO_SPEC =
+      Pattern.compile(
+          ".*/(clusterIP|nodePort|volumeName|hostAliases|%s/).*".formatted(Labels.GROUP));
+
+  private static final Pattern HASH = Pattern.compile("\\b[0-9a-f]{8,}\\b");
+
+  static Snapshot of(Sandbox sandbox) {
+    var snapshot = new Snapshot(new TreeMap<>());
+    var serialization = sandbox.client().getKubernetesSerialization();
+    new EnsembleObjects(sandbox.client(), Sandbox.ENSEMBLE)
+        .all()
+        .filter(object -> KINDS.contains(object.getKind()))
+        .forEach(object -> {
+          var json = serialization.convertValue(object, JsonNode.class);
+          String name = object.getKind() + "/" + object.getMetadata().getName();
+          for (String part : List.of("/metadata/labels", "/metadata/annotations", "/spec")) {
+            snapshot.add(name + part, json.at(part));
+          }
+        });
+    snapshot.values.replaceAll((_, value) ->
+        HASH.matcher(value.replace(sandbox.namespace(), "NAMESPACE")).replaceAll("HASH"));
+    return snapshot;
+  }
+
+  private void add(String path, JsonNode node) {
+    if (node.isValueNode() && !UNRELATED_TO_SPEC.matcher(path).matches()) {
+      values.put(path, node.asText());
+    }
+    node.properties().forEach(entry -> add(path + "/" + entry.getKey(), entry.getValue()));
+    for (int i = 0; node.isArray() && i < node.size(); i++) {
+      add(path + "/" + i, node.get(i));
+    }
+  }
+
+  List<String> differencesFrom(Snapshot expected) {
+    return Stream.concat(expected.values.keySet().stream(), values.keySet().stream())
+        .distinct()
+        .filter(path -> !Objects.equals(expected.values.get(path), values.get(path)))
+        .filter(path -> !expected.isOfFormerMember(path))
+        .map(path ->
+            "%s is %s instead of %s".formatted(path, values.get(path), expected.values.get(path)))
+        .toList();
+  }
+
+  /** The operator retains the PVC and the Service of a member that the spec no longer has. */
+  private boolean isOfFormerMember(String path) {
+    String object = path.replaceFirst("^([^/]+/[^/]+/).*", "$1");
+    return object.matches("(PersistentVolumeClaim/|Service/zk-member-).*")
+        && values.keySet().stream().noneMatch(own -> own.startsWith(object));
+  }
+}

@@ -1,0 +1,102 @@
+package dev.quorate.mistakes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.testing.EnsembleObjects;
+import dev.quorate.testing.Eventually;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** The custom resource in which the mistake is made. */
+record Subject(Sandbox sandbox, String kind, String name) {
+  private static final int UNPROCESSABLE = 422;
+
+  void apply(ObjectNode spec) {
+    sandbox.apply(Specs.manifest(kind, name, spec).toString());
+  }
+
+  /** Applies the spec, and returns the message if the API server rejects it. */
+  Optional<String> tryToApply(ObjectNode spec) {
+    try {
+      apply(spec);
+      return Optional.empty();
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != UNPROCESSABLE) {
+        throw e;
+      }
+      return Optional.of(e.getStatus().getMessage());
+    }
+  }
+
+  /** Deletes the resource, and waits until an ensemble has left only its PVCs. */
+  void delete() {
+    resource().delete();
+    Eventually.holds(
+        name + " is deleted",
+        () ->
+            resource().get() == null
+                && new EnsembleObjects(sandbox.client(), name).hasOnlyPvcsLeft(),
+        this::status);
+  }
+
+  /** Waits until the status contains all texts, and returns it. */
+  String awaitStatus(List<String> texts) {
+    var expected = texts.stream().map(sandbox::expand).toList();
+    var seen = new AtomicReference<String>();
+    Eventually.passes(() -> {
+      seen.set(status());
+      assertThat(seen.get()).as("status").contains(expected);
+    });
+    return seen.get();
+  }
+
+  /** Returns the conditions and blockers, if they refer to the current spec. */
+  String status() {
+    var resource =
+        sandbox
+            .client()
+            .getKubernetesSerialization()
+            .convertValue(resource().get(), JsonNode.class);
+    if (resource == null
+        || resource.at("/metadata/generation").asLong()
+            != resource.at("/status/observedGeneration").asLong()) {
+      return "no status for the current spec";
+    }
+    var lines = new StringJoiner("\n");
+    for (var condition : resource.at("/status/conditions")) {
+      lines.add(
+          "%s=%s %s"
+              .formatted(
+                  condition.path("type").asText(),
+                  condition.path("status").asText(),
+                  describe(condition)));
+    }
+    resource.at("/status/blocked").forEach(blocker -> lines.add("blocked " + describe(blocker)));
+    return lines.toString();
+  }
+
+  private static String describe(JsonNode entry) {
+    return entry.path("reason").asText() + ": " + entry.path("message").asText();
+  }
+
+  private Resource<GenericKubernetesResource> resource() {
+    var type =
+        new ResourceDefinitionContext.Builder()
+            .withGroup("zookeeper.quorate.dev")
+            .withVersion("v1beta1")
+            .withKind(kind)
+            .withPlural(kind.toLowerCase(Locale.ROOT) + "s")
+            .withNamespaced(true)
+            .build();
+    return sandbox.client().genericKubernetesResources(type).withName(name);
+  }
+}

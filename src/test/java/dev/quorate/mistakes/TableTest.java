@@ -1,0 +1,110 @@
+package dev.quorate.mistakes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.quorate.ensemble.validation.ValidationResult;
+import dev.quorate.testing.FieldCase;
+import dev.quorate.testing.Yaml;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Checks the table of mistakes against the CRDs and the validator, without starting a server. */
+class TableTest {
+  private static final List<Case> CASES = Table.cases();
+
+  static List<Path> crds() throws IOException {
+    try (var files = Files.list(Path.of("crds"))) {
+      return files.filter(file -> file.getFileName().toString().startsWith("zookeeper")).toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("crds")
+  void everySpecFieldHasARow(Path file) throws IOException {
+    var crd = new YAMLMapper().readTree(file.toFile());
+    String kind = crd.at("/spec/names/kind").asText();
+    var fields =
+        fieldsOf("", crd.at("/spec/versions/0/schema/openAPIV3Schema/properties/spec")).toList();
+    var rows = CASES.stream().filter(c -> c.setup().kind().equals(kind)).map(Case::field).toList();
+
+    assertThat(fields)
+        .filteredOn(field -> !rows.contains(field))
+        .as("fields of %s without a row in %s", kind, Table.FILE)
+        .isEmpty();
+    assertThat(rows)
+        .filteredOn(row -> fields.stream().noneMatch(field -> (field + ".").startsWith(row + ".")))
+        .as("rows without a field in %s", kind)
+        .isEmpty();
+  }
+
+  /** A list, a map, and a Kubernetes type such as {@code pod.affinity} each count as one field. */
+  private static Stream<String> fieldsOf(String path, JsonNode schema) {
+    if (!schema.has("properties") || path.matches("(observers\\.)?pod\\.\\w+")) {
+      return Stream.of(path);
+    }
+    String prefix = path.isEmpty() ? "" : path + ".";
+    return schema
+        .get("properties")
+        .propertyStream()
+        .flatMap(field -> fieldsOf(prefix + field.getKey(), field.getValue()));
+  }
+
+  @Test
+  void everyMistakeChangesTheSpec() {
+    assertThat(CASES)
+        .filteredOn(one -> one.wrongSpec().equals(one.setup().specFor(one.check())))
+        .isEmpty();
+  }
+
+  /** Without these two fields, a pod would turn to AWS and to the instance metadata service. */
+  @Test
+  void everyBucketIsOnTheTestServer() {
+    assertThat(CASES)
+        .filteredOn(one -> one.applies() && one.outcome().type() != Outcome.Type.REJECTED)
+        .flatExtracting(one -> one.wrongSpec().findValues("s3"))
+        .isNotEmpty()
+        .allSatisfy(s3 -> {
+          assertThat(s3.path("endpoint").asText()).endsWith("://$S3");
+          assertThat(s3.path("secretName").asText()).isNotEmpty();
+        });
+  }
+
+  /** A wrong value that the validator starts to reject would no longer test what its row says. */
+  @Test
+  void validatorRejectsOnlyTheValuesThatTheTableCallsInvalid() {
+    var softly = new SoftAssertions();
+    for (var one : CASES) {
+      if (one.setup().isCluster()
+          && one.applies()
+          && one.outcome().type() != Outcome.Type.REJECTED) {
+        var result = validate(one.wrongSpec());
+        softly
+            .assertThat(result instanceof ValidationResult.Valid)
+            .as("%s is valid: %s", one, result instanceof ValidationResult.Valid ? "" : result)
+            .isEqualTo(!one.outcome().texts().contains("InvalidSpec"));
+      }
+    }
+    softly.assertAll();
+  }
+
+  private static ValidationResult validate(ObjectNode spec) {
+    String json =
+        Specs.manifest(Setup.CLUSTER, Sandbox.ENSEMBLE, spec)
+            .toString()
+            .replace("$S3", "127.0.0.1:9000")
+            .replace("$NAMESPACE", "shop");
+    var manifest = Yaml.parse(ObjectNode.class, "%s", json);
+    manifest.withObjectProperty("metadata").put("namespace", "shop").put("uid", "u");
+    return FieldCase.validate(manifest);
+  }
+}
