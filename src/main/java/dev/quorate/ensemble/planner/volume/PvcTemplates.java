@@ -117,9 +117,21 @@ public record PvcTemplates(
 
   /** Whether a new member would get a different volume size than the spec requires. */
   boolean hasSizeChanged() {
-    return pairs()
-        .anyMatch(p ->
-            isLess(size(p.live()), size(p.desired())) || isLess(size(p.desired()), size(p.live())));
+    return pairs().anyMatch(PvcTemplates::hasSizeChanged);
+  }
+
+  /** Whether the size has changed for a template from which no PVC was created. */
+  boolean hasUnusedSizeChanged(List<VolumeFacts> volumes) {
+    return pairs().anyMatch(p -> hasSizeChanged(p) && !isUsed(p, volumes));
+  }
+
+  private static boolean hasSizeChanged(Pair pair) {
+    return isLess(size(pair.live()), size(pair.desired()))
+        || isLess(size(pair.desired()), size(pair.live()));
+  }
+
+  private static boolean isUsed(Pair pair, List<VolumeFacts> volumes) {
+    return volumes.stream().anyMatch(volume -> volume.template().equals(name(pair.live())));
   }
 
   /**
@@ -128,7 +140,7 @@ public record PvcTemplates(
    */
   List<String> findShrinkViolations(List<VolumeFacts> volumes) {
     return pairs()
-        .filter(p -> isLess(size(p.desired()), size(p.live())))
+        .filter(p -> isLess(size(p.desired()), size(p.live())) && isUsed(p, volumes))
         .filter(p ->
             volumes.stream()
                 .filter(v -> v.template().equals(name(p.live())))

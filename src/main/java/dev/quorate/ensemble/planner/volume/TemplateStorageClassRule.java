@@ -16,7 +16,9 @@ public final class TemplateStorageClassRule implements PlanningRule {
   public RuleResult evaluate(PlanInput input) {
     return PvcTemplates.all(input)
         .filter(templates ->
-            templates.hasCreationSettingChanged() || replacementNeedsNewSize(input, templates))
+            templates.hasCreationSettingChanged()
+                || replacementNeedsNewSize(input, templates)
+                || firstPvcNeedsNewSize(input, templates))
         .filter(templates -> new VolumeExpansion(input, templates).findViolations().isEmpty())
         .flatMap(
             templates -> nextStep(input, new StatefulSetReplacement(input, templates)).stream())
@@ -29,6 +31,12 @@ public final class TemplateStorageClassRule implements PlanningRule {
     return templates.hasSizeChanged()
         && input.ensemble().desiredIds(templates.role()).stream()
             .anyMatch(id -> isReplacementRequested(input, id));
+  }
+
+  /** A quota may have refused the old size, and the first observer would wait for its PVC. */
+  private static boolean firstPvcNeedsNewSize(PlanInput input, PvcTemplates templates) {
+    return templates.hasUnusedSizeChanged(
+        input.state().statefulSet(templates.role()).orElseThrow().volumes());
   }
 
   private static Optional<RuleResult> nextStep(
