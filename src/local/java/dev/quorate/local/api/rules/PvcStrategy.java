@@ -46,6 +46,8 @@ final class PvcStrategy implements ResourceStrategy {
     if (bound) {
       oldSpec.withObject("/resources").remove("requests");
       newSpec.withObject("/resources").remove("requests");
+      oldSpec.remove("volumeAttributesClassName");
+      newSpec.remove("volumeAttributesClassName");
     } else if (oldSpec.path("volumeName").asText("").isEmpty()) {
       // Binding sets the volume name, and the StorageClass if the PVC specified none.
       newSpec.remove("volumeName");
