@@ -19,7 +19,7 @@
 # An outcome is one of:
 #   works                    the resource becomes Ready with the wrong value, and clients see all data
 #   rejected                 the API server rejects the value, and names the field
-#   {reports: [text, ...]}   the conditions and blockers contain these texts. It may also have:
+#   {reports: [text, ...]}   the conditions, blockers and member states contain these texts. It may also have:
 #       outage: true           the value itself asks the members to stop, or to reject anonymous clients
 #       step: {says, action}   the correction is not enough, and the user is told this step; see Step
 #   {notApplicable: reason}
@@ -97,7 +97,7 @@ setups:
       - {field: storage.retention.whenScaled, wrong: Delete, outcome: works}
       - field: restoreFrom
         wrong: {storage: {claimName: backup}}
-        create: {reports: [Unschedulable, backup]}
+        create: {reports: '"backup" not found'}
         edit: {reports: Ready=True}
         recreate: {reports: RestoreRefused}
         knownFault: create
@@ -137,14 +137,14 @@ setups:
       - {field: pod.imagePullSecrets, right: [{name: registry}], wrong: [{name: regsitry}], outcome: works}
       - {field: pod.tolerations, right: [{key: dedicated, operator: Exists}], wrong: [{key: dedicatde, operator: Exists}], outcome: works}
       - {field: pod.terminationGracePeriodSeconds, right: 100, wrong: 10, outcome: works}
-      - {field: pod.nodeSelector, right: {kubernetes.io/os: linux}, wrong: {disk: ssd}, outcome: {reports: Unschedulable}}
+      - {field: pod.nodeSelector, right: {kubernetes.io/os: linux}, wrong: {disk: ssd}, outcome: {reports: didn't match}}
       - field: pod.affinity
         wrong: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: ssd, operator: Exists}]}]}}}
-        outcome: {reports: Unschedulable}
+        outcome: {reports: didn't match}
       - field: pod.topologySpreadConstraints
         right: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule}]
         wrong: [{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule}]
-        outcome: {reports: Unschedulable}
+        outcome: {reports: didn't match}
       - {field: pod.priorityClassName, right: high, wrong: hihg, outcome: {reports: [PodRefused, hihg]}}
       - {field: pod.serviceAccountName, right: zookeeper, wrong: zookeper, outcome: {reports: [PodRefused, zookeper]}}
       - {field: pod.resources, wrong: {limits: {memory: 64Gi}}, outcome: {reports: [PodRefused, exceeded quota]}}
@@ -155,7 +155,7 @@ setups:
         outcome: {reports: taem}
       - {field: storage.data.labels, right: {team: shop}, wrong: {taem: shop}, outcome: works}
       - {field: storage.data.annotations, right: {example.com/backup: daily}, wrong: {example.com/bakcup: daily}, outcome: works}
-      - {field: storage.data.volumeAttributesClassName, right: gold, wrong: glod, create: {reports: Unschedulable}, outcome: works}
+      - {field: storage.data.volumeAttributesClassName, right: gold, wrong: glod, create: {reports: [Forming, is not bound]}, outcome: works}
       - {field: storage.data.maxSize, right: 10Gi, wrong: 1Gi, outcome: works}
 
   - name: log-volume
@@ -179,7 +179,7 @@ setups:
         wrong: fast-ssd
         create: {reports: [datalog-zk-0, fast-ssd]}
         outcome: {reports: VolumeClassDiffers}
-      - {field: storage.log.volumeAttributesClassName, right: gold, wrong: glod, create: {reports: Unschedulable}, outcome: works}
+      - {field: storage.log.volumeAttributesClassName, right: gold, wrong: glod, create: {reports: [Forming, is not bound]}, outcome: works}
       - {field: storage.log.labels, right: {team: shop}, wrong: {taem: shop}, outcome: works}
       - {field: storage.log.annotations, right: {example.com/backup: daily}, wrong: {example.com/bakcup: daily}, outcome: works}
       - {field: storage.log.maxSize, wrong: 1Gi, outcome: works}
@@ -196,8 +196,8 @@ setups:
       - field: replicas
         right: 1
         wrong: 3
-        outcome: {reports: Unschedulable}
-        omit: {reports: Unschedulable}
+        outcome: {reports: didn't match}
+        omit: {reports: didn't match}
         knownFault: create
       # The only voter must keep running, although the size would change the size of its log files.
       - field: storage.data.size
@@ -232,21 +232,22 @@ setups:
   - name: observed
     kind: ZookeeperCluster
     needs: [objects]
+    ready: [Ready=True, zk-observer-0 Synced]
     spec: {replicas: 1}
     rows:
-      - {field: observers.replicas, right: 1, wrong: 2, outcome: {reports: Ready=True}, omit: {reports: Ready=True}}
+      - {field: observers.replicas, right: 1, wrong: 2, outcome: {reports: zk-observer-1 Synced}, omit: {reports: Ready=True}}
       - {field: observers.pod.labels, right: {team: shop}, wrong: {taem: shop}, outcome: works}
       - {field: observers.pod.annotations, right: {example.com/scrape: "true"}, wrong: {example.com/scrap: "true"}, outcome: works}
       - {field: observers.pod.imagePullSecrets, right: [{name: registry}], wrong: [{name: regsitry}], outcome: works}
       - {field: observers.pod.tolerations, right: [{key: edge, operator: Exists}], wrong: [{key: egde, operator: Exists}], outcome: works}
       - {field: observers.pod.terminationGracePeriodSeconds, right: 100, wrong: 10, outcome: works}
-      - {field: observers.pod.nodeSelector, right: {kubernetes.io/os: linux}, wrong: {disk: ssd}, outcome: {reports: Unschedulable}}
+      - {field: observers.pod.nodeSelector, right: {kubernetes.io/os: linux}, wrong: {disk: ssd}, outcome: {reports: didn't match}}
       - field: observers.pod.affinity
         wrong: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: ssd, operator: Exists}]}]}}}
-        outcome: {reports: Unschedulable}
+        outcome: {reports: didn't match}
       - field: observers.pod.topologySpreadConstraints
         wrong: [{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule}]
-        outcome: {reports: Unschedulable}
+        outcome: {reports: didn't match}
       - {field: observers.pod.priorityClassName, right: high, wrong: hihg, outcome: {reports: hihg}}
       - {field: observers.pod.serviceAccountName, right: zookeeper, wrong: zookeper, outcome: {reports: zookeper}}
       - {field: observers.pod.resources, right: {limits: {memory: 300Mi}}, wrong: {limits: {memory: 64Gi}}, outcome: {reports: exceeded quota}}
@@ -257,26 +258,50 @@ setups:
       - field: observers.storage.type
         wrong: Ephemeral
         with: {observers: {storage: {acknowledgeDataLoss: true, data: null, log: null}}}
-        create: {reports: Ready=True, step: {says: revert it, action: revert}}
+        create: {reports: [Ready=True, zk-observer-0 Synced], step: {says: revert it, action: revert}}
         edit: rejected
-        recreate: {reports: Ready=}
+        recreate: {reports: [Ready=True, zk-observer-0 Synced]}
       - {field: observers.storage.acknowledgeDataLoss, wrong: true, outcome: works}
       - {field: observers.storage.retention.whenDeleted, wrong: Delete, outcome: works}
       - {field: observers.storage.retention.whenScaled, wrong: Delete, outcome: works}
-      - {field: observers.storage.data.size, right: 1Gi, wrong: 100Gi, outcome: {reports: exceeded quota}, omit: rejected}
-      - {field: observers.storage.data.storageClassName, right: standard, wrong: fast-ssd, outcome: {reports: fast-ssd}}
-      - {field: observers.storage.data.volumeAttributesClassName, right: gold, wrong: glod, create: {reports: Unschedulable}, outcome: works}
+      - {field: observers.storage.data.size, right: 1Gi, wrong: 100Gi, outcome: {reports: exceeded quota}, omit: rejected, knownFault: create}
+      - field: observers.storage.data.storageClassName
+        right: standard
+        wrong: fast-ssd
+        create:
+          reports: [data-zk-observer-0, fast-ssd]
+          step: {says: kubectl annotate pod zk-observer-0 -n $NAMESPACE --overwrite zookeeper.quorate.dev/replace=true, action: run}
+        outcome: {reports: VolumeClassDiffers}
+      - field: observers.storage.data.volumeAttributesClassName
+        right: gold
+        wrong: glod
+        create:
+          reports: data-zk-observer-0
+          step: {says: kubectl annotate pod zk-observer-0 -n $NAMESPACE --overwrite zookeeper.quorate.dev/replace=true, action: run}
+        outcome: works
       - {field: observers.storage.data.labels, right: {team: shop}, wrong: {taem: shop}, outcome: works}
       - {field: observers.storage.data.annotations, right: {example.com/backup: never}, wrong: {example.com/bakcup: never}, outcome: works}
       - {field: observers.storage.data.maxSize, wrong: 1Gi, outcome: works}
       - field: observers.storage.log
         wrong: null
-        create: {reports: Ready=True, step: {says: revert the change, action: revert}}
+        create: {reports: [Ready=True, zk-observer-0 Synced], step: {says: revert the change, action: revert}}
         edit: rejected
-        recreate: {reports: Ready=}
+        recreate: {reports: [Ready=True, zk-observer-0 Synced]}
       - {field: observers.storage.log.size, right: 1Gi, wrong: 100Gi, outcome: {reports: exceeded quota}, omit: rejected}
-      - {field: observers.storage.log.storageClassName, right: standard, wrong: fast-ssd, outcome: {reports: fast-ssd}}
-      - {field: observers.storage.log.volumeAttributesClassName, right: gold, wrong: glod, create: {reports: Unschedulable}, outcome: works}
+      - field: observers.storage.log.storageClassName
+        right: standard
+        wrong: fast-ssd
+        create:
+          reports: [datalog-zk-observer-0, fast-ssd]
+          step: {says: kubectl annotate pod zk-observer-0 -n $NAMESPACE --overwrite zookeeper.quorate.dev/replace=true, action: run}
+        outcome: {reports: VolumeClassDiffers}
+      - field: observers.storage.log.volumeAttributesClassName
+        right: gold
+        wrong: glod
+        create:
+          reports: datalog-zk-observer-0
+          step: {says: kubectl annotate pod zk-observer-0 -n $NAMESPACE --overwrite zookeeper.quorate.dev/replace=true, action: run}
+        outcome: works
       - {field: observers.storage.log.labels, right: {team: shop}, wrong: {taem: shop}, outcome: works}
       - {field: observers.storage.log.annotations, right: {example.com/backup: never}, wrong: {example.com/bakcup: never}, outcome: works}
       - {field: observers.storage.log.maxSize, wrong: 1Gi, outcome: works}
@@ -336,7 +361,7 @@ setups:
         wrong: Full
         create: {reports: Ready=True, step: {says: spec.sasl.kerberos.names, action: revert}}
         edit: {reports: spec.sasl.kerberos.names}
-        recreate: {reports: Ready=}
+        recreate: {reports: Ready=True}
 
   - name: restored
     kind: ZookeeperCluster
@@ -346,7 +371,7 @@ setups:
       - field: restoreFrom.storage.claimName
         right: backups
         wrong: backup
-        create: {reports: [Unschedulable, backup]}
+        create: {reports: '"backup" not found'}
         edit: works
         recreate: {reports: RestoreRefused}
         omit: rejected
@@ -406,10 +431,18 @@ setups:
   - name: adopted
     kind: ZookeeperCluster
     needs: [servers_to_adopt]
+    # The default address of the AdminServer depends on whether the operator has found the previous StatefulSet.
+    spec: {config: {admin.serverAddress: 127.0.0.1}}
     rows:
       - {field: adopt, wrong: null, create: {reports: NameConflict}, outcome: {reports: spec.adopt}}
-      - {field: adopt.from, right: StatefulSet, wrong: PravegaOperator, outcome: {reports: Ready=}, omit: rejected}
-      - {field: adopt.subPath, right: data, wrong: zookeeper, outcome: {reports: spec.adopt.subPath}, omit: {reports: spec.adopt.subPath}}
+      - {field: adopt.from, right: StatefulSet, wrong: PravegaOperator, outcome: works, omit: rejected}
+      - field: adopt.subPath
+        right: data
+        wrong: zookeeper
+        create: {reports: [CrashLoop, the volume is empty]}
+        edit: {reports: Ready=True}
+        recreate: {reports: [RetainedDataMismatch, "spec.adopt.subPath: data"]}
+        omit: {reports: [RetainedDataMismatch, "spec.adopt.subPath: data"]}
       - {field: adopt.services, right: [zk], wrong: [zookeeper], outcome: works}
       - {field: adopt.logins, wrong: [kafka], outcome: {reports: [InvalidSpec, spec.adopt.logins]}}
       - {field: adopt.tlsClientPort, wrong: 3181, outcome: {reports: [InvalidSpec, spec.adopt.tlsClientPort]}}

@@ -12,7 +12,7 @@ spec:
 apiVersion: v1
 kind: Service
 metadata: {name: $SOURCE}
-spec: {selector: {app: $SOURCE}, ports: [{name: client, port: 2181}]}
+spec: {selector: {app: $SOURCE}, ports: [{port: 2181}]}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -44,7 +44,8 @@ spec:
                 until getent hosts "$name"; do sleep 0.2; done
                 echo "server.$((n + 1))=$name:2888:3888:participant;$name:2181" >>/volume/conf/zoo.cfg
               done
-              export SERVER_JVMFLAGS=-Xmx96m
+              echo '<configuration><root level="OFF"/></configuration>' >/volume/conf/logback.xml
+              export SERVER_JVMFLAGS='-Xmx96m -Dsun.net.inetaddr.ttl=0'
               exec zkServer.sh --config /volume/conf start-foreground
   volumeClaimTemplates:
     - metadata: {name: data}

@@ -18,7 +18,7 @@ import java.util.stream.Gatherers;
  */
 final class Lane implements Runnable {
   /** Longer lanes start fewer servers, but leave fewer lanes to run in parallel. */
-  private static final int MAX_TRIALS = 12;
+  private static final int MAX_TRIALS = 16;
 
   private final Platform platform;
   private final Map<Trial, CompletableFuture<Void>> results = new LinkedHashMap<>();

@@ -35,7 +35,8 @@ final class Platform implements AutoCloseable {
   Platform() throws IOException, GeneralSecurityException {
     Policies.install(local);
     var settings = new HashMap<>(SlowMachineSettings.OPERATOR_ENV);
-    settings.put("QUORATE_RESYNC", "3s");
+    settings.put("QUORATE_RESYNC", "5s");
+    settings.put("QUORATE_DIAGNOSIS_INTERVAL", "5m");
     settings.put("QUORATE_CONCURRENT_CHANGES", "1000");
     local.startOperator(settings);
   }

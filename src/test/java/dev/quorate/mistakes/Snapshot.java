@@ -2,10 +2,13 @@ package dev.quorate.mistakes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.model.Labels;
-import dev.quorate.testing.EnsembleObjects;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -18,22 +21,22 @@ import java.util.stream.Stream;
  * @param values by path, such as {@code Service/zk-client/spec/type}
  */
 record Snapshot(SortedMap<String, String> values) {
-  private static final Set<String> KINDS =
-      Set.of("StatefulSet", "Service", "NetworkPolicy", "PersistentVolumeClaim");
+  private static final List<Class<? extends HasMetadata>> TYPES =
+      List.of(StatefulSet.class, Service.class, NetworkPolicy.class, PersistentVolumeClaim.class);
 
-  /** What Kubernetes assigns, and what the operator records about the past. */
+  /** What Kubernetes assigns, and the labels and records of the operator. */
   private static final Pattern UNRELATED_TO_SPEC =
       Pattern.compile(
-          ".*/(clusterIP|nodePort|volumeName|hostAliases|%s/).*".formatted(Labels.GROUP));
+          ".*/(clusterIP|nodePort|volumeName|hostAliases|app.kubernetes.io/|%s/).*"
+              .formatted(Labels.GROUP));
 
   private static final Pattern HASH = Pattern.compile("\\b[0-9a-f]{8,}\\b");
 
   static Snapshot of(Sandbox sandbox) {
     var snapshot = new Snapshot(new TreeMap<>());
     var serialization = sandbox.client().getKubernetesSerialization();
-    new EnsembleObjects(sandbox.client(), Sandbox.ENSEMBLE)
-        .all()
-        .filter(object -> KINDS.contains(object.getKind()))
+    TYPES.stream()
+        .flatMap(type -> list(sandbox, type))
         .forEach(object -> {
           var json = serialization.convertValue(object, JsonNode.class);
           String name = object.getKind() + "/" + object.getMetadata().getName();
@@ -44,6 +47,11 @@ record Snapshot(SortedMap<String, String> values) {
     snapshot.values.replaceAll((_, value) ->
         HASH.matcher(value.replace(sandbox.namespace(), "NAMESPACE")).replaceAll("HASH"));
     return snapshot;
+  }
+
+  private static <T extends HasMetadata> Stream<T> list(Sandbox sandbox, Class<T> type) {
+    var labels = Labels.clusterSelector(Sandbox.ENSEMBLE);
+    return sandbox.client().resources(type).withLabels(labels).list().getItems().stream();
   }
 
   private void add(String path, JsonNode node) {

@@ -37,14 +37,16 @@ record Subject(Sandbox sandbox, String kind, String name) {
     }
   }
 
-  /** Deletes the resource, and waits until an ensemble has left only its PVCs. */
+  /** Deletes the resource, and waits until the objects that it owned are gone. */
   void delete() {
     resource().delete();
     Eventually.holds(
         name + " is deleted",
         () ->
             resource().get() == null
-                && new EnsembleObjects(sandbox.client(), name).hasOnlyPvcsLeft(),
+                && new EnsembleObjects(sandbox.client(), name)
+                    .all()
+                    .allMatch(object -> object.getMetadata().getOwnerReferences().isEmpty()),
         this::status);
   }
 
@@ -59,7 +61,7 @@ record Subject(Sandbox sandbox, String kind, String name) {
     return seen.get();
   }
 
-  /** Returns the conditions and blockers, if they refer to the current spec. */
+  /** Returns the conditions, blockers and member states, if they refer to the current spec. */
   String status() {
     var resource =
         sandbox
@@ -81,6 +83,14 @@ record Subject(Sandbox sandbox, String kind, String name) {
                   describe(condition)));
     }
     resource.at("/status/blocked").forEach(blocker -> lines.add("blocked " + describe(blocker)));
+    for (var member : resource.at("/status/members")) {
+      lines.add(
+          "%s %s: %s"
+              .formatted(
+                  member.path("name").asText(),
+                  member.path("state").asText(),
+                  member.path("message").asText()));
+    }
     return lines.toString();
   }
 
