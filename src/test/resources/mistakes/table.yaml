@@ -45,8 +45,8 @@ setups:
       - {field: stopped, wrong: true, outcome: {reports: Paused=True Stopped, outage: true}}
       - {field: jvm.heap, wrong: 512Mi, outcome: {reports: [InvalidSpec, spec.jvm.heap]}}
       - {field: jvm.options, wrong: [-XX:+UseG1], outcome: {reports: [CrashLoop, UseG1]}}
-      - {field: tls.clients, wrong: Required, outcome: {reports: Ready=True, outage: true}}
-      - {field: sasl.clients, wrong: Required, outcome: {reports: Ready=True, outage: true}}
+      - {field: tls.clients, wrong: Required, outcome: {reports: Ready=True, outage: true}, edit: {reports: SwitchingTls}}
+      - {field: sasl.clients, wrong: Required, outcome: {reports: Ready=True, outage: true}, edit: {reports: ConfigurationChanged}}
       - field: rollout.paused
         wrong: true
         with: {logging: {level: WARN}}
@@ -264,7 +264,7 @@ setups:
       - {field: observers.storage.acknowledgeDataLoss, wrong: true, outcome: works}
       - {field: observers.storage.retention.whenDeleted, wrong: Delete, outcome: works}
       - {field: observers.storage.retention.whenScaled, wrong: Delete, outcome: works}
-      - {field: observers.storage.data.size, right: 1Gi, wrong: 100Gi, outcome: {reports: exceeded quota}, omit: rejected, knownFault: create}
+      - {field: observers.storage.data.size, right: 1Gi, wrong: 100Gi, outcome: {reports: exceeded quota}, omit: rejected}
       - field: observers.storage.data.storageClassName
         right: standard
         wrong: fast-ssd
@@ -359,8 +359,8 @@ setups:
       - {field: sasl.kerberos.rules, right: ["RULE:[1:$1]"], wrong: ["RULE:[2:$1]"], outcome: works}
       - field: sasl.kerberos.names
         wrong: Full
-        create: {reports: Ready=True, step: {says: spec.sasl.kerberos.names, action: revert}}
-        edit: {reports: spec.sasl.kerberos.names}
+        create: {reports: Ready=True, step: {says: revert the change, action: revert}}
+        edit: {reports: "spec.sasl.kerberos: cannot change"}
         recreate: {reports: Ready=True}
 
   - name: restored
@@ -578,9 +578,9 @@ setups:
     ready: [Ready=True, LogStored=True]
     spec: {clusterRef: {name: zk}, schedule: "@yearly", continuous: true}
     rows:
-      - {field: storage.s3.bucket, right: backups, wrong: bakcups, create: {reports: [LogStored=False, bakcups]}}
+      - {field: storage.s3.bucket, right: backups, wrong: bakcups, create: {reports: [LogStored=False, kubectl logs]}}
       - {field: storage.s3.endpoint, right: "http://$S3", wrong: "https://$S3", create: {reports: [LogStored=False, kubectl logs]}}
-      - {field: storage.s3.region, right: us-east-1, wrong: eu-west-1, create: {reports: [LogStored=False, eu-west-1]}}
+      - {field: storage.s3.region, right: us-east-1, wrong: eu-west-1, create: {reports: [LogStored=False, kubectl logs]}}
       - {field: storage.s3.secretName, right: s3, wrong: s3-keys, create: {reports: [LogStored=False, s3-keys]}}
       - {field: storage.s3.forcePathStyle, wrong: false, create: works}
       - {field: storage.s3.kmsKeyId, wrong: alias/bakcups, create: works}

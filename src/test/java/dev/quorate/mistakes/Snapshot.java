@@ -68,16 +68,19 @@ record Snapshot(SortedMap<String, String> values) {
     return Stream.concat(expected.values.keySet().stream(), values.keySet().stream())
         .distinct()
         .filter(path -> !Objects.equals(expected.values.get(path), values.get(path)))
-        .filter(path -> !expected.isOfFormerMember(path))
+        .filter(path -> !expected.isRetained(path))
         .map(path ->
             "%s is %s instead of %s".formatted(path, values.get(path), expected.values.get(path)))
         .toList();
   }
 
-  /** The operator retains the PVC and the Service of a member that the spec no longer has. */
-  private boolean isOfFormerMember(String path) {
+  /**
+   * The operator retains the PVC and the Service of a member that the spec no longer has, and a
+   * Service that {@code adopt.services} no longer names.
+   */
+  private boolean isRetained(String path) {
     String object = path.replaceFirst("^([^/]+/[^/]+/).*", "$1");
-    return object.matches("(PersistentVolumeClaim/|Service/zk-member-).*")
+    return object.matches("(PersistentVolumeClaim/|Service/zk-member-|Service/(?!zk-)).*")
         && values.keySet().stream().noneMatch(own -> own.startsWith(object));
   }
 }
