@@ -137,7 +137,7 @@ class SafeguardTest {
                 new Transitions(simOperator, false),
                 List.of(),
                 EnumSet.of(Invariant.RESTART_KEEPS_QUORUM))
-            .run(SimState.serving(3, 3).withOtherTemplate(), FaultBudget.NONE, STATES)
+            .run(beforeFirstRestart(simOperator), FaultBudget.NONE, STATES)
             .counterexample()
             .orElseThrow();
     assertThat(counterexample.trace()).containsExactly("operator", "operator");
@@ -156,6 +156,11 @@ class SafeguardTest {
         .containsExactly("leader is cut off", "elects 2", "slow operator");
   }
 
+  /** The first reconciliation of a change only gives the StatefulSet the new template. */
+  private static SimState beforeFirstRestart(SimOperator simOperator) {
+    return simOperator.reconcile(SimState.serving(3, 3).withOtherTemplate()).simState();
+  }
+
   private static StateSpaceSearch.Result searchRollingRestart(Set<Safeguard> disabled, int states) {
     var simOperator = new SimOperator(disabled);
     return new StateSpaceSearch(
@@ -163,8 +168,7 @@ class SafeguardTest {
             new Transitions(simOperator, false),
             List.of(),
             EnumSet.allOf(Invariant.class))
-        .run(
-            SimState.serving(3, 3).withOtherTemplate(), FaultBudget.NONE.faults(1).slow(1), states);
+        .run(beforeFirstRestart(simOperator), FaultBudget.NONE.faults(1).slow(1), states);
   }
 
   @Test
