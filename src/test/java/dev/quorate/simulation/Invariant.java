@@ -274,7 +274,13 @@ enum Invariant {
 
   abstract boolean isViolated(SimState before, SimState after, Actor actor);
 
-  /** These invariants also hold while the user has the members stopped. */
+  /** Such an ensemble forms again with the voters of the spec, so its old membership is void. */
+  private static boolean hasLostAllEphemeralData(SimState state) {
+    return state.has(SimState.Option.EPHEMERAL)
+        && state.members().stream().noneMatch(m -> m.disk().hasServed());
+  }
+
+  /** These invariants also hold while the user has the members stopped, or no data is left. */
   private boolean holdsDuringOutage() {
     return switch (this) {
       case NOTHING_LOST,
@@ -294,8 +300,9 @@ enum Invariant {
 
   static Optional<Invariant> findViolated(
       SimState before, SimState after, Actor actor, Set<Invariant> invariants) {
+    boolean isOutage = before.lineage().isOutageWanted() || hasLostAllEphemeralData(before);
     for (Invariant invariant : invariants) {
-      boolean applies = !before.lineage().isOutageWanted() || invariant.holdsDuringOutage();
+      boolean applies = !isOutage || invariant.holdsDuringOutage();
       if (applies && invariant.isViolated(before, after, actor)) {
         return Optional.of(invariant);
       }
