@@ -439,7 +439,7 @@ setups:
       - field: adopt.subPath
         right: data
         wrong: zookeeper
-        create: {reports: [CrashLoop, the volume is empty]}
+        create: {reports: [CrashLoop, spec.adopt.subPath]}
         edit: {reports: Ready=True}
         recreate: {reports: [RetainedDataMismatch, "spec.adopt.subPath: data"]}
         omit: {reports: [RetainedDataMismatch, "spec.adopt.subPath: data"]}

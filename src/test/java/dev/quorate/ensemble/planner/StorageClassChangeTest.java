@@ -3,10 +3,12 @@ package dev.quorate.ensemble.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.ensemble.desired.config.MemberScripts;
+import dev.quorate.ensemble.desired.pod.MemberVolumes;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
+import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Role;
 import dev.quorate.testing.Ensembles;
@@ -15,6 +17,7 @@ import dev.quorate.testing.Renderings;
 import dev.quorate.testing.VolumeStateBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -247,6 +250,22 @@ class StorageClassChangeTest {
   }
 
   // A new size at the same time
+
+  @Test
+  void smallerSizeReachesTheFirstObserverWhosePvcWasRefused() {
+    var tooLarge =
+        Ensembles.of(3).observers(1).storage(Ensembles.persistent("100Gi", "standard")).build();
+    var state = standard(ObservedStates.healthy(3).observerReplicas(1)).build();
+    var sets = new EnumMap<>(state.statefulSets());
+    var templates = MemberVolumes.pvcTemplates(tooLarge, Role.OBSERVER);
+    sets.computeIfPresent(
+        Role.OBSERVER, (_, set) -> new StatefulSetFacts(set.version(), 1, templates, List.of()));
+    var corrected =
+        Ensembles.of(3).observers(1).storage(Ensembles.persistent("10Gi", "standard")).build();
+
+    assertThat(next(corrected, VolumeStateBuilder.withStatefulSets(state, sets)))
+        .containsExactly("orphan the pods of zk-observer");
+  }
 
   @Test
   void volumesOfTheOldClassAreNotExpanded() {
