@@ -361,7 +361,7 @@ setups:
         wrong: Full
         create: {reports: Ready=True, step: {says: revert the change, action: revert}}
         edit: {reports: "spec.sasl.kerberos: cannot change"}
-        recreate: {reports: Ready=True}
+        recreate: {reports: Ready=True, step: {says: "spec.sasl.kerberos: cannot change", action: recreate}}
 
   - name: restored
     kind: ZookeeperCluster
