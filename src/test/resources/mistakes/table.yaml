@@ -414,7 +414,10 @@ setups:
       - field: restoreFrom.storage.s3.endpoint
         right: http://$S3
         wrong: https://$S3
-        create: {reports: CrashLoop}
+        # Each attempt takes a minute, and the operator does not interrupt a restore that is running.
+        create:
+          reports: [CrashLoop, request to S3 failed]
+          step: {says: also delete pod zk-0, action: run, command: kubectl delete pod zk-0}
         edit: works
         recreate: {reports: RestoreRefused}
         omit: {notApplicable: "Without an endpoint, the manifest refers to AWS, which no test may contact."}
