@@ -130,7 +130,6 @@ final class PodReader {
     return Set.copyOf(flags);
   }
 
-  /** A restore that runs is left to finish, because the user may have removed the field early. */
   private static boolean hasOutdatedRestore(Pod pod, StatefulSet set) {
     var desired =
         Optional.ofNullable(set.getSpec().getTemplate())
@@ -138,10 +137,19 @@ final class PodReader {
             .map(metadata -> NullSafe.annotations(metadata).get(Labels.RESTORE_SOURCE));
     return !desired.equals(annotation(pod, Labels.RESTORE_SOURCE))
         && initContainerStatus(pod, ResourceKeys.RESTORE_CONTAINER)
-            .map(PodReader::state)
-            .noneMatch(state ->
-                state instanceof ContainerState.Running
-                    || (state instanceof ContainerState.Terminated(Exit exit) && exit.code() == 0));
+            .noneMatch(restore -> mustFinish(restore, desired.isPresent()));
+  }
+
+  /**
+   * A running restore finishes, because the user may have removed the field early. Only a different
+   * source interrupts one that has failed before, since each attempt can take minutes.
+   */
+  private static boolean mustFinish(ContainerStatus restore, boolean hasOtherSource) {
+    return switch (state(restore)) {
+      case ContainerState.Running _ -> !hasOtherSource || restarts(restore) == 0;
+      case ContainerState.Terminated(Exit exit) -> exit.code() == 0;
+      default -> false;
+    };
   }
 
   private static boolean isEvicted(Pod pod) {

@@ -141,7 +141,7 @@ public record PodFacts(
     NO_SYNC_GUARD,
     /**
      * The pod template restores {@code spec.restoreFrom} differently than this pod, whose restore
-     * is neither running nor complete.
+     * has not started or has failed.
      */
     OUTDATED_RESTORE,
     /** The server closes plaintext sessions. */

@@ -78,14 +78,17 @@ class PodReaderTest {
       delimiter = '|',
       textBlock =
           """
-          a    | waiting: {reason: CrashLoopBackOff} | false
-          b    | waiting: {reason: CrashLoopBackOff} | true
-          null | ''                                  | true
-          b    | terminated: {exitCode: 1}           | true
-          null | running: {}                         | false
-          null | terminated: {exitCode: 0}           | false
+          a    | waiting: {reason: CrashLoopBackOff} | 1 | false
+          b    | waiting: {reason: CrashLoopBackOff} | 1 | true
+          null | ''                                  | 0 | true
+          b    | terminated: {exitCode: 1}           | 0 | true
+          b    | running: {}                         | 0 | false
+          b    | running: {}                         | 1 | true
+          null | running: {}                         | 1 | false
+          null | terminated: {exitCode: 0}           | 0 | false
           """)
-  void restoreIsOutdatedUnlessItRunsOrHasFinished(String source, String state, boolean outdated) {
+  void restoreIsOutdatedUnlessItRunsOrHasFinished(
+      String source, String state, int restarts, boolean outdated) {
     var set =
         Yaml.parse(
             StatefulSet.class,
@@ -97,11 +100,12 @@ class PodReaderTest {
             Pod.class,
             """
             metadata: {name: zk-0, creationTimestamp: '2026-07-01T12:00:00Z', annotations: {%s: a}}
-            status: {initContainerStatuses: [{name: %s, state: {%s}}]}
+            status: {initContainerStatuses: [{name: %s, state: {%s}, restartCount: %s}]}
             """,
             Labels.RESTORE_SOURCE,
             ResourceKeys.RESTORE_CONTAINER,
-            state);
+            state,
+            restarts);
 
     var facts =
         PodReader.read(pod, Optional.of(set), new VoterHostAliases(Map.of()), Optional.empty());
