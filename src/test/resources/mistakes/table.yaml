@@ -414,10 +414,7 @@ setups:
       - field: restoreFrom.storage.s3.endpoint
         right: http://$S3
         wrong: https://$S3
-        # Each attempt takes a minute, and the operator does not interrupt a restore that is running.
-        create:
-          reports: [CrashLoop, request to S3 failed]
-          step: {says: also delete pod zk-0, action: run, command: kubectl delete pod zk-0}
+        create: {reports: [CrashLoop, request to S3 failed]}
         edit: works
         recreate: {reports: RestoreRefused}
         omit: {notApplicable: "Without an endpoint, the manifest refers to AWS, which no test may contact."}
@@ -468,6 +465,7 @@ setups:
           - server.2=old-1.old-headless.$NAMESPACE.svc.cluster.local:2888:3888;2181
           - server.3=old-3.old-headless.$NAMESPACE.svc.cluster.local:2888:3888;2181
         outcome: {reports: MoveHeld}
+        edit: {reports: spec.migrateFrom.servers}
         omit: rejected
       - {field: migrateFrom.until, right: Following, wrong: Moved, outcome: {reports: MoveHeld}}
 

@@ -11,6 +11,7 @@ import dev.quorate.ensemble.state.health.EphemeralData;
 import dev.quorate.ensemble.state.health.LeaderAbsence;
 import dev.quorate.ensemble.state.health.QuorumSummary;
 import dev.quorate.model.Reason;
+import dev.quorate.model.ServerLine;
 
 /**
  * Handles an ensemble without a quorum, whose membership cannot be changed. It replaces pods that
@@ -45,11 +46,26 @@ public final class NoQuorumRule implements PlanningRule {
         absence.reason(),
         absence.describe()
             + quorumDetail
+            + describeSilentSourceServers(input)
             + keptPods
             + describeMissingConfirmations(input)
             + "; "
             + UnsyncedMembers.describe(input)
             + remedy);
+  }
+
+  /** During a migration, the leader may only seem absent because the spec has a wrong host. */
+  private static String describeSilentSourceServers(PlanInput input) {
+    var source = input.state().source();
+    var silent =
+        source.servers().stream()
+            .filter(server -> source.probeResult(server.id()).ifKnown().isEmpty())
+            .map(ServerLine::host)
+            .toList();
+    return silent.isEmpty()
+        ? ""
+        : "; no response from %s; check spec.migrateFrom.servers"
+            .formatted(String.join(", ", silent));
   }
 
   private static String describeMissingConfirmations(PlanInput input) {
