@@ -47,7 +47,7 @@ class PartsTest(unittest.TestCase):
     def test_every_class_and_method_that_a_part_names_exists(self) -> None:
         for part in PARTS.values():
             with self.subTest(part.name):
-                methods_of(part.steps)
+                self.assertTrue(methods_of(part.steps))
 
     def test_every_exclusion_excludes_something(self) -> None:
         names = [
