@@ -152,17 +152,21 @@ final class SimOperator {
     if (key.options().contains(Option.STOPPED)) {
       ensemble.stopped();
     }
-    if (key.options().contains(Option.AWAITS_APPROVAL)) {
-      ensemble.requireApproval();
-    }
-    if (key.options().contains(Option.WINDOW_CLOSED)) {
-      ensemble.windows(DISTANT_WINDOW);
-    }
-    if (key.options().contains(Option.ROLLOUT_PAUSED)) {
-      ensemble.rolloutPaused();
-    }
+    addHolds(ensemble, key.options());
     key.request().ifPresent(ensemble::newHistory);
     return ensemble;
+  }
+
+  private static void addHolds(Ensembles ensemble, Set<Option> options) {
+    if (options.contains(Option.AWAITS_APPROVAL)) {
+      ensemble.requireApproval();
+    }
+    if (options.contains(Option.WINDOW_CLOSED)) {
+      ensemble.windows(DISTANT_WINDOW);
+    }
+    if (options.contains(Option.ROLLOUT_PAUSED)) {
+      ensemble.rolloutPaused();
+    }
   }
 
   /** An ensemble with an approval is not cached, because the approval changes. */

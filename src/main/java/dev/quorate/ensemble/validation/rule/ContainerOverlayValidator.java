@@ -46,19 +46,7 @@ record ContainerOverlayValidator(String podPath, ValidationReport report, Config
   }
 
   private void checkServerContainer(String field, JsonNode container) {
-    container.forEachEntry((key, _) -> {
-      if (key.equals("envFrom")) {
-        report.reject(
-            field + ".envFrom",
-            "could set variables that are reserved for the operator and ZooKeeper's start script",
-            "list each variable in env, with valueFrom");
-      } else if (!ALLOWED_FIELDS.contains(key)) {
-        report.reject(
-            field + "." + MessageValues.pathSegment(key),
-            "cannot be set for the zookeeper container, because the operator manages this field",
-            "resources".equals(key) ? "remove it and set " + podPath + ".resources" : "remove it");
-      }
-    });
+    container.forEachEntry((key, _) -> checkServerField(field, key));
     for (JsonNode variable : container.path("env")) {
       String name = variable.path("name").asText();
       if (name.isEmpty() || RESERVED_ENV_VAR.matcher(name).matches()) {
@@ -82,6 +70,20 @@ record ContainerOverlayValidator(String podPath, ValidationReport report, Config
                     : " is not an absolute path"),
             "use a different mountPath, for example under /mnt");
       }
+    }
+  }
+
+  private void checkServerField(String field, String key) {
+    if (key.equals("envFrom")) {
+      report.reject(
+          field + ".envFrom",
+          "could set variables that are reserved for the operator and ZooKeeper's start script",
+          "list each variable in env, with valueFrom");
+    } else if (!ALLOWED_FIELDS.contains(key)) {
+      report.reject(
+          field + "." + MessageValues.pathSegment(key),
+          "cannot be set for the zookeeper container, because the operator manages this field",
+          "resources".equals(key) ? "remove it and set " + podPath + ".resources" : "remove it");
     }
   }
 
