@@ -236,7 +236,7 @@ RELEASE = Part(
     "release",
     "a sample of every area on a real node, to run before a release",
     [
-        # 80 minutes
+        # 83 minutes
         Step(
             ONE_NODE,
             only=(
@@ -255,6 +255,7 @@ RELEASE = Part(
                 "RecoverE2E#recoveryServesSurvivingMembersDataToExistingClients",
                 "EphemeralE2E",
                 "DataDivergenceE2E",
+                "CorrectedMistakesE2E",
             ),
         ),
         # 10 minutes
