@@ -20,7 +20,8 @@ public final class ShellLine {
    */
   public static final Pattern PROGRAM =
       Pattern.compile(
-          "kubectl zk(?= [a-z])|helm(?= uninstall \\S+ -n )|flux(?= suspend )"
+          "kubectl zk(?= [a-z])|flux(?= suspend )"
+              + "|helm(?= uninstall \\S+ -n | upgrade \\S+ \\S+ --namespace )"
               + "|kubectl(?= (?:-n|annotate|apply|auth|cordon|cp|create|debug|delete|describe|drain"
               + "|edit|events|exec|explain|get|label|logs|patch|port-forward|rollout|scale|taint"
               + "|top|uncordon|wait)\\b)");
