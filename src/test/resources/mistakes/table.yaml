@@ -435,7 +435,12 @@ setups:
     spec: {config: {admin.serverAddress: 127.0.0.1}}
     rows:
       - {field: adopt, wrong: null, create: {reports: NameConflict}, outcome: {reports: spec.adopt}}
-      - {field: adopt.from, right: StatefulSet, wrong: PravegaOperator, outcome: works, omit: rejected}
+      - field: adopt.from
+        right: StatefulSet
+        wrong: PravegaOperator
+        create: {reports: [AdoptionHeld, spec.adopt.from]}
+        outcome: works
+        omit: rejected
       - field: adopt.subPath
         right: data
         wrong: zookeeper

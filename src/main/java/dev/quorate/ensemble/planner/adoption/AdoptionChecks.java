@@ -117,7 +117,19 @@ final class AdoptionChecks {
         .or(() -> checkLogDirectory(state))
         .or(() -> checkMinVersion(state))
         .or(() -> checkNotStaticAndEphemeral(ensemble, state))
+        .or(() -> checkNotStaticForPravega(ensemble, state))
         .or(() -> checkMembersMatchSpec(ensemble, state));
+  }
+
+  /** A member expects the dynamic configuration of pravega's operator on its volume. */
+  private static Optional<Blocker> checkNotStaticForPravega(
+      Ensemble ensemble, ObservedState state) {
+    return !ensemble.names().origin().isAdoptedStatefulSet()
+            && state.quorum().config().ifKnown().orElseThrow().version() == 0
+        ? blocked(
+            "the servers have a static configuration, which pravega's operator never uses, so they"
+                + " could not restart as members; set spec.adopt.from to StatefulSet")
+        : Optional.empty();
   }
 
   /** The operator's StatefulSet would have other pods, and with them other volumes. */

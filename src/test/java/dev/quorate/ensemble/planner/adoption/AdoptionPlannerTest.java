@@ -234,7 +234,7 @@ class AdoptionPlannerTest {
             .map(server -> server.withHost(server.host().replaceFirst("\\.svc.*", "")))
             .toList();
 
-    var plan = plan(PODS_RELABELLED, states.committed(new QuorumConfig(0, servers)));
+    var plan = plan(PODS_RELABELLED, states.committed(new QuorumConfig(1L << 32, servers)));
 
     assertThat(plan.actions())
         .anyMatch(a -> a instanceof Action.Apply(ConfigMap map) && isFormed(map))
@@ -303,5 +303,14 @@ class AdoptionPlannerTest {
         steps.planWithActualRevisions(ADOPTED, ObservedStates.healthy(3)),
         Reason.ADOPTION_HELD,
         "remove spec.adopt");
+  }
+
+  @Test
+  void staticConfigurationIsNotAdoptedAsThatOfPravega() {
+    var servers =
+        ADOPTED.voterIds().stream().map(id -> ADOPTED.names().serverLine(id, Role.VOTER)).toList();
+    var states = ObservedStates.formedByOtherOperator(3).committed(new QuorumConfig(0, servers));
+
+    assertBlocked(plan(RELEASED, states), Reason.ADOPTION_HELD, "spec.adopt.from to StatefulSet");
   }
 }
