@@ -5,12 +5,16 @@
 
 # The StatefulSet exists by now, so with whenDeleted: Delete, the deletion of the resource would delete the data.
 readonly RECREATE="make sure that spec.storage.retention.whenDeleted is Retain, and recreate the ZookeeperCluster"
+readonly FIRST_OBSERVER_ID=101
 
 # Sets $foreign to the short reason $1, and $foreign_details to the further arguments.
 mark_as_foreign() {
   foreign=$1
   foreign_details=${*:2}
-  if names_me "$membership"; then
+}
+
+refuse_foreign_data_while_listed() {
+  if [[ -n $foreign ]] && names_me "$membership"; then
     refuse "$FOREIGN_VOLUME" "$foreign_details"
   fi
 }
@@ -23,6 +27,7 @@ check_identity() {
       mark_as_foreign "the volume belongs to another member" \
         "the volume at $volume belongs to server.$found, but this pod is server.$id. Nothing was changed.$(first_id_advice "$found")" \
         "Bind the PVC to its original volume or, if this data can be deleted, annotate the pod with zookeeper.quorate.dev/replace=true."
+      refuse_foreign_data_while_listed
     fi
   done
 }
@@ -52,6 +57,10 @@ check_log_layout() {
       "the volume at $data has its transaction logs on a log volume, which this pod does not have. Nothing was changed." \
       "To use the data, $RECREATE with spec.storage.log."
   fi
+  # An observer's own data is only a copy, which it can fetch again without leaving the ensemble.
+  if ((id < FIRST_OBSERVER_ID)); then
+    refuse_foreign_data_while_listed
+  fi
 }
 
 # Every release has left the configuration of the last start on the data volume.
@@ -79,6 +88,7 @@ check_own_name_on_volume() {
     "the volume at $data comes from another cluster: in ${1##*/}, server.$id is not $own_name. Nothing was changed." \
     "If you added or removed spec.adopt, $RECREATE as it was." \
     "To discard the data and join empty, delete the PVC; to import the data, copy it from its source with a ZooKeeper client."
+  refuse_foreign_data_while_listed
 }
 
 # Succeeds if a voter of the membership list serves, which it does only as a part of a quorum.

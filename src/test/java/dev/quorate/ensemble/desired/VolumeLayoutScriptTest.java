@@ -92,6 +92,22 @@ class VolumeLayoutScriptTest extends MemberScriptTestBase {
     assertThat(member.listFiles(member.dataDir(), "set-aside-*")).hasSize(1);
   }
 
+  @Test
+  void observerWithADifferentLayoutCopiesTheDataAgain() throws Exception {
+    member = ensemble.observer(0);
+    serverLines = new ArrayList<>(serverLines);
+    serverLines.add(member.serverLine("observer"));
+    ensemble.membership(serverLines);
+    writeDatabaseWithLog();
+    member.withLogVolume();
+    assertRefusedWithoutChanges("while no quorum serves");
+
+    var serving = Map.of("srvr", "Mode: leader\n");
+    try (var _ = new FakeFourLetterWordServer(voters.getLast(), serving, new ArrayList<>())) {
+      assertThat(member.startAndAwaitExit().output()).contains("joins as an observer");
+    }
+  }
+
   /** The other two voters can form the quorum before the kubelet shows this one its permission. */
   @Test
   void voterThatStartsLateInANewEnsembleDoesNotReportAWipedDisk() throws Exception {
