@@ -52,8 +52,12 @@ class StatusPropertiesTest {
       ReconcileSummary summary,
       ZookeeperClusterStatus status) {
     private boolean losesEphemeralData() {
+      return hasStage(Reason.EPHEMERAL_DATA_LOST);
+    }
+
+    private boolean hasStage(Reason reason) {
       return summary instanceof ReconcileSummary.Planned planned
-          && planned.plan().stage().reason() == Reason.EPHEMERAL_DATA_LOST;
+          && planned.plan().stage().reason() == reason;
     }
 
     private void check(Consumer<Run> property) {
@@ -248,9 +252,7 @@ class StatusPropertiesTest {
     var runs =
         RUNS.stream()
             .filter(run -> run.previous().formed() != null && !run.losesEphemeralData())
-            .filter(run ->
-                run.status().blocked().stream()
-                    .noneMatch(blocked -> blocked.reason().equals("RetainedDataMismatch")))
+            .filter(run -> !run.hasStage(Reason.RETAINED_DATA_MISMATCH))
             .toList();
     assertThat(runs).hasSizeGreaterThan(SEEDS / 4);
     checkAll(runs, run -> assertThat(run.status().formed()).isEqualTo(run.previous().formed()));
