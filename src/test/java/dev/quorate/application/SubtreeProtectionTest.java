@@ -161,15 +161,16 @@ class SubtreeProtectionTest extends UserZnodeTestBase {
 
   @Test
   void nestedZnodeWarnsIfOnlyTheOuterOneProtectsEverything() throws Exception {
-    startApplication("outer", "Password", ", protect: Everything").close();
-    fixture.znode("shop", "inner", "path: /shop/outer/inner, owner: outer");
+    startApplication("strict", "Password", ", protect: Everything").close();
+    fixture.znode("shop", "lenient", "path: /shop/strict/lenient, owner: strict");
     awaitCondition(
-        "shop", "inner", "Ready", "True", "ZookeeperZnode outer has protect: Everything");
+        "shop", "lenient", "Ready", "True", "ZookeeperZnode strict has protect: Everything");
 
-    fixture.znode("shop", "inner", "path: /shop/outer/inner, owner: outer, protect: Everything");
+    fixture.znode(
+        "shop", "lenient", "path: /shop/strict/lenient, owner: strict, protect: Everything");
 
     fixture.await(() ->
-        assertThat(fixture.conditionText("shop", "inner", "Ready"))
+        assertThat(fixture.conditionText("shop", "lenient", "Ready"))
             .startsWith("True")
             .doesNotContain("protect: Everything"));
   }
