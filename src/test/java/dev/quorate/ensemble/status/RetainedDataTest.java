@@ -94,7 +94,7 @@ class RetainedDataTest {
   @CsvSource({"4, 1 2 3", "4, 2 3", "4, 1 2", "4, 3", "2, 2 3", "11, 1 2 3", "0, 1 2 3"})
   void omittedFirstServerIdIsRefused(int first, String members) {
     var states = ObservedStates.justCreated(3).committed(first, first + 1, first + 2);
-    for (String member : members.split(" ")) {
+    for (String member : members.split(" ", -1)) {
       withReleasedPvcs(states, Integer.parseInt(member));
     }
 
