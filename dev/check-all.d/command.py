@@ -119,6 +119,7 @@ def main(root: Path, description: str) -> None:
         records = Records(folder)
         runner = Runner(root, records, arguments.again)
         if arguments.list:
+            signal.signal(signal.SIGPIPE, signal.SIG_DFL)  # ends quietly in a pipe to head
             list_parts(parts, runner, records, with_classes=bool(arguments.parts))
             return
         check_prerequisites(parts, runner)
