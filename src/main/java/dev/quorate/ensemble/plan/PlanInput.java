@@ -82,9 +82,14 @@ public record PlanInput(
 
   /** Returns the command that requests new volumes for the member. */
   public String replaceCommand(MemberId id) {
+    return replaceCommand(ensemble.names(), id);
+  }
+
+  /** Returns the same command for code that runs without a planner input. */
+  public static String replaceCommand(ResourceNames names, MemberId id) {
     return ShellLine.format(
         "kubectl annotate pod %s -n %s --overwrite %s=true",
-        podName(id), ensemble.names().namespace(), Labels.REPLACE);
+        names.pod(id), names.namespace(), Labels.REPLACE);
   }
 
   /** Returns the pod name, which identifies a member in messages. */

@@ -1,13 +1,12 @@
 package dev.quorate.ensemble.planner.volume;
 
 import dev.quorate.ensemble.plan.Blocker;
+import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.model.Ensemble;
-import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
-import dev.quorate.model.ShellLine;
 import java.util.List;
 
 /**
@@ -38,11 +37,7 @@ public final class TerminatingPvcs {
     if (!state.quorum().isAvailable()) {
       return "keep the pod until the ensemble has a quorum, or download its data (docs/how-to/disaster-recovery.md)";
     }
-    var names = ensemble.names();
-    String command =
-        ShellLine.format(
-            "kubectl annotate pod %s -n %s --overwrite %s=true",
-            names.pod(member.id()), names.namespace(), Labels.REPLACE);
+    String command = PlanInput.replaceCommand(ensemble.names(), member.id());
     return member.id().role() == Role.VOTER && ensemble.voters() == 1
         ? "set spec.replicas to 3, and then replace the member: " + command
         : "replace the member: " + command;
