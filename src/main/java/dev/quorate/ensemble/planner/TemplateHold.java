@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Keeps a {@link PendingTemplate} out of its StatefulSet until the change may reach its first
  * member, so that a drained or deleted pod returns with the settings that it had (invariant I17).
  *
- * <p>A release takes one reconciliation of its own. It applies the template, and the step that
+ * <p>Releasing a change takes a separate reconciliation. It applies the template, and the step that
  * needs the template follows when the StatefulSet controller has seen it.
  *
  * @param held the changes that stay out of their StatefulSets

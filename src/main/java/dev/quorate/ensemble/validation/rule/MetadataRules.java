@@ -104,7 +104,9 @@ public final class MetadataRules {
     }
   }
 
-  /** The operator would revert what {@code kubectl rollout restart} writes to a key of its own. */
+  /**
+   * If the spec set {@code restartedAt}, the operator would revert {@code kubectl rollout restart}.
+   */
   private static String remedyForReservedKey(String key) {
     return key.equals(Labels.RESTARTED_AT)
         ? "remove it. To restart the members, set %s in metadata.annotations"
