@@ -282,9 +282,10 @@ class CliCommandsTest {
   }
 
   @Test
-  void doctorExitsWithOneWhileAClusterIsNotReady() {
-    var doctor = cliRunner.run("doctor", "asks");
-    assertThat(doctor.out()).contains("asks in default: not ready", "Not ready: ");
+  void doctorExitsWithOneWhileAClusterIsNotReady() throws IOException {
+    served.withCluster("empty", "asks", ClusterFactsFixture.of("waiting-for-approval").healthy());
+    var doctor = cliRunner.run("doctor", "asks", "-n", "empty");
+    assertThat(doctor.out()).contains("asks in empty: not ready", "Not ready: ");
     assertThat(doctor.exitCode()).isEqualTo(ExitCode.PROBLEMS);
   }
 

@@ -36,6 +36,7 @@ class ClusterCheckupTest {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         List.of(problems),
         List.of(),
         List.of(),
@@ -62,6 +63,7 @@ class ClusterCheckupTest {
             "ns",
             "zk",
             HEALTHY_OPERATOR,
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.of(notReady),
@@ -253,7 +255,7 @@ class ClusterCheckupTest {
     var cluster = ClusterFactsFixture.of("ready").healthy();
     assertThat(doctor(cluster)).startsWith("zk in ns: no problems");
     assertThat(doctor(cluster.withoutPod("zk-1")))
-        .startsWith("zk in ns: not ready")
-        .contains("zk-1 has no ready pod");
+        .startsWith("zk in ns: quorum available (voters: 2 of 3")
+        .contains("status out of date", "zk-1 (pod missing)");
   }
 }

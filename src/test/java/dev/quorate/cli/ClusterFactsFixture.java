@@ -7,6 +7,7 @@ import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.cli.cluster.ApplicationSummary;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.LiveMember;
+import dev.quorate.cli.cluster.OperatorHealth;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.cli.cluster.VolumeSizes;
 import dev.quorate.ensemble.diagnosis.DiagnosisFixtures;
@@ -32,6 +33,7 @@ import java.util.TreeMap;
  * code computes.
  */
 final class ClusterFactsFixture {
+  static final OperatorHealth ACTIVE_OPERATOR = new OperatorHealth(List.of(), List.of());
   static final Instant NOW = Instant.parse("2026-07-01T12:07:30Z");
 
   private static final ObjectMapper MAPPER = new ObjectMapper();

@@ -76,7 +76,8 @@ class ConsoleTest {
             apiConnection,
             facts ->
                 ClusterCheckup.of(
-                    facts, new OperatorHealth(List.of(), List.of("Cannot check the operator"))));
+                    facts, new OperatorHealth(List.of(), List.of("Cannot check the operator"))),
+            clusters -> Map.of(clusters.getFirst(), "No operator is active"));
     server = ConsoleServer.start(0, pages);
   }
 
@@ -204,7 +205,8 @@ class ConsoleTest {
               new ConsolePages(
                   context,
                   api,
-                  facts -> ClusterCheckup.of(facts, new OperatorHealth(List.of(), List.of())))) {
+                  facts -> ClusterCheckup.of(facts, new OperatorHealth(List.of(), List.of())),
+                  _ -> Map.of())) {
         assertThat(console.render("/zk/znodes", "/x'$(echo MARK)'y").html().replace("&#x27;", "'"))
             .contains(
                 "kubectl zk --context quorate-local shell zk -n default get '/x'\\''$(echo MARK)'\\''y'<");
@@ -222,7 +224,14 @@ class ConsoleTest {
 
   @Test
   void headlineDoesNotRepeatAReadyStatusThatThePodsContradict() throws Exception {
-    assertThat(get("alone").body()).contains("status out of date</span></h1>");
+    assertThat(get("alone").body())
+        .containsSubsequence(
+            "status out of date</span></h1>", "no quorum", "Last known status", "LAST STATE");
+  }
+
+  @Test
+  void listMarksEnsemblesWithoutAnActiveOperator() throws Exception {
+    assertThat(get("").body()).contains("No operator is active").containsOnlyOnce("out of date");
   }
 
   @Test

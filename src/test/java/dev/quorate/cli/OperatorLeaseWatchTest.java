@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the Lease watch with a holder whose clock differs greatly from the local one. */
 class OperatorLeaseWatchTest {
@@ -27,14 +29,18 @@ class OperatorLeaseWatchTest {
   /** Returns a Lease that is renewed every two seconds until the holder stops. */
   private Lease lease() {
     var elapsed = Math.min(clock.nanos, holderLifetime.toNanos());
+    var renewed = HOLDER_CLOCK_START.plusSeconds(elapsed / RENEW_INTERVAL.toNanos() * 2);
     return new LeaseBuilder()
         .withNewMetadata()
         .withNamespace("quorate-system")
+        .addNewManagedField()
+        .withTime(renewed.toInstant().toString())
+        .endManagedField()
         .endMetadata()
         .withNewSpec()
         .withHolderIdentity(holder)
         .withLeaseDurationSeconds(15)
-        .withRenewTime(HOLDER_CLOCK_START.plusSeconds(elapsed / RENEW_INTERVAL.toNanos() * 2))
+        .withRenewTime(renewed)
         .endSpec()
         .build();
   }
@@ -72,5 +78,34 @@ class OperatorLeaseWatchTest {
     holder = "";
     assertThat(observe().isHeld()).isFalse();
     assertThat(clock.nanos).isZero();
+  }
+
+  private ObservedLease observeBriefly(int localSeconds) {
+    var now = HOLDER_CLOCK_START.toInstant().plusSeconds(localSeconds);
+    return watch.observeBriefly(now).ifKnown().orElseThrow().orElseThrow();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, 2, 0",
+    "true, 3600, 2000",
+    "true, -3600, 2000",
+    "false, 5, 3000",
+    "false, 3600, 3000",
+    "false, -3600, 7500"
+  })
+  void briefObservationIsRightWhateverTheLocalClock(
+      boolean isAlive, int localSeconds, long waitedMillis) {
+    holderLifetime = isAlive ? Duration.ofDays(1) : Duration.ZERO;
+    assertThat(observeBriefly(localSeconds).isHeld()).isEqualTo(isAlive);
+    assertThat(Duration.ofNanos(clock.nanos)).hasMillis(waitedMillis);
+  }
+
+  @Test
+  void renewalLongBeforeTheNextObservationProvesNothing() {
+    holderLifetime = Duration.ofMinutes(1);
+    assertThat(observeBriefly(0).isHeld()).isTrue();
+    clock.nanos = Duration.ofHours(1).toNanos();
+    assertThat(observeBriefly(3600).isHeld()).isFalse();
   }
 }

@@ -3,6 +3,7 @@ package dev.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cli.screen.ClusterScreen;
+import dev.quorate.cli.screen.OutdatedStatus;
 import dev.quorate.cli.screen.PlanScreen;
 import dev.quorate.cli.text.ColorMode;
 import dev.quorate.model.Labels;
@@ -37,8 +38,18 @@ class OutdatedStatusTest {
     var facts =
         ClusterFactsFixture.of("ready").healthy().withoutPod("zk-0").withoutPod("zk-1").facts();
 
-    assertThat(ClusterScreen.of(facts, ColorMode.PLAIN).getFirst())
+    assertThat(
+            ClusterScreen.of(facts, ClusterFactsFixture.ACTIVE_OPERATOR, ColorMode.PLAIN)
+                .getFirst())
         .contains("status out of date")
         .doesNotContain("ready");
+  }
+
+  @Test
+  void externalVotersOfAMigrationDoNotCountAsFailed() {
+    var facts =
+        ClusterFactsFixture.of("ready").healthy().withStatusField("quorum", "{voters: 6}").facts();
+
+    assertThat(OutdatedStatus.isContradicted(facts)).isFalse();
   }
 }

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Renders every screen that has a golden file, keyed by the file's name. */
@@ -132,6 +133,7 @@ final class SampleScreens {
             List.of(
                 ClusterFactsFixture.of("one-pod-missing").withZk2Missing().facts().resource(),
                 ClusterFactsFixture.withoutStatus().facts().resource()),
+            Set.of(),
             true,
             ClusterFactsFixture.NOW,
             ColorMode.PLAIN));
@@ -139,7 +141,10 @@ final class SampleScreens {
 
   private static void putStatusScreen(
       Map<String, List<String>> screens, String name, ClusterFactsFixture clusterFactsFixture) {
-    screens.put(name, ClusterScreen.of(clusterFactsFixture.facts(), ColorMode.PLAIN));
+    screens.put(
+        name,
+        ClusterScreen.of(
+            clusterFactsFixture.facts(), ClusterFactsFixture.ACTIVE_OPERATOR, ColorMode.PLAIN));
   }
 
   private static Optional<ObservedLease> lease(Duration unchanged) {
@@ -169,11 +174,12 @@ final class SampleScreens {
             held));
     screens.put(
         "doctor-member-away",
-        doctor(ClusterFactsFixture.of("one-pod-missing").withZk2Missing(), held));
+        doctor(ClusterFactsFixture.of("one-pod-missing").healthy().withZk2Missing(), held));
     screens.put(
         "doctor-operator-away",
         doctor(
             ClusterFactsFixture.of("ready")
+                .healthy()
                 .withGeneration(5)
                 .withSpecWrittenAt("2026-07-01T12:03:00Z"),
             Probed.known(lease(Duration.ofSeconds(15)))));

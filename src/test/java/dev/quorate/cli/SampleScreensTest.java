@@ -68,10 +68,14 @@ class SampleScreensTest {
   void coloredOutputHasTheSameTextAsPlainOutput() {
     var facts = ClusterFactsFixture.of("one-pod-missing").healthy().withZk2Missing().facts();
     String colored =
-        TerminalSanitizer.sanitize(Lines.join(ClusterScreen.of(facts, ColorMode.COLOURED)));
+        TerminalSanitizer.sanitize(
+            Lines.join(
+                ClusterScreen.of(facts, ClusterFactsFixture.ACTIVE_OPERATOR, ColorMode.COLOURED)));
     assertThat(colored).contains(ESCAPE + "31m", ESCAPE + "33m", ESCAPE + "32m");
     assertThat(colored.replaceAll("\u001b\\[\\d*m", ""))
-        .isEqualTo(Lines.join(ClusterScreen.of(facts, ColorMode.PLAIN)));
+        .isEqualTo(
+            Lines.join(
+                ClusterScreen.of(facts, ClusterFactsFixture.ACTIVE_OPERATOR, ColorMode.PLAIN)));
   }
 
   @Test

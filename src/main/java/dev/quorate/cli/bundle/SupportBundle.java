@@ -83,7 +83,9 @@ public final class SupportBundle {
   /** Writes all files to the archive. Returns what could not be read, and why. */
   public List<String> collect(ClusterCheckup examination, ClusterFacts facts) throws IOException {
     add("cluster.yaml", () -> ObjectRedactor.toRedactedYaml(cluster));
-    add("status.txt", () -> Lines.join(ClusterScreen.of(facts, ColorMode.PLAIN)));
+    add(
+        "status.txt",
+        () -> Lines.join(ClusterScreen.of(facts, examination.operator(), ColorMode.PLAIN)));
     add("doctor.txt", () -> Lines.join(DoctorScreen.of(examination, ColorMode.PLAIN)));
     add("events.txt", () -> EventListing.format(apiConnection, cluster));
     List<Pod> pods = addOwnedObjects();

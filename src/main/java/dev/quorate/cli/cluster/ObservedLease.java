@@ -24,7 +24,25 @@ public record ObservedLease(
     return holder.isPresent() && unchangedFor.compareTo(leaseDuration) < 0;
   }
 
+  /** Returns whether the last renewal is close to the local time, in either direction. */
   boolean wasRenewedRecently(Instant now) {
-    return lastWritten.filter(time -> time.plus(leaseDuration).isAfter(now)).isPresent();
+    return lastWritten
+        .filter(time -> Duration.between(time, now).abs().compareTo(leaseDuration.dividedBy(3)) < 0)
+        .isPresent();
+  }
+
+  /**
+   * Returns a Lease that expires as soon as a renewal is overdue. An operator renews at least twice
+   * within the lease duration. The time before the observation counts only after a fifth of that
+   * duration without a renewal, because the local clock may be ahead.
+   */
+  ObservedLease expiringWhenOverdue(Instant now) {
+    var silence =
+        lastWritten
+            .filter(_ -> unchangedFor.compareTo(leaseDuration.dividedBy(5)) >= 0)
+            .map(time -> Duration.between(time, now))
+            .filter(age -> age.compareTo(unchangedFor) > 0)
+            .orElse(unchangedFor);
+    return new ObservedLease(namespace, holder, silence, leaseDuration.dividedBy(2), lastWritten);
   }
 }

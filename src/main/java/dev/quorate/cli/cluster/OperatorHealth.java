@@ -49,7 +49,11 @@ public record OperatorHealth(List<String> problems, List<String> notes) {
   }
 
   /** Returns the problem if the Lease shows that no operator is active. */
-  public static Optional<String> checkLease(ObservedLease lease) {
+  public static Optional<String> findInactivity(Probed<Optional<ObservedLease>> lease) {
+    return lease.ifKnown().flatMap(observed -> observed).flatMap(OperatorHealth::checkLease);
+  }
+
+  private static Optional<String> checkLease(ObservedLease lease) {
     if (lease.isHeld()) {
       return Optional.empty();
     }

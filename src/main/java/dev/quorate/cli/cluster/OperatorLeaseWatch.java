@@ -6,12 +6,13 @@ import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * Determines whether the operator's Lease is held, in the same way as the operator replicas do: by
- * observing renewals and measuring the time without one. The timestamps in the Lease are not used,
- * because they come from another machine's clock.
+ * observing renewals and measuring the time without one. The timestamps in the Lease never prove a
+ * failure alone, because they come from another machine's clock.
  */
 public final class OperatorLeaseWatch {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -37,10 +38,15 @@ public final class OperatorLeaseWatch {
    * by default) or expires.
    */
   public Probed<Optional<ObservedLease>> observe() {
+    return awaitDecision(observeOnce(), Function.identity());
+  }
+
+  private Probed<Optional<ObservedLease>> awaitDecision(
+      Probed<Optional<ObservedLease>> first, Function<ObservedLease, ObservedLease> judge) {
     try {
-      var observed = observeOnce();
+      var observed = first.map(lease -> lease.map(judge));
       while (isUndecided(observed) && clock.waitUntil(clock.nanos() + POLL_INTERVAL.toNanos())) {
-        observed = observeOnce();
+        observed = observeOnce().map(lease -> lease.map(judge));
       }
       return observed;
     } catch (InterruptedException _) {
@@ -51,18 +57,24 @@ public final class OperatorLeaseWatch {
   }
 
   /**
-   * Like {@link #observe}, but returns immediately if the API server recorded a renewal within the
-   * lease duration. A local clock that is behind delays the detection by its offset.
+   * Like {@link #observe}, but returns immediately if the API server has just recorded a renewal,
+   * and waits only until a renewal is overdue.
    */
-  public Probed<Optional<ObservedLease>> observeUnlessRenewedRecently(Instant now) {
+  public synchronized Probed<Optional<ObservedLease>> observeBriefly(Instant now) {
+    long start = clock.nanos();
     var observed = observeOnce();
+    // The previous call may be long ago, so a renewal since then proves nothing about the present.
+    renewalSeen = false;
     boolean isRecent =
         observed
             .ifKnown()
             .flatMap(lease -> lease)
             .filter(l -> l.wasRenewedRecently(now))
             .isPresent();
-    return isUndecided(observed) && !isRecent ? observe() : observed;
+    return isRecent
+        ? observed
+        : awaitDecision(
+            observed, lease -> lease.expiringWhenOverdue(now.plusNanos(clock.nanos() - start)));
   }
 
   private boolean isUndecided(Probed<Optional<ObservedLease>> observed) {

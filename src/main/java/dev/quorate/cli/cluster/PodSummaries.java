@@ -39,13 +39,23 @@ public final class PodSummaries {
         pod.getMetadata().getName(),
         status.map(PodStatus::getPodIP),
         state(pod, server.map(ContainerStatus::getState)),
-        server.map(ContainerStatus::getReady).orElse(false),
+        server.map(ContainerStatus::getReady).orElse(false) && !isOnUnreachableNode(pod),
         server.map(ContainerStatus::getRestartCount).orElse(0),
         Objects.toString(pod.getSpec().getNodeName(), ""),
         requestedAction(annotations),
         Labels.REFUSED.equals(annotations.get(Labels.PLAINTEXT)),
         AuthStage.of(annotations).sasl() == AuthStage.Sasl.REQUIRED,
         server.flatMap(PodSummaries::currentExit));
+  }
+
+  /** Kubernetes then sets only Ready to False. The containers keep their last reported state. */
+  private static boolean isOnUnreachableNode(Pod pod) {
+    var conditions = pod.getStatus().getConditions();
+    return conditions.stream()
+            .anyMatch(c -> "ContainersReady".equals(c.getType()) && "True".equals(c.getStatus()))
+        && conditions.stream()
+            .filter(c -> !"ReadinessGatesNotReady".equals(c.getReason()))
+            .anyMatch(c -> "Ready".equals(c.getType()) && "False".equals(c.getStatus()));
   }
 
   /** Whether the pod cannot be scheduled, or one of its containers cannot start or has crashed. */

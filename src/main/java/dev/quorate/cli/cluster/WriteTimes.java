@@ -4,6 +4,7 @@ import dev.quorate.model.Timestamps;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -15,11 +16,18 @@ public final class WriteTimes {
 
   /** Returns the time of the last write, ignoring writes to subresources. */
   public static Optional<Instant> lastWrite(ObjectMeta metadata) {
-    var fields = Optional.ofNullable(metadata.getManagedFields()).orElse(List.of());
-    return fields.stream()
-        .filter(f -> f.getSubresource() == null || f.getSubresource().isEmpty())
+    return latest(metadata, "").or(() -> Timestamps.parse(metadata.getCreationTimestamp()));
+  }
+
+  /** Returns the time of the last write to the status. */
+  public static Optional<Instant> lastStatusWrite(ObjectMeta metadata) {
+    return latest(metadata, "status");
+  }
+
+  private static Optional<Instant> latest(ObjectMeta metadata, String subresource) {
+    return Optional.ofNullable(metadata.getManagedFields()).orElse(List.of()).stream()
+        .filter(entry -> subresource.equals(Objects.toString(entry.getSubresource(), "")))
         .flatMap(entry -> Timestamps.parse(entry.getTime()).stream())
-        .max(Instant::compareTo)
-        .or(() -> Timestamps.parse(metadata.getCreationTimestamp()));
+        .max(Instant::compareTo);
   }
 }

@@ -3,15 +3,21 @@ package dev.quorate.cli.command;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.ClusterReader;
+import dev.quorate.cli.cluster.ObservedLease;
 import dev.quorate.cli.cluster.OperatorHealth;
 import dev.quorate.cli.cluster.OperatorLeaseWatch;
 import dev.quorate.cli.screen.ClusterCheckup;
+import dev.quorate.cli.screen.OutdatedStatus;
+import dev.quorate.ensemble.state.Probed;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import picocli.CommandLine.Option;
 
 /**
@@ -31,7 +37,7 @@ public final class LeaseOptions {
       description = "Name of the operator's leader election Lease (default: quorate).")
   private String name;
 
-  private final Map<Location, OperatorLeaseWatch> watches = new HashMap<>();
+  private final Map<Location, OperatorLeaseWatch> watches = new ConcurrentHashMap<>();
 
   private record Location(String namespace, String name) {}
 
@@ -41,30 +47,51 @@ public final class LeaseOptions {
 
   /**
    * Collects a cluster's problems, together with the operator's health, which shows whether the
-   * status is up to date. Unless the options are set, the status selects the installation.
+   * status is up to date. Queries the members only if it is not. Unless the options are set, the
+   * status selects the installation.
    */
   public ClusterCheckup examine(ClusterFacts facts, ClusterReader reader) {
     var location = locate(facts.resource());
     namespace = location.namespace();
     name = location.name();
-    var operator = OperatorHealth.of(facts, watch(reader).observe());
-    return ClusterCheckup.of(
-        facts, operator, reader.describeRequests(facts), reader.findLastChange(facts).orElse(null));
+    var lease = startObserving(facts.resource(), reader, facts.now());
+    var requests = reader.describeRequests(facts);
+    var change = reader.findLastChange(facts).orElse(null);
+    boolean isInDoubt =
+        OutdatedStatus.isContradicted(facts)
+            || !OperatorHealth.of(facts, lease.join()).problems().isEmpty();
+    var checked =
+        isInDoubt && facts.live().isEmpty() ? reader.readWithMembers(facts.resource()) : facts;
+    return ClusterCheckup.of(checked, OperatorHealth.of(checked, lease.join()), requests, change);
   }
 
   /**
-   * Returns a warning for each installation that manages one of the clusters and has no active
-   * operator. A Lease that is missing or unreadable causes none.
+   * Observes the Lease of the cluster's operator in the background, because that can take seconds.
    */
-  public List<String> findInactiveOperators(
+  public CompletableFuture<Probed<Optional<ObservedLease>>> startObserving(
+      ZookeeperCluster cluster, ClusterReader reader, Instant now) {
+    var watch = watch(locate(cluster), reader);
+    return CompletableFuture.supplyAsync(
+        () -> watch.observeBriefly(now), Thread::startVirtualThread);
+  }
+
+  /**
+   * Returns a warning for each cluster whose installation has no active operator. A Lease that is
+   * missing or unreadable causes none.
+   */
+  public Map<ZookeeperCluster, String> findInactiveOperators(
       List<ZookeeperCluster> clusters, ClusterReader reader, Instant now) {
-    return clusters.stream()
-        .map(this::locate)
-        .distinct()
-        .map(location -> watch(location, reader).observeUnlessRenewedRecently(now))
-        .flatMap(observed -> observed.ifKnown().flatMap(lease -> lease).stream())
-        .flatMap(lease -> OperatorHealth.checkLease(lease).stream())
-        .toList();
+    var byLocation = new HashMap<Location, Optional<String>>();
+    var warnings = new LinkedHashMap<ZookeeperCluster, String>();
+    for (var cluster : clusters) {
+      byLocation
+          .computeIfAbsent(
+              locate(cluster),
+              location ->
+                  OperatorHealth.findInactivity(watch(location, reader).observeBriefly(now)))
+          .ifPresent(warning -> warnings.put(cluster, warning));
+    }
+    return warnings;
   }
 
   public OperatorLeaseWatch watch(ClusterReader reader) {

@@ -25,6 +25,7 @@ import dev.quorate.cli.screen.ClusterCheckup;
 import dev.quorate.cli.screen.ClusterScreen;
 import dev.quorate.cli.screen.MemberTable;
 import dev.quorate.cli.screen.Outage;
+import dev.quorate.cli.screen.OutdatedStatus;
 import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.ConditionTone;
 import dev.quorate.cli.text.HumanFormat;
@@ -95,6 +96,7 @@ record ClusterPage(
     quorum.map(QuorumStatus::leader).ifPresent(leader -> parts.add("leader " + leader));
     return section(
         h1(text(facts.name() + " "), Html.withTone(tone(), readyCell().text())),
+        each(examination.outdated().stream().toList(), this::observedQuorum),
         p(String.join(", ", parts)),
         each(
             facts.status().map(ZookeeperClusterStatus::endpoint).stream().toList(),
@@ -102,12 +104,21 @@ record ClusterPage(
         p(a("Znodes").withHref("%s/znodes".formatted(facts.name()))));
   }
 
+  private DomContent observedQuorum(OutdatedStatus outdated) {
+    var summary = outdated.observed().summary();
+    return each(
+        p(Html.withTone(summary.tone(), summary.text())),
+        ul(each(outdated.observed().findings(), finding -> li(finding))),
+        h2(outdated.lastKnownTitle(facts.now())));
+  }
+
   private Cell readyCell() {
     var reported = ConditionTone.readyCell(facts.conditions());
     boolean isOutdated =
         !examination.operator().problems().isEmpty()
+            || examination.outdated().isPresent()
             || (reported.tone() == Tone.GOOD && examination.notReady().isPresent());
-    return isOutdated ? Cell.of(Tone.WARNING, "status out of date") : reported;
+    return isOutdated ? Cell.of(Tone.WARNING, OutdatedStatus.LABEL) : reported;
   }
 
   /** Unavailable quorum is more severe than a member that is down, so it determines the color. */
@@ -129,13 +140,13 @@ record ClusterPage(
                     .stream())
             .toList();
     return section(
-        h2("Problems"),
+        h2(examination.outdated().isPresent() ? "Last known problems" : "Problems"),
         iff(examination.isClear() && examination.problems().isEmpty(), p("None.")),
         each(
             examination.outage().stream().toList(),
             outage -> p(Html.withTone(Tone.BAD, outage.title(facts.now())))),
         each(
-            examination.notReady().stream().toList(),
+            examination.notReady().filter(_ -> examination.outdated().isEmpty()).stream().toList(),
             notReady -> p(Html.withTone(readyCell().tone(), "Not ready: " + notReady.reason()))),
         each(
             operatorProblems,
@@ -207,7 +218,7 @@ record ClusterPage(
   }
 
   private DomContent members() {
-    var table = new MemberTable(facts);
+    var table = new MemberTable(facts, examination.outdated().isPresent());
     return section(
         h2("Members"),
         div(Html.of(table.table(), cell -> text(cell.text()))).withClass("wide"),

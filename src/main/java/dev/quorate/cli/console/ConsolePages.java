@@ -2,6 +2,7 @@ package dev.quorate.cli.console;
 
 import static j2html.TagCreator.a;
 import static j2html.TagCreator.code;
+import static j2html.TagCreator.each;
 import static j2html.TagCreator.h1;
 import static j2html.TagCreator.p;
 import static j2html.TagCreator.text;
@@ -20,11 +21,13 @@ import dev.quorate.cli.console.ConsoleServer.Page;
 import dev.quorate.cli.screen.ClusterCheckup;
 import dev.quorate.cli.screen.ClusterList;
 import dev.quorate.cli.text.CommandHints;
+import dev.quorate.cli.text.Tone;
 import dev.quorate.cli.tree.MemberTreeReader;
 import dev.quorate.zookeeper.ZnodeBrowser;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -41,6 +44,8 @@ public final class ConsolePages implements ConsoleServer.Pages, AutoCloseable {
   private final CommandContext context;
   private final ApiConnection apiConnection;
   private final Function<ClusterFacts, ClusterCheckup> examine;
+  private final Function<List<ZookeeperCluster>, Map<ZookeeperCluster, String>>
+      findInactiveOperators;
   private final ClusterReader reader;
   private final Map<String, RequestHistory> histories = new ConcurrentHashMap<>();
   private final StopSignal stopSignal = new StopSignal();
@@ -49,14 +54,17 @@ public final class ConsolePages implements ConsoleServer.Pages, AutoCloseable {
    * Creates the pages.
    *
    * @param examine finds the problems of an ensemble
+   * @param findInactiveOperators returns a warning for each ensemble without an active operator
    */
   public ConsolePages(
       CommandContext context,
       ApiConnection apiConnection,
-      Function<ClusterFacts, ClusterCheckup> examine) {
+      Function<ClusterFacts, ClusterCheckup> examine,
+      Function<List<ZookeeperCluster>, Map<ZookeeperCluster, String>> findInactiveOperators) {
     this.context = context;
     this.apiConnection = apiConnection;
     this.examine = examine;
+    this.findInactiveOperators = findInactiveOperators;
     this.reader = new ClusterReader(apiConnection, context);
   }
 
@@ -97,11 +105,15 @@ public final class ConsolePages implements ConsoleServer.Pages, AutoCloseable {
 
   private String clusterListHtml() {
     var clusters = new ClusterFinder(apiConnection).listInNamespace();
+    var inactive = findInactiveOperators.apply(clusters);
     var namespace = apiConnection.namespace();
     return Html.page(
         namespace,
         Map.of(),
         h1("Ensembles in namespace " + namespace),
+        each(
+            inactive.values().stream().distinct().toList(),
+            warning -> p(Html.withTone(Tone.BAD, apiConnection.options().addToCommands(warning)))),
         clusters.isEmpty()
             ? p(
                 text(
@@ -109,7 +121,7 @@ public final class ConsolePages implements ConsoleServer.Pages, AutoCloseable {
                         .formatted(namespace)),
                 code(apiConnection.options().addToCommands("kubectl zk console -n NAMESPACE")))
             : Html.of(
-                ClusterList.table(clusters, false, context.clock().instant()),
+                ClusterList.table(clusters, inactive.keySet(), false, context.clock().instant()),
                 name -> a(name.text()).withHref(name.text())));
   }
 
@@ -117,9 +129,7 @@ public final class ConsolePages implements ConsoleServer.Pages, AutoCloseable {
     var history =
         histories.computeIfAbsent(resource.getMetadata().getName(), _ -> startPolling(resource));
     var facts = reader.readWithMembers(resource);
-    synchronized (examine) {
-      return new ClusterPage(facts, examine.apply(facts), history, apiConnection.options());
-    }
+    return new ClusterPage(facts, examine.apply(facts), history, apiConnection.options());
   }
 
   private RequestHistory startPolling(ZookeeperCluster resource) {

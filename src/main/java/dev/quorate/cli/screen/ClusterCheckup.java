@@ -28,6 +28,7 @@ public record ClusterCheckup(
     String namespace,
     String cluster,
     OperatorHealth operator,
+    Optional<OutdatedStatus> outdated,
     Optional<String> missingDiagnosisReason,
     Optional<Outage> outage,
     Optional<NotReady> notReady,
@@ -52,6 +53,7 @@ public record ClusterCheckup(
         facts.namespace(),
         facts.name(),
         operator,
+        OutdatedStatus.of(facts, operator),
         OperatorHealth.missingDiagnosisReason(facts),
         // An outdated status does not show whether the cluster is ready.
         operator.problems().isEmpty() ? Outage.of(facts) : Optional.empty(),
@@ -66,6 +68,7 @@ public record ClusterCheckup(
   public boolean isClear() {
     return operator.problems().isEmpty()
         && missingDiagnosisReason.isEmpty()
+        && outdated.isEmpty()
         && outage.isEmpty()
         && notReady.isEmpty()
         && problems.stream().noneMatch(SeverityTone::isSerious);

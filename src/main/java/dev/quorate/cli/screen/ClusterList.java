@@ -10,12 +10,14 @@ import dev.quorate.cli.text.ConditionTone;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.SeverityTone;
 import dev.quorate.cli.text.Table;
+import dev.quorate.cli.text.Tone;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Renders a table with one row for each ZookeeperCluster, for {@code status} without a name and for
@@ -27,16 +29,25 @@ public final class ClusterList {
   private ClusterList() {}
 
   public static List<String> of(
-      List<ZookeeperCluster> clusters, boolean allNamespaces, Instant now, ColorMode colorMode) {
-    return table(clusters, allNamespaces, now).lines(colorMode);
+      List<ZookeeperCluster> clusters,
+      Set<ZookeeperCluster> outdated,
+      boolean allNamespaces,
+      Instant now,
+      ColorMode colorMode) {
+    return table(clusters, outdated, allNamespaces, now).lines(colorMode);
   }
 
   /**
    * Builds the table.
    *
+   * @param outdated the clusters that have no active operator
    * @param allNamespaces whether the clusters come from several namespaces
    */
-  public static Table table(List<ZookeeperCluster> clusters, boolean allNamespaces, Instant now) {
+  public static Table table(
+      List<ZookeeperCluster> clusters,
+      Set<ZookeeperCluster> outdated,
+      boolean allNamespaces,
+      Instant now) {
     List<String> header =
         new ArrayList<>(
             List.of("NAME", "READY", "LEADER", "VERSION", "QUORUM", "STATUS", "PROBLEM", "AGE"));
@@ -48,12 +59,14 @@ public final class ClusterList {
         .sorted(
             Comparator.comparing((ZookeeperCluster c) -> c.getMetadata().getNamespace())
                 .thenComparing(c -> c.getMetadata().getName()))
-        .forEach(c -> table.addRow(row(c, allNamespaces, now)));
+        .forEach(c -> table.addRow(row(c, outdated.contains(c), allNamespaces, now)));
     return table;
   }
 
-  private static List<Cell> row(ZookeeperCluster cluster, boolean allNamespaces, Instant now) {
-    var status = Optional.ofNullable(cluster.getStatus());
+  private static List<Cell> row(
+      ZookeeperCluster cluster, boolean isOutdated, boolean allNamespaces, Instant now) {
+    var lastKnown = Optional.ofNullable(cluster.getStatus());
+    var status = lastKnown.filter(_ -> !isOutdated);
     var quorum = status.map(ZookeeperClusterStatus::quorum);
     List<Cell> cells = new ArrayList<>();
     if (allNamespaces) {
@@ -62,11 +75,14 @@ public final class ClusterList {
     cells.add(Cell.of(cluster.getMetadata().getName()));
     cells.add(textCell(status.map(ZookeeperClusterStatus::ready)));
     cells.add(textCell(quorum.map(QuorumStatus::leader)));
-    cells.add(textCell(status.map(ZookeeperClusterStatus::version)));
+    cells.add(textCell(lastKnown.map(ZookeeperClusterStatus::version)));
     cells.add(textCell(quorum.map(QuorumStatus::summary)));
     cells.add(
-        ConditionTone.readyCell(status.map(ZookeeperClusterStatus::conditions).orElse(List.of())));
-    cells.add(problemCell(status));
+        isOutdated
+            ? Cell.of(Tone.WARNING, "out of date")
+            : ConditionTone.readyCell(
+                status.map(ZookeeperClusterStatus::conditions).orElse(List.of())));
+    cells.add(isOutdated ? Cell.of("?") : problemCell(status));
     cells.add(Cell.of(HumanFormat.age(cluster.getMetadata().getCreationTimestamp(), now)));
     return cells;
   }

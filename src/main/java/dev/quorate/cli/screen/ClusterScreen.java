@@ -11,6 +11,7 @@ import dev.quorate.api.RolloutStatus;
 import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.cluster.ApplicationSummary;
 import dev.quorate.cli.cluster.ClusterFacts;
+import dev.quorate.cli.cluster.OperatorHealth;
 import dev.quorate.cli.text.Cell;
 import dev.quorate.cli.text.ColorMode;
 import dev.quorate.cli.text.CommandHints;
@@ -39,17 +40,21 @@ public final class ClusterScreen {
   private static final String PLACEHOLDER = "-";
 
   private final ClusterFacts facts;
+  private final OperatorHealth operator;
+  private final Optional<OutdatedStatus> outdated;
   private final CommandHints commandHints;
   private final TextPage textPage;
 
-  private ClusterScreen(ClusterFacts facts, ColorMode colorMode) {
+  private ClusterScreen(ClusterFacts facts, OperatorHealth operator, ColorMode colorMode) {
     this.facts = facts;
+    this.operator = operator;
+    this.outdated = OutdatedStatus.of(facts, operator);
     this.commandHints = new CommandHints(facts.namespace(), facts.name());
     this.textPage = new TextPage(colorMode);
   }
 
-  public static List<String> of(ClusterFacts facts, ColorMode colorMode) {
-    return new ClusterScreen(facts, colorMode).lines();
+  public static List<String> of(ClusterFacts facts, OperatorHealth operator, ColorMode colorMode) {
+    return new ClusterScreen(facts, operator, colorMode).lines();
   }
 
   private List<String> lines() {
@@ -69,8 +74,14 @@ public final class ClusterScreen {
 
   private void addHeadline() {
     List<String> parts = new ArrayList<>();
-    parts.add(textPage.bold(facts.name()) + " in " + facts.namespace());
-    parts.add(formatReadiness());
+    var title = textPage.bold(facts.name()) + " in " + facts.namespace();
+    if (outdated.isPresent()) {
+      outdated.get().addTo(textPage, title + "   ", operator);
+      textPage.section(outdated.get().lastKnownTitle(facts.now()) + ":");
+    } else {
+      parts.add(title);
+      parts.add(formatReadiness());
+    }
     facts
         .status()
         .map(ZookeeperClusterStatus::version)
@@ -102,7 +113,7 @@ public final class ClusterScreen {
 
   private String formatReadiness() {
     if (NotReady.of(facts, null).filter(notReady -> notReady.since() == null).isPresent()) {
-      return textPage.style(Tone.WARNING, "status out of date");
+      return textPage.style(Tone.WARNING, OutdatedStatus.LABEL);
     }
     return facts
         .condition(ConditionType.READY)
@@ -146,7 +157,7 @@ public final class ClusterScreen {
       return;
     }
     textPage.blankLine();
-    if (unhealthy.isEmpty()) {
+    if (unhealthy.isEmpty() && outdated.isEmpty() && facts.isReconciled()) {
       textPage.line(
           facts.conditions().stream().allMatch(ConditionTone::isHealthy)
               ? "All conditions are healthy."
@@ -172,7 +183,7 @@ public final class ClusterScreen {
   }
 
   private void addMembers() {
-    var table = new MemberTable(facts);
+    var table = new MemberTable(facts, outdated.isPresent());
     textPage.blankLine();
     if (table.isEmpty()) {
       textPage.line("There are no members yet.");
@@ -187,7 +198,7 @@ public final class ClusterScreen {
     if (facts.problems().isEmpty()) {
       return;
     }
-    textPage.section("PROBLEMS");
+    textPage.section(outdated.isPresent() ? "LAST KNOWN PROBLEMS" : "PROBLEMS");
     facts.problems().forEach(this::addProblem);
     textPage.line("For details and next steps: " + commandHints.doctor());
   }
@@ -205,7 +216,7 @@ public final class ClusterScreen {
     if (facts.blocked().isEmpty()) {
       return;
     }
-    textPage.section("THE OPERATOR IS WAITING");
+    textPage.section(outdated.isPresent() ? "THE OPERATOR WAS WAITING" : "THE OPERATOR IS WAITING");
     facts.blocked().forEach(this::addBlocker);
   }
 

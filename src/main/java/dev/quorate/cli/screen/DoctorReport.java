@@ -11,6 +11,7 @@ import java.util.List;
  * @param notReady null if the ZookeeperCluster is ready
  * @param requests omitted if there is no pending or ignored destructive request
  * @param outage omitted if there is none
+ * @param outdated omitted if the status is up to date
  */
 public record DoctorReport(
     String namespace,
@@ -23,7 +24,8 @@ public record DoctorReport(
     List<AdvisoryStatus> advisories,
     NotReady notReady,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> requests,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Outage outage) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Outage outage,
+    @JsonInclude(JsonInclude.Include.NON_NULL) OutdatedStatus outdated) {
 
   public static DoctorReport of(ClusterCheckup examination) {
     return new DoctorReport(
@@ -37,6 +39,7 @@ public record DoctorReport(
         examination.advisories(),
         examination.notReady().orElse(null),
         examination.requests(),
-        examination.outage().orElse(null));
+        examination.outage().orElse(null),
+        examination.outdated().orElse(null));
   }
 }

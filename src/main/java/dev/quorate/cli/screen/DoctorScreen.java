@@ -33,7 +33,13 @@ public final class DoctorScreen {
   }
 
   private List<String> lines() {
-    textPage.line(headline());
+    String prefix =
+        "%s in %s: ".formatted(textPage.bold(examination.cluster()), examination.namespace());
+    examination
+        .outdated()
+        .ifPresentOrElse(
+            outdated -> outdated.addTo(textPage, prefix, examination.operator()),
+            () -> textPage.line(headline(prefix)));
     if (!examination.operator().problems().isEmpty()) {
       textPage.blankLine().line(textPage.style(Tone.BAD, "The operator is not responding."));
       examination
@@ -41,8 +47,13 @@ public final class DoctorScreen {
           .problems()
           .forEach(operatorProblem -> textPage.paragraph(INDENT, operatorProblem));
     }
+    examination.outdated().ifPresent(this::addLastKnownTitle);
     examination.outage().ifPresent(this::addOutage);
-    examination.notReady().filter(n -> !repeatsOutage(n)).ifPresent(this::addSection);
+    examination
+        .notReady()
+        .filter(n -> n.since() != null || examination.outdated().isEmpty())
+        .filter(n -> !repeatsOutage(n))
+        .ifPresent(this::addSection);
     if (!examination.requests().isEmpty()) {
       textPage.blankLine().line("Requests that discard data:");
       examination.requests().forEach(request -> textPage.paragraph(INDENT, request));
@@ -75,6 +86,13 @@ public final class DoctorScreen {
     return textPage.toLines();
   }
 
+  private void addLastKnownTitle(OutdatedStatus outdated) {
+    textPage.section(outdated.lastKnownTitle(examination.now()) + ":");
+    if (examination.problems().isEmpty() && examination.notReady().map(NotReady::since).isEmpty()) {
+      textPage.line(INDENT + "It has no diagnosis of the current state.");
+    }
+  }
+
   private void addOutage(Outage outage) {
     textPage.blankLine().line(textPage.style(Tone.BAD, outage.title(examination.now())));
     textPage.paragraph(INDENT, ClusterCheckup.toSentence(outage.message()));
@@ -101,9 +119,7 @@ public final class DoctorScreen {
     }
   }
 
-  private String headline() {
-    String prefix =
-        "%s in %s: ".formatted(textPage.bold(examination.cluster()), examination.namespace());
+  private String headline(String prefix) {
     if (examination.isClear()) {
       return prefix + textPage.style(Tone.GOOD, "no problems") + formatNoteCount();
     }

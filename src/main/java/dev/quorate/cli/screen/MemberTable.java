@@ -19,8 +19,10 @@ import java.util.Optional;
 /**
  * Builds the table with one row for each member: its status from the operator, what the member
  * itself reports, and the state of its pod.
+ *
+ * @param isOutdated whether the roles and states are only the last known ones
  */
-public record MemberTable(ClusterFacts facts) {
+public record MemberTable(ClusterFacts facts, boolean isOutdated) {
   private static final String PLACEHOLDER = "-";
   private static final String UNKNOWN = "?";
   private static final String SYNCED = "Synced";
@@ -31,8 +33,8 @@ public record MemberTable(ClusterFacts facts) {
             List.of(
                 "MEMBER",
                 "ID",
-                "ROLE",
-                "STATE",
+                isOutdated ? "LAST ROLE" : "ROLE",
+                isOutdated ? "LAST STATE" : "STATE",
                 "ZXID",
                 "BEHIND",
                 "LATENCY AVG/MAX",
@@ -79,8 +81,8 @@ public record MemberTable(ClusterFacts facts) {
     return cells;
   }
 
-  private static Cell stateCell(String state) {
-    return Cell.of(state.equals(SYNCED) ? Tone.GOOD : Tone.WARNING, state);
+  private Cell stateCell(String state) {
+    return Cell.of(state.equals(SYNCED) && !isOutdated ? Tone.GOOD : Tone.WARNING, state);
   }
 
   /**

@@ -49,9 +49,9 @@ public record NotReady(
   /** The status stays as it was while the operator is down, or cannot write it. */
   private static Optional<String> findUnreportedFailure(ClusterFacts facts) {
     return facts.members().stream()
-        .filter(member -> "Synced".equals(member.state()) && facts.pods().ifKnown().isPresent())
+        .filter(member -> "Synced".equals(member.state()))
         .map(member -> member.name())
-        .filter(name -> facts.pod(name).filter(pod -> pod.ready()).isEmpty())
+        .filter(name -> VoterState.lacksReadyPod(facts, name))
         .map(
             "the status is out of date: %s has no ready pod. If this lasts, check the operator's log"
                 ::formatted)

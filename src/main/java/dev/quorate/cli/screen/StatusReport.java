@@ -5,6 +5,7 @@ import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.cluster.ApplicationSummary;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.LiveMember;
+import dev.quorate.cli.cluster.OperatorHealth;
 import dev.quorate.cli.cluster.PodSummary;
 import dev.quorate.ensemble.state.Probed;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.List;
  * wrote, and what the members report themselves.
  *
  * @param unread which resources could not be listed, and why
+ * @param outdated omitted if the status is up to date
  */
 public record StatusReport(
     String namespace,
@@ -23,7 +25,8 @@ public record StatusReport(
     List<MemberReport> members,
     List<ApplicationSummary> applications,
     List<ApplicationSummary> backups,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> unread) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> unread,
+    @JsonInclude(JsonInclude.Include.NON_NULL) OutdatedStatus outdated) {
 
   /**
    * The state of one member.
@@ -47,7 +50,7 @@ public record StatusReport(
       Long diskSizeBytes,
       String unknown) {}
 
-  public static StatusReport of(ClusterFacts facts) {
+  public static StatusReport of(ClusterFacts facts, OperatorHealth operator) {
     var members = facts.memberNames().stream().map(name -> memberReport(facts, name)).toList();
     var unread = new ArrayList<>(facts.unread());
     if (facts.pods() instanceof Probed.Unknown<?>(String reason)) {
@@ -60,7 +63,8 @@ public record StatusReport(
         members,
         facts.applications(),
         facts.backups(),
-        unread);
+        unread,
+        OutdatedStatus.of(facts, operator).orElse(null));
   }
 
   private static MemberReport memberReport(ClusterFacts facts, String name) {

@@ -24,6 +24,9 @@ import java.util.function.Supplier;
  * is missing or cannot be parsed, the facts that depend on it are unknown.
  */
 public final class ServerFactsReader {
+  /** The reason why a report is unknown if the server has answered that it does not serve. */
+  public static final String NOT_SERVING = "the server is running, but is not part of a quorum";
+
   private ServerFactsReader() {}
 
   /** Reads a server that allows {@code srvr}, {@code mntr} and {@code conf}. */
@@ -181,8 +184,7 @@ public final class ServerFactsReader {
   private static <T> Probed<T> toProbed(String prefix, ParsedResponse<T> response) {
     return switch (response) {
       case ParsedResponse.Report<T>(T report) -> Probed.known(report);
-      case ParsedResponse.NotServing<T> _ ->
-          Probed.unknown(prefix + "the server is running, but is not part of a quorum");
+      case ParsedResponse.NotServing<T> _ -> Probed.unknown(prefix + NOT_SERVING);
       case ParsedResponse.Unreadable<T>(String reason) -> Probed.unknown(prefix + reason);
       case ParsedResponse.Unanswered<T>(var failure) -> Probed.unknown(failure.message());
     };

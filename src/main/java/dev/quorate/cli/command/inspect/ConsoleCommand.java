@@ -1,5 +1,6 @@
 package dev.quorate.cli.command.inspect;
 
+import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
 import dev.quorate.cli.cluster.OperatorHealth;
@@ -44,12 +45,14 @@ public final class ConsoleCommand extends KubernetesCommand {
 
   @Override
   protected int run() throws InterruptedException {
-    var leaseWatch = lease.watch(reader());
+
     try (var pages =
             new ConsolePages(
                 context,
                 api(),
-                facts -> ClusterCheckup.of(facts, OperatorHealth.of(facts, leaseWatch.observe())));
+                this::examine,
+                clusters ->
+                    lease.findInactiveOperators(clusters, reader(), context.clock().instant()));
         var server = ConsoleServer.start(port, pages)) {
       context.out().printf("Open %s%nPress Ctrl-C to stop the console.%n", server.address());
       context.out().flush();
@@ -60,5 +63,10 @@ public final class ConsoleCommand extends KubernetesCommand {
               .formatted(port, e.getMessage()));
     }
     return ExitCode.OK;
+  }
+
+  private ClusterCheckup examine(ClusterFacts facts) {
+    var observed = lease.startObserving(facts.resource(), reader(), facts.now()).join();
+    return ClusterCheckup.of(facts, OperatorHealth.of(facts, observed));
   }
 }

@@ -6,6 +6,7 @@ import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.ClusterFinder;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.CommandException;
+import dev.quorate.cli.cluster.OperatorHealth;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.cli.command.KubernetesCommand;
 import dev.quorate.cli.command.LeaseOptions;
@@ -18,7 +19,9 @@ import dev.quorate.cli.text.TerminalSanitizer;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -82,10 +85,13 @@ public final class StatusCommand extends KubernetesCommand {
     } else if (watch) {
       watch();
     } else {
-      var facts = readFacts();
+      var reading = read();
+      var facts = reading.facts();
       output.print(
-          context, () -> ClusterScreen.of(facts, colorMode()), () -> StatusReport.of(facts));
-      printOperatorWarnings(List.of(facts.resource()));
+          context,
+          () -> ClusterScreen.of(facts, reading.operator(), colorMode()),
+          () -> StatusReport.of(facts, reading.operator()));
+      printWarnings(reading.operator().problems());
       return facts.isComplete() ? ExitCode.OK : ExitCode.PROBLEMS;
     }
     return ExitCode.OK;
@@ -111,43 +117,46 @@ public final class StatusCommand extends KubernetesCommand {
     var clusterFinder = new ClusterFinder(api());
     var items =
         allNamespaces ? clusterFinder.listInAllNamespaces() : clusterFinder.listInNamespace();
-    output.print(context, () -> formatClusterList(items, api().namespace()), () -> items);
-    printOperatorWarnings(items);
+    var inactive = lease.findInactiveOperators(items, reader(), context.clock().instant());
+    output.print(context, () -> formatClusterList(items, inactive.keySet()), () -> items);
+    printWarnings(inactive.values());
   }
 
-  /** Comes after the status, because it can take the lease duration to be sure. */
-  private void printOperatorWarnings(List<ZookeeperCluster> clusters) {
+  private void printWarnings(Collection<String> problems) {
     context.out().flush();
-    findOperatorWarnings(clusters).forEach(context.err()::println);
+    toWarnings(problems).forEach(context.err()::println);
     context.err().flush();
   }
 
-  private List<String> findOperatorWarnings(List<ZookeeperCluster> clusters) {
-    return lease.findInactiveOperators(clusters, reader(), context.clock().instant()).stream()
-        .map(problem -> "Warning: " + problem)
-        .toList();
+  private static List<String> toWarnings(Collection<String> problems) {
+    return problems.stream().distinct().map(problem -> "Warning: " + problem).toList();
   }
 
-  private List<String> formatClusterList(List<ZookeeperCluster> items, String namespace) {
+  private List<String> formatClusterList(
+      List<ZookeeperCluster> items, Set<ZookeeperCluster> outdated) {
     if (!items.isEmpty()) {
       var now = context.clock().instant();
-      return ClusterList.of(items, allNamespaces, now, colorMode());
+      return ClusterList.of(items, outdated, allNamespaces, now, colorMode());
     }
     return List.of(
         allNamespaces
             ? "There is no ZookeeperCluster in any namespace."
-            : "There is no ZookeeperCluster in namespace %s.".formatted(namespace));
+            : "There is no ZookeeperCluster in namespace %s.".formatted(api().namespace()));
   }
 
-  private ClusterFacts readFacts() {
+  private record Reading(ClusterFacts facts, OperatorHealth operator) {}
+
+  private Reading read() {
     var resource = new ClusterFinder(api()).require(name);
-    return reader().readWithMembers(resource);
+    var observedLease = lease.startObserving(resource, reader(), context.clock().instant());
+    var facts = reader().readWithMembers(resource);
+    return new Reading(facts, OperatorHealth.of(facts, observedLease.join()));
   }
 
   private String renderStatus() {
-    var facts = readFacts();
-    var lines = new ArrayList<>(findOperatorWarnings(List.of(facts.resource())));
-    lines.addAll(ClusterScreen.of(facts, colorMode()));
+    var reading = read();
+    var lines = new ArrayList<>(toWarnings(reading.operator().problems()));
+    lines.addAll(ClusterScreen.of(reading.facts(), reading.operator(), colorMode()));
     return Lines.join(lines);
   }
 
