@@ -17,6 +17,26 @@ recently_reported_ready() {
   [[ $reported_at =~ ^[0-9]+$ ]] && ((now - reported_at <= 5))
 }
 
+is_first_readiness_probe() {
+  [[ -r $reported && $(<"$reported") == never ]]
+}
+
+# The kubelet reports a probe that dies with its container as an Unhealthy event without a reason. So the probe of a ready
+# member ends when the container has at most three seconds left, which is less than it needs to report a failure.
+end_if_container_exits() {
+  [[ -e $QUORATE_RUN_DIR/quorate-exiting ]] || return 0
+  record_ready_time "$(printf '%(%s)T' -1)"
+  exit 0
+}
+
+# 'read' returns more than 128 after its timeout, and 1 when 'sleep' has exited.
+# shellcheck disable=SC2329 # poll calls it.
+sleep_unless_container_exits() {
+  while read -r -t 0.2 || (($? > 128)); do
+    end_if_container_exits
+  done < <(exec sleep "$1" 2>/dev/null)
+}
+
 # From now on, the start script may delete the data that the current data has replaced.
 record_that_data_has_served() {
   local marker=$QUORATE_DATA_DIR/conf/not-served-yet
@@ -29,9 +49,9 @@ run_check() {
 }
 
 # Runs check $1 every $2 seconds. Succeeds when the check passes after at least $3 seconds. Fails after $4 consecutive
-# failures.
+# failures. $5 is the command that waits between two checks.
 poll() {
-  local check=$1 interval=$2 min_seconds=$3 max_failures=$4 failures=0 message
+  local check=$1 interval=$2 min_seconds=$3 max_failures=$4 pause=${5:-sleep} failures=0 message
   while true; do
     if message=$(run_check "$check"); then
       failures=0
@@ -43,13 +63,13 @@ poll() {
         exit 1
       fi
     fi
-    sleep "$interval"
+    "$pause" "$interval"
   done
 }
 
 case ${1:-} in
   started)
-    record_ready_time ''
+    record_ready_time never
     poll alive 0.2 0 100
     ;;
   alive)
@@ -59,8 +79,13 @@ case ${1:-} in
     ;;
   ready)
     if recently_reported_ready; then
+      end_if_container_exits
       record_ready_time ''
-      poll ready 2 30 3
+      poll ready 2 30 3 sleep_unless_container_exits
+    elif is_first_readiness_probe; then
+      # A new container is not ready anyway, so the time that it needs to join the quorum is no failure.
+      record_ready_time ''
+      poll ready 0.2 0 100
     else
       poll ready 0.2 0 20
     fi

@@ -41,6 +41,7 @@ stop_server() {
   # shellcheck disable=SC2046 # each process id is a separate argument
   kill "-$1" $(jobs -p) || true
   wait
+  : >"$QUORATE_RUN_DIR/quorate-exiting" || true # ends the readiness probe
   sleep "$seconds"
   exit 143
 }
@@ -97,6 +98,7 @@ readonly SYNC_GUARD=dev.quorate.member.sync.GuardedMain
 run_server() {
   local server code dumped signal=KILL
   ! needs_graceful_exit || signal=TERM
+  rm -f "$QUORATE_RUN_DIR/quorate-exiting"
   trap 'stop_server "$signal"' TERM INT HUP
   keep_newest_heap_dump || true
   # By default zkServer.sh kills the JVM when the heap is full, and the exit code would then not show the cause.

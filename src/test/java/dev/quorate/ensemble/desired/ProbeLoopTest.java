@@ -3,6 +3,7 @@ package dev.quorate.ensemble.desired;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.testing.Eventually;
+import dev.quorate.testing.MemberProcess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +81,55 @@ class ProbeLoopTest extends MemberScriptTestBase {
       assertThat(member.startKubeletProbe("ready").awaitExitCode()).isZero();
     }
     assertThat(receivedCommands).containsExactly("srvr");
+  }
+
+  @Test
+  void firstReadinessProbeWaitsLongerForTheMemberToJoin() throws IOException {
+    var responses = Map.of("ruok", "imok", "srvr", "not currently serving requests");
+    try (var _ = new FakeFourLetterWordServer(member, responses, receivedCommands)) {
+      assertThat(member.startKubeletProbe("started").awaitExitCode()).isZero();
+
+      for (int checks : List.of(100, 20)) {
+        receivedCommands.clear();
+        assertThat(member.startKubeletProbe("ready").awaitExitCode()).isEqualTo(1);
+        assertThat(receivedCommands).hasSize(checks);
+      }
+    }
+  }
+
+  @Test
+  void readinessProbeEndsWithoutAFailureWhenItsContainerStops() throws IOException {
+    member.withStubProgram("sleep", "exec /bin/sleep $1");
+    var container = startContainer();
+    MemberProcess probe;
+    try (var _ = startServingMember()) {
+      member.startKubeletProbe("ready").awaitExitCode();
+      probe = member.startKubeletProbe("ready");
+      Eventually.passes(() -> assertThat(receivedCommands).hasSizeGreaterThan(1));
+      container.stop();
+    }
+
+    assertThat(probe.awaitExitCode()).as(probe.output()).isZero();
+    assertThat(member.startKubeletProbe("ready").awaitExitCode()).isZero();
+  }
+
+  @Test
+  void stoppedContainerMakesNeitherAnUnreadyMemberNorTheNextContainerReady() throws IOException {
+    startContainer().stop();
+    assertThat(member.startKubeletProbe("ready").awaitExitCode()).isEqualTo(1);
+
+    startContainer();
+    try (var _ = startServingMember()) {
+      member.startKubeletProbe("ready").awaitExitCode();
+    }
+    assertThat(member.startKubeletProbe("ready").awaitExitCode()).isEqualTo(1);
+  }
+
+  private MemberProcess startContainer() throws IOException {
+    member.withStubProgram("zkServer.sh", "echo server runs; exec /bin/sleep 120");
+    var container = member.bootstrapping().start();
+    container.awaitOutput("server runs");
+    return container;
   }
 
   @Test
