@@ -40,7 +40,8 @@ public final class JvmArguments {
           // Keeps code for the build machine's CPU out of the cache, because it crashes other CPUs
           // (JDK-8388703).
           "-XX:-AOTAdapterCaching",
-          // Otherwise Netty, which the ZooKeeper client loads, causes four warnings in the log.
+          // Otherwise Netty, which the ZooKeeper client loads, causes JVM warnings in the log.
+          "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
 
   private JvmArguments() {}

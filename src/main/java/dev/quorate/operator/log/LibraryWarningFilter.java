@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
 
 /**
  * A log filter for the warnings with which libraries report that they retry. Warnings that are
@@ -22,10 +23,8 @@ final class LibraryWarningFilter extends Filter<ILoggingEvent> {
 
   @Override
   public FilterReply decide(ILoggingEvent event) {
-    boolean alreadyReported =
-        isLibraryWarning(event)
-            && causes(event).anyMatch(t -> t.getThrowable() instanceof IOException);
-    return alreadyReported || isCanceledElectionRequest(event)
+    boolean alreadyReported = isLibraryWarning(event) && hasCause(event, IOException.class);
+    return alreadyReported || isCanceledElectionRequest(event) || isClosedTlsConnection(event)
         ? FilterReply.DENY
         : FilterReply.NEUTRAL;
   }
@@ -33,7 +32,21 @@ final class LibraryWarningFilter extends Filter<ILoggingEvent> {
   /** A backup observer restarts its election when it learns the ensemble's configuration. */
   private static boolean isCanceledElectionRequest(ILoggingEvent event) {
     return event.getLoggerName().endsWith(".QuorumCnxManager")
-        && causes(event).anyMatch(t -> t.getThrowable() instanceof RejectedExecutionException);
+        && hasCause(event, RejectedExecutionException.class);
+  }
+
+  /**
+   * A member resets its connections when it stops, and the caller handles the failed request. But
+   * only the library names the cause of a failed handshake.
+   */
+  private static boolean isClosedTlsConnection(ILoggingEvent event) {
+    return event.getLoggerName().endsWith(".ClientCnxnSocketNetty")
+        && hasCause(event, IOException.class)
+        && !hasCause(event, SSLHandshakeException.class);
+  }
+
+  private static boolean hasCause(ILoggingEvent event, Class<? extends Throwable> type) {
+    return causes(event).anyMatch(cause -> type.isInstance(cause.getThrowable()));
   }
 
   static boolean isLibraryWarning(ILoggingEvent event) {

@@ -40,6 +40,12 @@ public final class LogSetup {
   /** This logger reports an error when a member stops before a session with it has been closed. */
   private static final String ZOOKEEPER_CLIENT_LOGGER = "org.apache.zookeeper.ClientCnxn";
 
+  /** These loggers warn about sessions that end. The caller handles any request that fails. */
+  private static final List<String> CURATOR_SESSION_LOGGERS =
+      List.of(
+          "org.apache.curator.ConnectionState",
+          "org.apache.curator.framework.state.ConnectionStateManager");
+
   private LogSetup() {}
 
   public static void apply(Log settings) {
@@ -58,6 +64,7 @@ public final class LogSetup {
     root.addAppender(appender);
     ERROR_ONLY_LOGGERS.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
     OBSERVER_LOGGERS.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
+    CURATOR_SESSION_LOGGERS.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
     context.getLogger(ZOOKEEPER_CLIENT_LOGGER).setLevel(Level.OFF);
     context.getLogger(OPERATOR_LOGGER).setLevel(Level.valueOf(settings.level().name()));
   }

@@ -14,12 +14,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.operator.config.OperatorConfig;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
+import javax.net.ssl.SSLHandshakeException;
+import org.apache.curator.framework.state.ConnectionStateManager;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.KeyValuePair;
 
@@ -121,6 +124,29 @@ class LogSetupTest {
     event.setThrowableProxy(
         new ThrowableProxy(new CompletionException(new ConnectException("refused"))));
     assertThat(new LibraryWarningFilter().decide(event)).isEqualTo(FilterReply.DENY);
+  }
+
+  @Test
+  void closedTlsConnectionIsDroppedButAFailedHandshakeIsNot() {
+    var logger = "org.apache.zookeeper.ClientCnxnSocketNetty";
+    var closed = event(logger, Level.ERROR, "Unexpected throwable");
+    closed.setThrowableProxy(new ThrowableProxy(new SocketException("Connection reset")));
+    var rejected = event(logger, Level.ERROR, "Unexpected throwable");
+    rejected.setThrowableProxy(
+        new ThrowableProxy(new RuntimeException(new SSLHandshakeException("certificate_expired"))));
+
+    assertThat(new LibraryWarningFilter().decide(closed)).isEqualTo(FilterReply.DENY);
+    assertThat(new LibraryWarningFilter().decide(rejected)).isEqualTo(FilterReply.NEUTRAL);
+  }
+
+  @Test
+  void curatorLogsOnlyErrorsAboutTheStateOfASession() {
+    LogSetup.apply(
+        context,
+        new OperatorConfig.Log(OperatorConfig.Log.Format.TEXT, OperatorConfig.Log.Level.INFO));
+
+    assertThat(context.getLogger(ConnectionStateManager.class).getEffectiveLevel())
+        .isEqualTo(Level.ERROR);
   }
 
   @Test

@@ -46,6 +46,9 @@ public final class JobPod {
             "-XX:+UseSerialGC",
             "-XX:MaxRAMPercentage=75",
             "-XX:+ExitOnOutOfMemoryError",
+            // Otherwise Netty and Snappy cause JVM warnings in the log.
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow",
             "-Djute.maxbuffer=" + MAX_ZNODE_BYTES,
             "-cp",
             "/app/classpath/*:/app/libs/*",
