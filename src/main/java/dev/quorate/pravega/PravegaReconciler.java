@@ -145,6 +145,7 @@ public final class PravegaReconciler implements Reconciler<PravegaCluster> {
       status.block(ConditionValue.invalidSpec(e.getMessage()));
       return ResourceRequeueDelays.STEADY_STATE;
     } catch (KubernetesClientException e) {
+      ApiRejection.rethrowIfNamespaceTerminating(e);
       status.block(explain(e).orElseThrow(() -> e));
       return RETRY_AFTER_REJECTION;
     }

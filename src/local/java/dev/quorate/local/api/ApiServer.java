@@ -107,6 +107,11 @@ public final class ApiServer implements AutoCloseable {
     podRuntime.set(runtime);
   }
 
+  /** Stops the garbage collector, so that a terminating namespace keeps its objects. */
+  public void stopGarbageCollector() throws InterruptedException {
+    garbageCollector.stop();
+  }
+
   /** Closes all watch connections, as a restart of the server does. */
   public void dropWatches() {
     listener.dropStreams();

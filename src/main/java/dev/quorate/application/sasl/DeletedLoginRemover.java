@@ -2,6 +2,7 @@ package dev.quorate.application.sasl;
 
 import dev.quorate.ensemble.lookup.EnsembleCache;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
+import dev.quorate.runtime.write.ApiRejection;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -9,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Removes the SASL logins of deleted ZookeeperUsers, also from a paused ensemble. It runs
@@ -50,10 +52,11 @@ public final class DeletedLoginRemover implements AutoCloseable {
           .ifPresent(
               cached -> logins.removeDeleted(cached, owner -> isDeleted.test(cluster, owner)));
     } catch (RuntimeException e) {
-      LOG.warn(
-          "cannot remove the SASL logins of deleted users from {}: {}",
-          EnsembleLookup.format(cluster),
-          e.getMessage());
+      LOG.atLevel(ApiRejection.isNamespaceTerminating(e) ? Level.INFO : Level.WARN)
+          .log(
+              "cannot remove the SASL logins of deleted users from {}: {}",
+              EnsembleLookup.format(cluster),
+              e.getMessage());
     }
   }
 

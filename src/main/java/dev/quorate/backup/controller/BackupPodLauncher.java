@@ -200,6 +200,7 @@ record BackupPodLauncher(
 
   /** Returns the condition for a pod creation or deletion that the API server rejected. */
   static ConditionValue podRejected(Pod pod, KubernetesClientException cause) {
+    ApiRejection.rethrowIfNamespaceTerminating(cause);
     return ConditionValue.ofFalse(
         Reason.POD_REFUSED,
         "the Kubernetes API rejected pod %s: %s"

@@ -229,6 +229,7 @@ record BackupScheduleReconciler(
       logArchivePods.writer().createIfAbsent(backup);
       return Optional.empty();
     } catch (KubernetesClientException e) {
+      ApiRejection.rethrowIfNamespaceTerminating(e);
       return Optional.of(
           ConditionValue.ofFalse(
               Reason.BACKUP_FAILED,

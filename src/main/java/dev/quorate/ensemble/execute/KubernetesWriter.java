@@ -48,7 +48,7 @@ import java.util.function.Supplier;
  * one reconciliation of one ensemble, and checks that the observed state is still current before a
  * disruptive write.
  */
-final class KubernetesWriter implements ClusterWriter {
+public final class KubernetesWriter implements ClusterWriter {
   private static final int HTTP_TOO_MANY_REQUESTS = 429;
   private static final String DELETED = "the ZookeeperCluster was deleted";
 
@@ -57,7 +57,7 @@ final class KubernetesWriter implements ClusterWriter {
    * its leader for this long (syncLimit x tickTime with the defaults), so within this time no
    * member can follow a different leader without a change in pod readiness.
    */
-  private static final Duration OBSERVATION_VALIDITY = Duration.ofSeconds(10);
+  public static final Duration OBSERVATION_VALIDITY = Duration.ofSeconds(10);
 
   private final Ensemble ensemble;
   private final ObservedState state;
@@ -112,7 +112,12 @@ final class KubernetesWriter implements ClusterWriter {
   public WriteResult apply(Action.Apply action) {
     var object = action.desired();
     Supplier<WriteResult> write =
-        () -> applier.apply(object, withoutManualEdits(object), client, matcher);
+        () -> {
+          var current = withoutManualEdits(object);
+          var outcome = applier.apply(object, current, client, matcher);
+          // Taking an edit over is a change, even if a held template keeps the edit.
+          return current.equals(live(object)) ? outcome : WriteResult.changed();
+        };
     var result =
         getsNewOwner(object) ? attemptUnlessDeleted(action, write) : attempt(action, write);
     if (definesMembership(object) && !(result instanceof WriteResult.Failed)) {
@@ -459,6 +464,7 @@ final class KubernetesWriter implements ClusterWriter {
     try {
       return write.get();
     } catch (KubernetesClientException e) {
+      ApiRejection.rethrowIfNamespaceTerminating(e);
       return rejectionResult(action, e);
     } catch (DisruptiveRequestSender.StaleObservationException _) {
       return ActionDescription.skipped(action, observationAgeMessage());
@@ -539,8 +545,7 @@ final class KubernetesWriter implements ClusterWriter {
 
   private static boolean hasObjectChanged(KubernetesClientException e) {
     return e.getCode() == HttpURLConnection.HTTP_CONFLICT
-        || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
-        || ApiRejection.isNamespaceTerminating(e);
+        || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
   }
 
   /** A changed annotation also makes the kubelet sync the pod. */

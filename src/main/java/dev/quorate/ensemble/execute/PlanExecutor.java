@@ -5,6 +5,7 @@ import dev.quorate.ensemble.plan.ExecutionResult;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.WriteResult;
 import dev.quorate.model.Reason;
+import dev.quorate.runtime.write.ApiRejection;
 import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -77,6 +78,7 @@ public final class PlanExecutor {
     try {
       return perform(action, writer);
     } catch (RuntimeException e) {
+      ApiRejection.rethrowIfNamespaceTerminating(e);
       LOG.atError()
           .addKeyValue("action", ActionDescription.of(action))
           .setCause(e)

@@ -20,6 +20,7 @@ import dev.quorate.ensemble.validation.context.OperatorDefaults;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Sleeper;
+import dev.quorate.runtime.write.ApiRejection;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -30,6 +31,7 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -52,6 +54,10 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
   private final SteadyStateCache idleClusters = new SteadyStateCache(memory);
   private final VolumeExpansionCheck expansionCheck = new VolumeExpansionCheck(memory);
   private final FirstReadyTimes firstReadyTimes = new FirstReadyTimes(memory);
+
+  /** The deletion of a namespace cannot be canceled, so these resources get no further write. */
+  private final Map<ResourceID, String> uidsInTerminatingNamespaces = memory.newMap();
+
   private final RequeueDelay requeueDelay;
   private final ChangeSlots slots;
   private final RepeatedActionTracker repeatedActionTracker;
@@ -118,6 +124,12 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
       ZookeeperCluster cluster, Context<ZookeeperCluster> context) throws InterruptedException {
     process.sleeper().sleep(timeLeftForElection(cluster, context));
     var id = ResourceID.fromResource(cluster);
+    String uid = cluster.getMetadata().getUid();
+    if (uid.equals(uidsInTerminatingNamespaces.get(id))) {
+      reportPolledState(id);
+      return UpdateControl.noUpdate();
+    }
+    repeatedActionTracker.onReconcileStart(id);
     try {
       return guard.run(
           cluster,
@@ -128,9 +140,18 @@ public final class ClusterReconciler implements Reconciler<ZookeeperCluster> {
                 .orElseGet(() -> runSteps(latest, diagnosis, context));
           });
     } catch (RuntimeException e) {
-      components.sampler().latestState(id).ifPresent(s -> process.onFailure().accept(id, s));
+      if (ApiRejection.isNamespaceTerminating(e)) {
+        uidsInTerminatingNamespaces.put(id, uid);
+        slots.release(id);
+      }
+      reportPolledState(id);
       throw e;
     }
+  }
+
+  /** Keeps the metrics current, so that an outage raises an alert without a reconciliation. */
+  private void reportPolledState(ResourceID id) {
+    components.sampler().latestState(id).ifPresent(s -> process.onFailure().accept(id, s));
   }
 
   /** The probes and writes of a reconciliation would slow the election down (decision 58). */

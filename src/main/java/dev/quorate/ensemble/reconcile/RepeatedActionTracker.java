@@ -1,13 +1,16 @@
 package dev.quorate.ensemble.reconcile;
 
+import dev.quorate.ensemble.execute.KubernetesWriter;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.ExecutionResult;
+import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.model.Reason;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
@@ -18,12 +21,15 @@ import java.util.function.ToLongFunction;
  * retries help in none of these cases.
  *
  * <p>A successful write, or one that was rejected because the object had changed, should be visible
- * in the caches within seconds. If it is not, the caches are reported as stale.
+ * in the caches within seconds. If it is not, the caches are reported as stale. The time counts
+ * from the end of one reconciliation to the start of a later one, and only while no cached object
+ * changes.
  */
 final class RepeatedActionTracker {
   static final Duration STALE_CACHE_THRESHOLD = Duration.ofSeconds(4);
 
   private final LongSupplier nanoTime;
+  private final Map<ResourceID, Long> startTimes;
   private final Runnable onStaleCache;
   private final Map<ResourceID, Map<Action, Attempts>> attemptsByCluster;
 
@@ -33,8 +39,14 @@ final class RepeatedActionTracker {
    */
   RepeatedActionTracker(PerClusterState memory, LongSupplier nanoTime, Runnable onStaleCache) {
     this.attemptsByCluster = memory.newMap();
+    this.startTimes = memory.newMap();
     this.nanoTime = nanoTime;
     this.onStaleCache = onStaleCache;
+  }
+
+  /** Must be called before a reconciliation reads the caches. */
+  void onReconcileStart(ResourceID id) {
+    startTimes.put(id, nanoTime.getAsLong());
   }
 
   /**
@@ -51,17 +63,19 @@ final class RepeatedActionTracker {
       return Duration.ZERO;
     }
     long now = nanoTime.getAsLong();
+    long startedAt = startTimes.getOrDefault(id, now);
+    var cached = Set.copyOf(reconcileSummary.state().objects());
     var before = attemptsByCluster.getOrDefault(id, Map.of());
     Map<Action, Attempts> attempts = new HashMap<>();
-    attemptedActions(executionResult)
+    attemptedActions(executionResult, Duration.ofNanos(now - startedAt))
         .forEach((action, expectsCacheUpdate) ->
             attempts.put(
                 action,
                 before
-                    .getOrDefault(action, new Attempts(now, false, now))
-                    .withAttempt(expectsCacheUpdate, now)));
+                    .getOrDefault(action, new Attempts(now, false, now, cached))
+                    .withAttempt(expectsCacheUpdate, now, cached)));
     attemptsByCluster.put(id, attempts);
-    if (longestDuration(attempts, now, Attempts::cacheUpdateExpectedSince)
+    if (longestDuration(attempts, startedAt, Attempts::cacheUpdateExpectedSince)
             .compareTo(STALE_CACHE_THRESHOLD)
         >= 0) {
       onStaleCache.run();
@@ -70,12 +84,16 @@ final class RepeatedActionTracker {
   }
 
   /** The attempted actions, each with whether its outcome should be visible in the caches. */
-  private static Map<Action, Boolean> attemptedActions(ExecutionResult executionResult) {
+  private static Map<Action, Boolean> attemptedActions(
+      ExecutionResult executionResult, Duration elapsed) {
+    // A slow reconciliation skips its step although nothing has changed.
+    boolean wasInTime = elapsed.compareTo(KubernetesWriter.OBSERVATION_VALIDITY) < 0;
     Map<Action, Boolean> attempted = new HashMap<>();
     executionResult.done().forEach(action -> attempted.put(action, true));
     executionResult
         .failure()
-        .ifPresent(f -> attempted.put(f.action(), f.reason() == Reason.SITUATION_CHANGED));
+        .ifPresent(
+            f -> attempted.put(f.action(), wasInTime && f.reason() == Reason.SITUATION_CHANGED));
     return attempted;
   }
 
@@ -92,13 +110,21 @@ final class RepeatedActionTracker {
    * @param expectsCacheUpdate whether the last attempt should be visible in the caches
    * @param cacheUpdateExpectedSince since when every attempt should have been visible; the time of
    *     the last attempt if that one should not
+   * @param cached the objects that the last attempt has read
    */
-  private record Attempts(long since, boolean expectsCacheUpdate, long cacheUpdateExpectedSince) {
-    Attempts withAttempt(boolean expectsUpdate, long now) {
+  private record Attempts(
+      long since,
+      boolean expectsCacheUpdate,
+      long cacheUpdateExpectedSince,
+      Set<LiveObject> cached) {
+    Attempts withAttempt(boolean expectsUpdate, long now, Set<LiveObject> cachedNow) {
       return new Attempts(
           since,
           expectsUpdate,
-          expectsCacheUpdate && expectsUpdate ? cacheUpdateExpectedSince : now);
+          expectsCacheUpdate && expectsUpdate && cached.equals(cachedNow)
+              ? cacheUpdateExpectedSince
+              : now,
+          cachedNow);
     }
   }
 }

@@ -3,8 +3,10 @@ package dev.quorate.runtime.loop;
 import dev.quorate.model.Labels;
 import dev.quorate.runtime.metrics.Metric;
 import dev.quorate.runtime.metrics.OperatorMeters;
+import dev.quorate.runtime.write.ApiRejection;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.RegisteredController;
 import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
@@ -31,6 +33,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs one reconciler in the Java Operator SDK. Each controller has its own loop with its own
@@ -43,6 +47,7 @@ import java.util.stream.Stream;
  * and a {@link Watchdog} requeues resources that the SDK has lost track of.
  */
 public final class ControlLoop<P extends HasMetadata> implements LoopHealth, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
   private static final Duration CACHE_SYNC_POLL = Duration.ofMillis(50);
 
   /** Informers relist periodically, and a thousand ensembles have too many objects for one page. */
@@ -259,7 +264,10 @@ public final class ControlLoop<P extends HasMetadata> implements LoopHealth, Aut
     return watchdogAdapter;
   }
 
-  /** Adds the requeue event source to a reconciler, and takes the cache that the SDK gives it. */
+  /**
+   * Adds the requeue event source to a reconciler, and takes the cache that the SDK gives it. A
+   * request that fails because the resource or a namespace is being deleted is not retried.
+   */
   private final class RequeueingReconciler implements Reconciler<P> {
     private final Reconciler<P> delegate;
 
@@ -269,7 +277,15 @@ public final class ControlLoop<P extends HasMetadata> implements LoopHealth, Aut
 
     @Override
     public UpdateControl<P> reconcile(P resource, Context<P> context) throws Exception {
-      return delegate.reconcile(resource, context);
+      try {
+        return delegate.reconcile(resource, context);
+      } catch (KubernetesClientException e) {
+        if (!ApiRejection.isNamespaceTerminating(e) && !ApiRejection.isDeleted(resource, e)) {
+          throw e;
+        }
+        LOG.info("a deletion has ended the reconciliation: {}", ApiRejection.message(e));
+        return UpdateControl.noUpdate();
+      }
     }
 
     @Override

@@ -1,7 +1,10 @@
 package dev.quorate.runtime.write;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.api.model.StatusDetails;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
 import java.util.Optional;
 
 /**
@@ -24,9 +27,39 @@ public final class ApiRejection {
    * Returns whether the request failed because the namespace is being deleted, along with all
    * objects in it.
    */
-  public static boolean isNamespaceTerminating(KubernetesClientException e) {
-    return Optional.ofNullable(e.getStatus()).map(Status::getDetails).stream()
+  public static boolean isNamespaceTerminating(RuntimeException e) {
+    return details(e).stream()
         .flatMap(details -> details.getCauses().stream())
         .anyMatch(cause -> "NamespaceTerminating".equals(cause.getReason()));
+  }
+
+  /**
+   * Ends the reconciliation if the namespace is being deleted. The control loop neither reports nor
+   * retries that.
+   */
+  public static void rethrowIfNamespaceTerminating(RuntimeException e) {
+    if (isNamespaceTerminating(e)) {
+      throw e;
+    }
+  }
+
+  /** Returns whether the request failed because the resource or its namespace no longer exists. */
+  public static boolean isDeleted(HasMetadata resource, KubernetesClientException e) {
+    var metadata = resource.getMetadata();
+    return isNotFound(resource.getPlural(), metadata.getName(), e)
+        || isNotFound("namespaces", metadata.getNamespace(), e);
+  }
+
+  private static boolean isNotFound(String plural, String name, KubernetesClientException e) {
+    return e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
+        && details(e)
+            .filter(details -> plural.equals(details.getKind()) && name.equals(details.getName()))
+            .isPresent();
+  }
+
+  private static Optional<StatusDetails> details(RuntimeException e) {
+    return e instanceof KubernetesClientException rejection
+        ? Optional.ofNullable(rejection.getStatus()).map(Status::getDetails)
+        : Optional.empty();
   }
 }

@@ -60,11 +60,23 @@ public final class EventPublisher {
    * @param resource the resource that the events are about; must have a UID
    */
   public void publish(HasMetadata resource, List<ClusterEvent> clusterEvents) {
+    try {
+      publishOrEndReconciliation(resource, clusterEvents);
+    } catch (KubernetesClientException e) {
+      LOG.debug("dropped events: {}", ApiRejection.message(e));
+    }
+  }
+
+  /**
+   * Like {@link #publish}, for a caller that stops when its namespace is deleted.
+   *
+   * @throws KubernetesClientException only if the namespace is terminating or no longer exists
+   */
+  public void publishOrEndReconciliation(HasMetadata resource, List<ClusterEvent> clusterEvents) {
     for (var clusterEvent : clusterEvents) {
       var eventOccurrence = eventOccurrence(resource, clusterEvent);
-      if (write(resource, eventOccurrence)) {
-        listener.accept(eventOccurrence);
-      }
+      write(resource, eventOccurrence);
+      listener.accept(eventOccurrence);
     }
   }
 
@@ -77,14 +89,13 @@ public final class EventPublisher {
         clock.instant());
   }
 
-  /** Writes the event and returns whether the listener should be notified. */
-  private boolean write(HasMetadata resource, EventOccurrence eventOccurrence) {
+  private void write(HasMetadata resource, EventOccurrence eventOccurrence) {
     try {
       write(event(resource, eventOccurrence));
       failing.set(false);
     } catch (KubernetesClientException e) {
-      if (ApiRejection.isNamespaceTerminating(e)) {
-        return false;
+      if (ApiRejection.isNamespaceTerminating(e) || ApiRejection.isDeleted(resource, e)) {
+        throw e;
       }
       if (failing.compareAndSet(false, true)) {
         LOG.atWarn()
@@ -95,7 +106,6 @@ public final class EventPublisher {
                 ApiRejection.message(e));
       }
     }
-    return true;
   }
 
   private void write(Event event) {

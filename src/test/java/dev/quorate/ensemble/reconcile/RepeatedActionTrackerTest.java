@@ -9,6 +9,7 @@ import dev.quorate.model.Reason;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Plans;
+import dev.quorate.testing.TlsSecrets;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +24,8 @@ class RepeatedActionTrackerTest {
 
   private final AtomicInteger staleCacheReports = new AtomicInteger();
   private long now;
+  private Duration reconcileTime = Duration.ZERO;
+  private final ObservedStates observed = ObservedStates.healthy(3);
   private final PerClusterState memory = new PerClusterState();
   private final RepeatedActionTracker tracker =
       new RepeatedActionTracker(memory, () -> now, staleCacheReports::incrementAndGet);
@@ -81,6 +84,36 @@ class RepeatedActionTrackerTest {
     assertThat(staleCacheReports).hasValue(1);
   }
 
+  /** The second reconciliation read the caches right after the first write. */
+  @Test
+  void slowReconciliationDoesNotReportStaleCaches() {
+    track(performed(PRUNE));
+    reconcileTime = Duration.ofSeconds(8);
+    track(performed(PRUNE));
+    assertThat(staleCacheReports).hasValue(0);
+
+    track(performed(PRUNE));
+    assertThat(staleCacheReports).hasValue(1);
+  }
+
+  @Test
+  void stepThatIsSkippedForAnExpiredObservationDoesNotReportStaleCaches() {
+    reconcileTime = Duration.ofSeconds(11);
+    for (int attempt = 0; attempt < 5; attempt++) {
+      track(failed(Reason.SITUATION_CHANGED));
+    }
+    assertThat(staleCacheReports).hasValue(0);
+  }
+
+  @Test
+  void conflictsWhileTheCachesKeepChangingDoNotReportStaleCaches() {
+    for (int attempt = 0; attempt < 9; attempt++) {
+      TlsSecrets.addTo(observed, Ensembles.three(), "secret-" + attempt);
+      track(failed(Reason.SITUATION_CHANGED));
+    }
+    assertThat(staleCacheReports).hasValue(0);
+  }
+
   @Test
   void stateOfADeletedClusterIsDropped() {
     track(performed(PRUNE));
@@ -90,6 +123,8 @@ class RepeatedActionTrackerTest {
 
   /** Records one reconciliation and advances the clock by a second. */
   private Duration track(ExecutionResult executionResult) {
+    tracker.onReconcileStart(ZK);
+    now += reconcileTime.toNanos();
     var repeated = tracker.track(ZK, reconcileResult(executionResult));
     now += Duration.ofSeconds(1).toNanos();
     return repeated;
@@ -104,8 +139,8 @@ class RepeatedActionTrackerTest {
         List.of(), Optional.of(new ExecutionResult.Failure(PRUNE, reason, "why")));
   }
 
-  private static ReconcileSummary reconcileResult(ExecutionResult executionResult) {
+  private ReconcileSummary reconcileResult(ExecutionResult executionResult) {
     return Plans.reconciliation(
-        Ensembles.three(), ObservedStates.healthy(3), Plans.of(Reason.FORMING), executionResult);
+        Ensembles.three(), observed, Plans.of(Reason.FORMING), executionResult);
   }
 }

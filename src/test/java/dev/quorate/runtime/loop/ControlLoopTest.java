@@ -57,6 +57,7 @@ class ControlLoopTest {
     private volatile CountDownLatch hold = new CountDownLatch(0);
     private final AtomicBoolean nextStartFails = new AtomicBoolean();
     private volatile boolean fails;
+    private volatile Runnable write = () -> {};
 
     @Override
     public List<EventSource<?, ConfigMap>> prepareEventSources(
@@ -83,6 +84,7 @@ class ControlLoopTest {
         throws InterruptedException {
       names.add(map.getMetadata().getName());
       hold.await();
+      write.run();
       if (fails) {
         throw new IllegalStateException("always");
       }
@@ -185,11 +187,46 @@ class ControlLoopTest {
     loop.open();
     loop.start();
     await().until(() -> reconciler.names.size() > 40);
-    assertThat(registry.get("quorate_reconciles").tag("result", "failure").counter().count())
-        .isGreaterThanOrEqualTo(40);
+    assertThat(reconcileCount("failure")).isGreaterThanOrEqualTo(40);
 
     reconciler.fails = false;
     await().until(() -> reconciler.finished.size() == 1);
+  }
+
+  @Test
+  void rejectionByATerminatingNamespaceIsNoFailure() throws InterruptedException {
+    create("a");
+    server.stopGarbageCollector();
+    client.namespaces().withName("default").delete();
+    reconciler.write = () -> create("b");
+
+    assertReconcileEndsWithoutFailure();
+  }
+
+  @Test
+  void writeToAResourceThatWasJustDeletedIsNoFailure() {
+    create("a");
+    var resource = client.configMaps().withName("a").require();
+    reconciler.write =
+        () -> {
+          client.resource(resource).delete();
+          client.resource(resource).update();
+        };
+
+    assertReconcileEndsWithoutFailure();
+  }
+
+  private void assertReconcileEndsWithoutFailure() {
+    loop.open();
+    loop.start();
+
+    await().until(() -> reconcileCount("success") + reconcileCount("failure") > 0);
+    assertThat(reconcileCount("failure")).isZero();
+    assertThat(reconciler.finished).isEmpty();
+  }
+
+  private double reconcileCount(String result) {
+    return registry.get("quorate_reconciles").tag("result", result).counter().count();
   }
 
   @Test

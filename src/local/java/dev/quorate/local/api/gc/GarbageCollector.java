@@ -50,6 +50,12 @@ public final class GarbageCollector implements AutoCloseable {
     thread.interrupt();
   }
 
+  /** Like {@link #close}, but returns only when no further change can be processed. */
+  public void stop() throws InterruptedException {
+    close();
+    thread.join();
+  }
+
   private void processChanges() {
     try (StoreSubscription changes =
         resourceStore.subscribe(id -> true, ResourceStore.INITIAL_REVISION)) {
