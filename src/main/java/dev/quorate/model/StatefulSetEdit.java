@@ -65,10 +65,12 @@ public record StatefulSetEdit(String manager, Map<String, Object> additions, boo
 
   /** Lists the additions, for example {@code spec.template.spec.initContainers[wait]}. */
   public String describeAdditions() {
-    return paths(additions)
-        .map(path -> path.substring(1))
-        .sorted()
-        .collect(Collectors.joining(", "));
+    return describe(additions);
+  }
+
+  /** Like {@link #describeAdditions}, for any field set. */
+  public static String describe(Map<String, Object> fields) {
+    return paths(fields).map(path -> path.substring(1)).sorted().collect(Collectors.joining(", "));
   }
 
   /**

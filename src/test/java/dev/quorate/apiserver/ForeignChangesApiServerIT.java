@@ -3,6 +3,8 @@ package dev.quorate.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.Condition;
+import dev.quorate.testing.Eventually;
+import dev.quorate.testing.OperatorJvm;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
 import java.time.Duration;
@@ -32,13 +34,14 @@ class ForeignChangesApiServerIT {
 
   @AutoClose private ControlPlaneCluster cluster;
   private ControlPlaneEnsemble zk;
+  private OperatorJvm operator;
 
   @BeforeAll
   void startEnsemble() {
     cluster = ControlPlaneCluster.start();
     // This API server enforces the permissions for owner references.
     cluster.kubectl("apply", "-f", "deploy/openshift");
-    cluster.startOperator(LONG_DIAGNOSIS_INTERVAL);
+    operator = cluster.startOperator(LONG_DIAGNOSIS_INTERVAL);
     zk = new ControlPlaneEnsemble(cluster, "zk");
     zk.apply(1, "");
     zk.awaitReady();
@@ -69,6 +72,48 @@ class ForeignChangesApiServerIT {
     zk.awaitNoMoreWrites();
     assertThat(template()).isEqualTo(template);
     assertThat(podUid()).isEqualTo(pod);
+  }
+
+  @Test
+  void editIsReportedAsKeptWhileAChangeIsHeldBack() {
+    var template = template();
+    patchSpec("{rollout: {paused: true}, config: {maxClientCnxns: '200'}}");
+    zk.await(() -> assertThat(zk.condition("UpToDate")).startsWith("False"));
+
+    cluster.kubectl(
+        "patch",
+        "statefulset/zk",
+        "--field-manager=kubectl-edit",
+        "-p",
+        "spec: {minReadySeconds: 1, template: {spec: {nodeSelector: {held: back}}}}");
+
+    awaitEvent("removed what kubectl-edit", "spec.minReadySeconds");
+    assertThat(repairEvents())
+        .noneMatch(note -> note.contains("minReadySeconds") && note.contains("nodeSelector"));
+    awaitEvent("kubectl-edit", "held back", "spec.nodeSelector");
+    cluster.kubectl("set", "env", "statefulset/zk", "HELD=back");
+    awaitEvent("kubectl-set", "held back", "env[HELD]");
+    assertThat(template().getNodeSelector()).containsKey("held");
+
+    patchSpec("{rollout: null, config: null}");
+    zk.await(() -> assertThat(template()).isEqualTo(template));
+  }
+
+  /** A new operator cannot tell such a difference from the output of an earlier release. */
+  @Test
+  @Order(2)
+  void onlyChangesWhileThisOperatorRunsAreReportedAsRepairs() throws InterruptedException {
+    operator.signal("TERM");
+    Eventually.awaitExitCode(operator);
+    cluster.kubectl("patch", "pdb/zk", "--type=merge", "-p", "spec: {maxUnavailable: 7}");
+    operator = cluster.startOperator(LONG_DIAGNOSIS_INTERVAL);
+    zk.await(() -> assertThat(get("pdb/zk", "{.spec.maxUnavailable}")).isNotEqualTo("7"));
+    zk.awaitNoMoreWrites();
+    assertThat(repairEvents()).noneMatch(note -> note.contains("PodDisruptionBudget"));
+
+    cluster.kubectl("delete", "pdb/zk");
+
+    awaitEvent("PodDisruptionBudget zk was changed or deleted");
   }
 
   @Test

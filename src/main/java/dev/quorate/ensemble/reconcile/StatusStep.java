@@ -2,7 +2,6 @@ package dev.quorate.ensemble.reconcile;
 
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.api.ZookeeperClusterStatus;
-import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.status.DiagnosisResult;
 import dev.quorate.ensemble.status.ReconcileSummary;
 import dev.quorate.ensemble.status.RequestReport;
@@ -12,7 +11,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.net.HttpURLConnection;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -24,6 +22,7 @@ final class StatusStep {
   private final ClusterOwnershipTracker ownership;
   private final StatusDebouncer debouncer;
   private final PlannedElectionEventFilter elections;
+  private final RepairEventFilter repairs;
   private final UndeclaredStatusFields undeclaredFields = new UndeclaredStatusFields();
 
   /** The statuses whose write has failed, but whose events were published. */
@@ -35,6 +34,7 @@ final class StatusStep {
     this.ownership = ownership;
     this.rejected = memory.newMap();
     this.debouncer = new StatusDebouncer(memory, System::nanoTime);
+    this.repairs = new RepairEventFilter(memory);
     this.elections = new PlannedElectionEventFilter(memory);
   }
 
@@ -62,7 +62,8 @@ final class StatusStep {
     var status = undeclaredFields.removeFrom(computed, now);
 
     var events =
-        StatusEvents.of(before, status, result.state(), completedActions(result)).stream()
+        StatusEvents.of(before, status, result.state(), repairs.reportableActions(id, result))
+            .stream()
             .filter(event -> !requests.explains(event))
             .toList();
     try {
@@ -80,21 +81,14 @@ final class StatusStep {
       throw e;
     }
     rejected.remove(id);
-    components.events().publish(cluster, elections.filter(id, events, status, now));
+    components
+        .events()
+        .publishOrEndReconciliation(cluster, elections.filter(id, events, status, now));
     return status;
   }
 
   private static void write(
       ZookeeperCluster cluster, ZookeeperClusterStatus status, Context<ZookeeperCluster> context) {
     StatusReporter.applyStatus(cluster, new ZookeeperCluster(), status.withoutOperator(), context);
-  }
-
-  /** The first record of the spec after an operator upgrade must not be reported as a repair. */
-  private static List<Action> completedActions(ReconcileSummary result) {
-    return result.effective() instanceof ReconcileSummary.Planned planned
-        ? planned.executionResult().done().stream()
-            .filter(action -> !AcceptedSpec.isRecordedBy(action))
-            .toList()
-        : List.of();
   }
 }

@@ -6,9 +6,7 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
-import dev.quorate.model.Role;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,8 +28,11 @@ record ActionEvents(StatusView before, StatusView after, EventCollector events) 
     for (Action action : done) {
       switch (action) {
         case Action.CreateSuperuser _ -> reportRecreatedSuperuser();
-        case Action.Apply(StatefulSet set) when !revertedEdits(set, observed).isEmpty() ->
-            revertedEdits(set, observed).forEach(edit -> events.add(Reason.OBJECT_REPAIRED, edit));
+        // Edits are reported in any state, because they may have ended the steady state.
+        case Action.Apply(StatefulSet set)
+            when !StatefulSetEditMessages.of(set, observed).isEmpty() ->
+            StatefulSetEditMessages.of(set, observed)
+                .forEach(edit -> events.add(Reason.OBJECT_REPAIRED, edit));
         case Action.AnnotatePvc annotate when addsMissingLayout(annotate, observed) -> {}
         default -> report(action, steadyState);
       }
@@ -44,34 +45,6 @@ record ActionEvents(StatusView before, StatusView after, EventCollector events) 
         .dataPvcs()
         .filter(pvc -> pvc.name().equals(annotate.pvc()))
         .anyMatch(pvc -> pvc.hasFormed() && pvc.records().layout().isEmpty());
-  }
-
-  /** These are reported in any state, because the edit itself may have ended the steady state. */
-  private static List<String> revertedEdits(StatefulSet set, ObservedState observed) {
-    String name = set.getMetadata().getName();
-    var role =
-        Role.OBSERVER.label().equals(set.getSpec().getSelector().getMatchLabels().get(Labels.ROLE))
-            ? Role.OBSERVER
-            : Role.VOTER;
-    if (observed.statefulSet(role).isEmpty()) {
-      return List.of();
-    }
-    var live = observed.statefulSet(role).get();
-    String field = role == Role.VOTER ? "spec.replicas" : "spec.observers.replicas";
-    List<String> messages = new ArrayList<>();
-    for (var edit : live.edits()) {
-      if (edit.scaled() && live.replicas() != set.getSpec().getReplicas()) {
-        messages.add(
-            "%s scaled StatefulSet %s to %d; the operator restores the replica count. To scale the ensemble, set %s"
-                .formatted(edit.manager(), name, live.replicas(), field));
-      }
-      if (edit.isManual() && !edit.additions().isEmpty()) {
-        messages.add(
-            "The operator removed what %s had added to StatefulSet %s. To keep it, set it in spec.pod: %s"
-                .formatted(edit.manager(), name, edit.describeAdditions()));
-      }
-    }
-    return messages;
   }
 
   /**
