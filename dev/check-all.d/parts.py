@@ -13,6 +13,8 @@ HELM_4 = "QUORATE_HELM=$(dev/install/helm-4)"
 OBJECT_STORE = "dev/install/object-store"
 # An overloaded machine shows the same problems that some tests cause on purpose.
 ONE_AT_A_TIME = "-Dit.parallel=false"
+# These tests need the images of earlier releases.
+UPGRADE_TESTS = ("UpgradeE2E", "QuietLifeE2E")
 
 
 def local(tag: str, *options: str) -> list[Step]:
@@ -25,7 +27,7 @@ def node(*setup: str, versions: str = "3.9.6") -> Environment:
 
 
 def upgrades(*arguments: str) -> Step:
-    return Step(node(" ".join(["dev/install/released-images", *arguments]), versions="3.9.5 3.9.6"), only=("UpgradeE2E",))
+    return Step(node(" ".join(["dev/install/released-images", *arguments]), versions="3.9.5 3.9.6"), only=UPGRADE_TESTS)
 
 
 def tls_tests(release: str, *without: str) -> Step:
@@ -174,7 +176,7 @@ NODE_PARTS = [
     Part(
         "node",
         "operator upgrades, rolling restarts, scaling, node drains, Helm and random faults, on a real node",
-        [Step(ONE_NODE, tags=("node", UNTAGGED), without=("UpgradeE2E",)), upgrades()],
+        [Step(ONE_NODE, tags=("node", UNTAGGED), without=UPGRADE_TESTS), upgrades()],
     ),
     Part(
         "sequences",

@@ -73,6 +73,15 @@ final class EnsembleOnCluster {
     return ReportedStatus.of(resource).isReady() && servingCount() == resource.getSpec().replicas();
   }
 
+  /** Pauses and resumes the ensemble, which proves that the operator has reconciled it. */
+  void awaitReconciliation() {
+    patchSpec("{\"paused\":true}");
+    awaitCondition("Paused", "True Paused");
+    patchSpec("{\"paused\":null}");
+    awaitCondition("Paused", "False AsExpected");
+    awaitReady();
+  }
+
   /** Waits until a condition has a value such as {@code False ImageUnavailable}. */
   void awaitCondition(String type, String value) {
     cluster.await(namespace, () -> assertThat(condition(type)).as(type).isEqualTo(value));

@@ -3,6 +3,8 @@ package dev.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +37,13 @@ final class InstalledOperator {
   /** Installs the operator from a manifest and waits until it has rolled out. */
   static InstalledOperator installFrom(RealCluster cluster, Path manifest) {
     return install(cluster, "-f", manifest.toString());
+  }
+
+  /** Returns the manifests that {@code dev/install/released-images} has extracted. */
+  static List<Path> releasedManifests() throws IOException {
+    try (var files = Files.list(Path.of("target", "released-images"))) {
+      return files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList();
+    }
   }
 
   /** Returns the operator that a different tool has installed in the cluster. */

@@ -33,13 +33,9 @@ class UpgradeE2E {
 
   /** Returns each earlier release with every kind of ensemble that it supports. */
   static List<Arguments> releases() throws IOException {
-    try (var files = Files.list(Path.of("target", "released-images"))) {
-      return files
-          .filter(file -> file.toString().endsWith(".yaml"))
-          .sorted()
-          .flatMap(UpgradeE2E::specVariants)
-          .toList();
-    }
+    return InstalledOperator.releasedManifests().stream()
+        .flatMap(UpgradeE2E::specVariants)
+        .toList();
   }
 
   private static Stream<Arguments> specVariants(Path manifest) {
@@ -74,7 +70,7 @@ class UpgradeE2E {
         env.operator().upgrade(CURRENT_MANIFEST);
         var migrate = CliRunner.using(env.cluster().kubeconfig()).run("migrate");
         assertThat(migrate.exitCode()).as("%s", migrate).isZero();
-        awaitReconcile(zk);
+        zk.awaitReconciliation();
         assertThat(zk.podFingerprints()).as("the member pods after the upgrade").isEqualTo(before);
 
         var start = Instant.now();
@@ -85,15 +81,6 @@ class UpgradeE2E {
         StandardTools.assertWork(env.cluster(), NAMESPACE);
       }
     }
-  }
-
-  /** Pausing and resuming proves that the operator has reconciled. */
-  private static void awaitReconcile(EnsembleOnCluster zk) {
-    zk.patchSpec("{\"paused\":true}");
-    zk.awaitCondition("Paused", "True Paused");
-    zk.patchSpec("{\"paused\":null}");
-    zk.awaitCondition("Paused", "False AsExpected");
-    zk.awaitReady();
   }
 
   private static void assertRollingRestart(TestEnvironment env) {
