@@ -69,6 +69,9 @@ final class MissingClientTracker {
    * cannot be determined.
    */
   List<MissingClient> update(EnsembleSample sample) {
+    if (sample.members().values().stream().anyMatch(this::hasExpiredSessions)) {
+      baseline = baseline.withExpiry(sample.at());
+    }
     if (detectInterruption(sample)) {
       baseline = baseline.withInterruption(sample.at());
     }
@@ -211,8 +214,8 @@ final class MissingClientTracker {
 
   /**
    * Returns whether the sample shows that clients were disconnected involuntarily: there was an
-   * election, a member stopped serving, or sessions expired. A query that times out shows none of
-   * these, so the sample is compared with each member's last answer, which this method records.
+   * election, or a member stopped serving. A query that times out shows neither of these, so the
+   * sample is compared with each member's last answer, which this method records.
    */
   private boolean detectInterruption(EnsembleSample now) {
     boolean interrupted =
@@ -235,8 +238,13 @@ final class MissingClientTracker {
         || !now.mayBeRunning()
         || now.observed().isElecting()
         || !earlier.podUid().equals(now.podUid())
-        || earlier.restarts() != now.restarts()
-        || now.metrics().increaseOf(DiagnosticMetric.SESSIONS_EXPIRED, earlier.metrics()).orElse(0)
+        || earlier.restarts() != now.restarts();
+  }
+
+  private boolean hasExpiredSessions(MemberSample now) {
+    var earlier = lastServing.get(now.id());
+    return earlier != null
+        && now.metrics().increaseOf(DiagnosticMetric.SESSIONS_EXPIRED, earlier.metrics()).orElse(0)
             > 0;
   }
 }

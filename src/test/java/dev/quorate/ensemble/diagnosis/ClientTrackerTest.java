@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which clients count as missing after an interruption, and from when. */
 class ClientTrackerTest {
@@ -86,5 +88,31 @@ class ClientTrackerTest {
     assertThat(sample(Map.of(A, 2), 2)).containsExactly(B);
     now = now.plus(Duration.ofHours(6));
     assertThat(sample(Map.of(A, 2), 2)).isEmpty();
+  }
+
+  /** The total stays the same if another client has connected meanwhile. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void sessionClosedShortlyBeforeAnInterruptionIsNotMissing(int others) {
+    sample(Map.of(A, 1, B, others), 1L + others);
+    interrupt();
+    IntStream.range(0, 9)
+        .forEach(_ -> assertThat(sample(Map.of(A, 1, B, others), 1L + others)).isEmpty());
+  }
+
+  @Test
+  void remainingSessionOfTheSameAddressIsStillExpected() {
+    sample(Map.of(A, 1, B, 1), 2);
+    interrupt();
+    assertThat(sample(Map.of(B, 1), 1)).containsExactly(A);
+    assertThat(sample(Map.of(A, 1, B, 1), 2)).isEmpty();
+  }
+
+  @Test
+  void sessionWhoseExpiryIsNoticedLateIsMissing() {
+    sample(Map.of(A, 2), 2);
+    clients = clients.withExpiry(now.plusSeconds(15));
+    interrupt();
+    assertThat(sample(Map.of(A, 2), 2)).containsExactly(B);
   }
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,9 +20,12 @@ import java.util.stream.Stream;
  *
  * @param clients the clients by address
  * @param lastInterruption when clients last lost their connections involuntarily
+ * @param lastSample the newest sample
  */
-public record ClientTracker(Map<String, Client> clients, Instant lastInterruption) {
-  public static final ClientTracker EMPTY = new ClientTracker(Map.of(), Instant.EPOCH);
+public record ClientTracker(
+    Map<String, Client> clients, Instant lastInterruption, Optional<SessionSample> lastSample) {
+  public static final ClientTracker EMPTY =
+      new ClientTracker(Map.of(), Instant.EPOCH, Optional.empty());
 
   /** Members update their client list every ten seconds and are polled every fifteen. */
   private static final Duration REPORTING_DELAY = Duration.ofSeconds(30);
@@ -78,14 +82,34 @@ public record ClientTracker(Map<String, Client> clients, Instant lastInterruptio
 
   /** Records that connections were lost. Later samples show which clients were affected. */
   public ClientTracker withInterruption(Instant time) {
-    return new ClientTracker(clients, time);
+    var expected = new HashMap<>(clients);
+    lastSample
+        .filter(SessionSample::allConnected)
+        .ifPresent(
+            sample -> expected.replaceAll((_, client) -> withoutClosedSessions(client, sample)));
+    return new ClientTracker(expected, time, lastSample);
+  }
+
+  /** Records that sessions have expired, which can explain why a client was already absent. */
+  public ClientTracker withExpiry(Instant time) {
+    return new ClientTracker(clients, time, lastSample);
+  }
+
+  /**
+   * An absent session was closed if nothing interrupted it, and no session waited for its client.
+   */
+  private Client withoutClosedSessions(Client client, SessionSample sample) {
+    int sessions = client.currentSessions();
+    return sessions < client.usualSessions() && !wasInterrupted(client)
+        ? new Client(sessions, sessions, sample.at(), sample.sessions(), false)
+        : client;
   }
 
   /** Returns a copy that no longer expects the given addresses. */
   public ClientTracker without(Set<String> addresses) {
     var remaining = new HashMap<>(clients);
     remaining.keySet().removeAll(addresses);
-    return new ClientTracker(remaining, lastInterruption);
+    return new ClientTracker(remaining, lastInterruption, lastSample);
   }
 
   public ClientTracker next(SessionSample sample) {
@@ -95,7 +119,7 @@ public record ClientTracker(Map<String, Client> clients, Instant lastInterruptio
         .distinct()
         .forEach(address -> next.put(address, next(address, sample, countsAreExact)));
     next.values().removeIf(client -> client.usualSessions() == 0 && client.currentSessions() == 0);
-    return new ClientTracker(next, lastInterruption);
+    return new ClientTracker(next, lastInterruption, Optional.of(sample));
   }
 
   private Client next(String address, SessionSample sample, boolean countsAreExact) {
