@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.observe;
 
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.state.TlsFacts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -56,9 +57,9 @@ public final class SessionsAtRiskCounter {
     if (highest.isPresent()) {
       return Probed.known(highest.getAsInt());
     }
-    return Probed.unknown(
-        log.contains(INCOMPLETE_COUNT)
-            ? "the member was started by an earlier operator release, and does not report client certificates; set spec.tls.clients to Accepted, and run kubectl zk restart first"
-            : "the member has not logged its session count yet, which can take two minutes");
+    return log.contains(INCOMPLETE_COUNT)
+        ? Probed.unknown(
+            "the member was started by an earlier operator release, and does not report client certificates; set spec.tls.clients to Accepted, and run kubectl zk restart first")
+        : TlsFacts.NOT_COUNTED_YET;
   }
 }

@@ -55,6 +55,10 @@ public record TlsFacts(
    */
   public record ClientSecret(boolean isCurrent, boolean requiresTrustStore) {}
 
+  /** The sessions at risk on a member that has only just been asked to count them. */
+  public static final Probed<Integer> NOT_COUNTED_YET =
+      Probed.unknown("the member has not logged its session count yet, which can take two minutes");
+
   /** The state of an ensemble without certificates. */
   public static final TlsFacts NONE =
       new TlsFacts(

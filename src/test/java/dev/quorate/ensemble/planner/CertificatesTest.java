@@ -12,6 +12,7 @@ import dev.quorate.ensemble.state.CaFacts.RotationStep;
 import dev.quorate.ensemble.state.ExternalCertificate;
 import dev.quorate.ensemble.state.ExternalCertificate.ClientTrust;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.ensemble.state.TlsFacts.ClientSecret;
 import dev.quorate.model.CertificateSource;
 import dev.quorate.model.CertificateSource.Issuer;
@@ -434,5 +435,19 @@ class CertificatesTest {
         members(TlsFactsBuilder.of(OPERATOR_CA).sessionsAtRisk(3, Probed.known(2))).revision("old");
     assertThat(steps.nextStepsWithActualRevisions(OPERATOR_CA, states))
         .containsExactly("evict zk-0");
+  }
+
+  @Test
+  void waitForTheFirstCountIsNoWarningAndOffersNoOverride() {
+    var tls = TlsFactsBuilder.of(OPERATOR_CA).sessionsAtRisk(1, TlsFacts.NOT_COUNTED_YET);
+    var counting = members(tls).rejectingPlaintext(false).revision("old");
+    assertThat(blockerText(steps.planWithActualRevisions(OPERATOR_CA, counting)))
+        .contains("SwitchingTls")
+        .doesNotContain("annotate");
+
+    var found =
+        members(tls.sessionsAtRisk(3, Probed.known(2))).rejectingPlaintext(false).revision("old");
+    assertThat(blockerText(steps.planWithActualRevisions(OPERATOR_CA, found)))
+        .contains("ClientsInPlaintext", "2 on zk-2");
   }
 }

@@ -5,6 +5,7 @@ import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
+import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
@@ -57,7 +58,8 @@ public final class PlaintextClientCheck {
     var sessionsByMember = new ArrayList<String>();
     for (var entry : input.state().tls().sessionsAtRisk().entrySet()) {
       // Unknown is unsafe (invariant I2).
-      if (entry.getValue() instanceof Probed.Unknown<Integer>(String cause)) {
+      if (entry.getValue() instanceof Probed.Unknown<Integer>(String cause)
+          && !entry.getValue().equals(TlsFacts.NOT_COUNTED_YET)) {
         return Optional.of(unknownCount(input, entry.getKey(), cause));
       }
       if (entry.getValue() instanceof Probed.Known<Integer>(Integer count) && count > 0) {
@@ -65,15 +67,29 @@ public final class PlaintextClientCheck {
       }
     }
     return sessionsByMember.isEmpty()
-        ? Optional.empty()
+        ? findUncountedMember(input)
         : Optional.of(
             Blocker.of(
                 Reason.CLIENTS_IN_PLAINTEXT,
                 ("requiring TLS would disconnect clients that use plaintext or have no client certificate:"
-                        + " %s. Switch them to port %d with a certificate, or set spec.tls.clients to Accepted. %s")
+                        + " %s. Switch them to port %d with a certificate, or set spec.tls.clients to Accepted."
+                        + " The count can be a minute old. %s")
                     .formatted(
                         String.join(", ", sessionsByMember),
                         ServerLine.TLS_CLIENT_PORT,
                         remedy(input))));
+  }
+
+  /** Every such change begins with this wait, so it is no warning, and offers no override. */
+  private static Optional<Blocker> findUncountedMember(PlanInput input) {
+    return input.state().tls().sessionsAtRisk().entrySet().stream()
+        .filter(entry -> entry.getValue().equals(TlsFacts.NOT_COUNTED_YET))
+        .findFirst()
+        .map(entry ->
+            Blocker.of(
+                Reason.SWITCHING_TLS,
+                input.podName(entry.getKey()),
+                "waiting for the member to count the clients without a certificate, which can take"
+                    + " two minutes; if it takes longer, check that the image has Java 11 or newer"));
   }
 }
