@@ -3,8 +3,9 @@ conditions:
 - type: "Ready"
   status: "False"
   reason: "RestartingMembers"
-  message: "3 of 3 members still have to restart; restarting zk-0: a restart was requested;\
-    \ 3 of 3 voters synced, majority is 2, may lose 1"
+  message: "3 of 3 members still have to restart; restarting zk-0: a restart was requested\
+    \ with the pod annotation zookeeper.quorate.dev/restart; 3 of 3 voters synced,\
+    \ majority is 2, may lose 1"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
 - type: "UpToDate"
@@ -16,8 +17,9 @@ conditions:
 - type: "Reconciling"
   status: "True"
   reason: "RestartingMembers"
-  message: "3 of 3 members still have to restart; restarting zk-0: a restart was requested;\
-    \ 3 of 3 voters synced, majority is 2, may lose 1"
+  message: "3 of 3 members still have to restart; restarting zk-0: a restart was requested\
+    \ with the pod annotation zookeeper.quorate.dev/restart; 3 of 3 voters synced,\
+    \ majority is 2, may lose 1"
   lastTransitionTime: "2026-07-01T12:00:00Z"
   observedGeneration: 4
 rollout:

@@ -172,5 +172,8 @@ public final class ResourceKeys {
   /** The last accepted spec, in its ConfigMap. */
   public static final String ACCEPTED_SPEC = "spec.json";
 
+  /** The key in the same ConfigMap that has the {@link RevisionInputs} by revision. */
+  public static final String REVISIONS = "revisions.json";
+
   private ResourceKeys() {}
 }

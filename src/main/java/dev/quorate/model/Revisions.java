@@ -1,6 +1,9 @@
 package dev.quorate.model;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The revision (the hash of the configuration and pod template) that the voters and the observers
@@ -8,13 +11,35 @@ import java.util.Optional;
  *
  * @param observers empty if no observers exist or are desired
  * @param requiresSyncGuard whether a voter without the sync guard is outdated despite its revision
+ * @param inputs the settings of these revisions and of earlier ones, by revision
  */
-public record Revisions(String voters, Optional<String> observers, boolean requiresSyncGuard) {
+public record Revisions(
+    String voters,
+    Optional<String> observers,
+    boolean requiresSyncGuard,
+    Map<String, RevisionInputs> inputs) {
+  /** Creates revisions whose inputs are unknown. */
+  public Revisions(String voters, Optional<String> observers, boolean requiresSyncGuard) {
+    this(voters, observers, requiresSyncGuard, Map.of());
+  }
 
   /**
    * Returns the revision for the member's role, or empty for an observer if there should be none.
    */
   public Optional<String> forMember(MemberId id) {
     return id.role() == Role.OBSERVER ? observers : Optional.of(voters);
+  }
+
+  /**
+   * Returns a copy that also has the recorded inputs of earlier revisions. Those that are no longer
+   * in use are dropped only when there is something new to record, which saves a write.
+   */
+  public Revisions withRecorded(Map<String, RevisionInputs> recorded, Set<String> inUse) {
+    var merged = new TreeMap<>(recorded);
+    if (!recorded.entrySet().containsAll(inputs.entrySet())) {
+      merged.keySet().retainAll(inUse);
+      merged.putAll(inputs);
+    }
+    return new Revisions(voters, observers, requiresSyncGuard, merged);
   }
 }

@@ -3,6 +3,7 @@ package dev.quorate.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.model.Labels;
+import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Instant;
@@ -44,6 +45,10 @@ class RollIT extends EnsembleTestBase {
                 "%s -> %s in %d: restart by the operator"
                     .formatted(before, liveMembers.awaitLeader(), liveMembers.epoch())));
     user.awaitEvents(ZK, "ConfigurationChanged", "RestartingMembers", "RolloutCompleted");
+    awaitRestartEvent(
+        before,
+        "a restart was requested with the annotation %s=2026-01-31T12:00:00Z, and spec.config.tickTime changed"
+            .formatted(Labels.RESTART_AT));
   }
 
   @Test
@@ -63,6 +68,7 @@ class RollIT extends EnsembleTestBase {
                         .formatted(Labels.RESTARTED_AT)),
         reporter);
     user.awaitEvents(ZK, "RestartRequested");
+    awaitRestartEvent("zk-0", "a restart was requested with kubectl rollout restart");
   }
 
   @Test
@@ -79,5 +85,13 @@ class RollIT extends EnsembleTestBase {
 
     assertThat(cluster.operatorRequests().evictedSince(start)).containsExactly(follower);
     assertThat(liveMembers.epoch()).isEqualTo(epoch);
+    awaitRestartEvent(follower, "a restart was requested with the pod annotation");
+  }
+
+  private void awaitRestartEvent(String pod, String cause) {
+    cluster.await(() ->
+        assertThat(kubernetes.events().v1().events().list().getItems())
+            .extracting(Event::getNote)
+            .anyMatch(note -> note.contains(pod + ": " + cause)));
   }
 }

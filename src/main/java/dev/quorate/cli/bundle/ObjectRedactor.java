@@ -34,6 +34,8 @@ public final class ObjectRedactor {
     // Inside a text, the names of fields and environment variables would not be recognized.
     if (tree.path("data") instanceof ObjectNode data && data.has(ResourceKeys.ACCEPTED_SPEC)) {
       data.set(ResourceKeys.ACCEPTED_SPEC, parse(data.get(ResourceKeys.ACCEPTED_SPEC).asText()));
+      // A weak password could be guessed from its hash.
+      data.remove(ResourceKeys.REVISIONS);
     }
     redact(tree);
     return OutputFormat.toYaml(tree);

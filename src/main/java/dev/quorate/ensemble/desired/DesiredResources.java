@@ -6,6 +6,7 @@ import dev.quorate.ensemble.desired.object.ObjectMetadata;
 import dev.quorate.ensemble.desired.pod.RevisionedPodTemplate;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
+import dev.quorate.model.RevisionInputs;
 import dev.quorate.model.Revisions;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
@@ -25,6 +26,7 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * All Kubernetes objects that one ensemble should have, rendered from the {@link Ensemble} and the
@@ -73,6 +75,12 @@ public record DesiredResources(
     var files = ConfigFiles.of(ensemble, topology.tls(), topology.auth(), memberScripts);
     var pods = RevisionedPodTemplate.of(ensemble, Role.VOTER, files, podTopology);
     var observers = ObserverResources.of(ensemble, podTopology, files);
+    var inputs = new TreeMap<String, RevisionInputs>();
+    inputs.put(pods.revision(), RevisionInputCollector.collect(ensemble, podTopology));
+    observers.ifPresent(o ->
+        inputs.put(
+            o.revision(),
+            RevisionInputCollector.collect(ensemble.forRole(Role.OBSERVER), podTopology)));
     return new DesiredResources(
         buildServiceAccount(ensemble),
         files.toConfigMap(ensemble),
@@ -91,7 +99,8 @@ public record DesiredResources(
         new Revisions(
             pods.revision(),
             observers.map(ObserverResources::revision),
-            SyncGuardRequirement.applies(ensemble, topology)));
+            SyncGuardRequirement.applies(ensemble, topology),
+            inputs));
   }
 
   /** Returns the StatefulSet of a role, if there is one. */
@@ -103,6 +112,20 @@ public record DesiredResources(
 
   /** Returns a copy with a different StatefulSet for a role that has one. */
   public DesiredResources withStatefulSet(Role role, StatefulSet set) {
+    return role == Role.VOTER
+        ? copy(set, observers, revisions)
+        : copy(
+            voters,
+            observers.map(o -> new ObserverResources(set, o.clientService(), o.revision())),
+            revisions);
+  }
+
+  public DesiredResources withRevisions(Revisions newRevisions) {
+    return copy(voters, observers, newRevisions);
+  }
+
+  private DesiredResources copy(
+      StatefulSet newVoters, Optional<ObserverResources> newObservers, Revisions newRevisions) {
     return new DesiredResources(
         serviceAccount,
         configuration,
@@ -110,17 +133,15 @@ public record DesiredResources(
         headlessService,
         pdb,
         networkPolicy,
-        role == Role.VOTER ? set : voters,
+        newVoters,
         clientService,
         connection,
-        role == Role.OBSERVER
-            ? observers.map(o -> new ObserverResources(set, o.clientService(), o.revision()))
-            : observers,
+        newObservers,
         voterServices,
         stableAddressSlice,
         externalServices,
         previousServices,
-        revisions);
+        newRevisions);
   }
 
   /**

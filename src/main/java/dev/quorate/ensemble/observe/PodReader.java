@@ -12,6 +12,7 @@ import dev.quorate.model.AdminServerAddress;
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
+import dev.quorate.model.RestartMarkers;
 import dev.quorate.model.Timestamps;
 import dev.quorate.model.TlsStage;
 import io.fabric8.kubernetes.api.model.Container;
@@ -127,6 +128,10 @@ final class PodReader {
     if (statefulSet.filter(set -> hasOutdatedRestore(pod, set)).isPresent()) {
       flags.add(PodFacts.Flag.OUTDATED_RESTORE);
     }
+    statefulSet
+        .map(set -> set.getSpec().getTemplate())
+        .filter(template -> RestartMarkers.isRestartRequested(template, pod))
+        .ifPresent(_ -> flags.add(PodFacts.Flag.RESTART_IN_TEMPLATE));
     return Set.copyOf(flags);
   }
 

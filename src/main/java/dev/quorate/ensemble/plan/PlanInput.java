@@ -2,9 +2,11 @@ package dev.quorate.ensemble.plan;
 
 import dev.quorate.ensemble.desired.DesiredResources;
 import dev.quorate.ensemble.state.ObservedMember;
+import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.QuorumView;
+import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.ensemble.state.health.MemberHealth;
 import dev.quorate.ensemble.state.health.MembershipDrift;
@@ -19,7 +21,10 @@ import dev.quorate.model.Role;
 import dev.quorate.model.ShellLine;
 import dev.quorate.model.Topology;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Everything that a {@link PlanningRule} may base its decision on: the validated spec, the observed
@@ -35,6 +40,15 @@ public record PlanInput(
     SortedMap<MemberId, MemberHealth> health,
     ChangeSlot slot,
     RecentObservations recent) {
+
+  /** Adds the recorded inputs of earlier revisions, which explain why their pods restart. */
+  public PlanInput {
+    if (!recent.revisionInputs().isEmpty()) {
+      desired =
+          desired.withRevisions(
+              desired.revisions().withRecorded(recent.revisionInputs(), revisionsInUse(state)));
+    }
+  }
 
   /**
    * Returns the dynamic configuration that the quorum has committed. Call this only while a quorum
@@ -117,5 +131,19 @@ public record PlanInput(
 
   public ResourceNames names() {
     return ensemble.names();
+  }
+
+  /** Includes the revisions of the templates, from which a pod can be created at any time. */
+  private static Set<String> revisionsInUse(ObservedState state) {
+    var ofTemplates =
+        Stream.of(Role.values())
+            .map(role ->
+                state
+                    .statefulSet(role)
+                    .flatMap(StatefulSetFacts::template)
+                    .flatMap(ObservedPodTemplate::revision));
+    return Stream.concat(ofTemplates, state.pods().map(PodFacts::templateRevision))
+        .flatMap(Optional::stream)
+        .collect(Collectors.toSet());
   }
 }

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.plan;
 
 import dev.quorate.ensemble.state.DataComparisonResult;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.RevisionInputs;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param firstReady when each member was first ready at its current IP address
  * @param podRejection why the API server would not admit the pod that the next step asks for
  * @param isRecovering whether a requested restore or recovery still waits for its other members
+ * @param revisionInputs what earlier reconciliations have recorded about each revision
  */
 public record RecentObservations(
     Map<String, Long> fillingPvcs,
@@ -25,7 +27,8 @@ public record RecentObservations(
     DataComparisonResult dataComparison,
     Map<MemberId, Instant> firstReady,
     Optional<Blocker> podRejection,
-    boolean isRecovering) {
+    boolean isRecovering,
+    Map<String, RevisionInputs> revisionInputs) {
   public static final RecentObservations NONE = new RecentObservations(Map.of(), Optional.empty());
 
   /** Creates observations that concern no single member. */
@@ -39,7 +42,7 @@ public record RecentObservations(
       Optional<Instant> lastElection,
       DataComparisonResult dataComparison,
       Map<MemberId, Instant> firstReady) {
-    this(fillingPvcs, lastElection, dataComparison, firstReady, Optional.empty(), false);
+    this(fillingPvcs, lastElection, dataComparison, firstReady, Optional.empty(), false, Map.of());
   }
 
   /** Returns a copy that holds back a {@link PodReplacement}. */
@@ -50,11 +53,29 @@ public record RecentObservations(
         dataComparison,
         firstReady,
         Optional.of(rejection),
-        isRecovering);
+        isRecovering,
+        revisionInputs);
   }
 
   public RecentObservations withRecovering(boolean recovering) {
     return new RecentObservations(
-        fillingPvcs, lastElection, dataComparison, firstReady, podRejection, recovering);
+        fillingPvcs,
+        lastElection,
+        dataComparison,
+        firstReady,
+        podRejection,
+        recovering,
+        revisionInputs);
+  }
+
+  public RecentObservations withRevisionInputs(Map<String, RevisionInputs> recorded) {
+    return new RecentObservations(
+        fillingPvcs,
+        lastElection,
+        dataComparison,
+        firstReady,
+        podRejection,
+        isRecovering,
+        recorded);
   }
 }

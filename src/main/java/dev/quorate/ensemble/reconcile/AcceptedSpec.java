@@ -1,6 +1,7 @@
 package dev.quorate.ensemble.reconcile;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.api.ZookeeperCluster;
@@ -14,6 +15,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
+import dev.quorate.model.RevisionInputs;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.List;
@@ -21,11 +23,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Records the last spec that passed validation and the preconditions, and finds it again while an
  * edit is rejected. The record is a ConfigMap, because the status is output only (invariant I11).
- * It changes only with the spec (invariant I12).
+ * It also has the inputs of the revisions in use, which explain restarts. It changes only with the
+ * spec or the desired revision (invariant I12).
  *
  * @param cluster the resource with its current spec
  * @param stored the live ConfigMap with the name of the record
@@ -62,8 +66,24 @@ record AcceptedSpec(ZookeeperCluster cluster, Optional<ConfigMap> stored) {
         new ConfigMapBuilder()
             .withMetadata(ObjectMetadata.of(ensemble, ensemble.names().acceptedSpecConfigMap()))
             .addToData(KEY, JSON.valueToTree(cluster.getSpec()).toString())
+            .addToData(
+                ResourceKeys.REVISIONS,
+                JSON.valueToTree(plan.revisions().get().inputs()).toString())
             .build();
     return plan.withFirstActions(List.of(new Action.Apply(configMap)));
+  }
+
+  /** Returns the recorded inputs by revision. A damaged entry counts as missing. */
+  Map<String, RevisionInputs> revisionInputs() {
+    return read(ResourceKeys.REVISIONS).stream()
+        .flatMap(ObjectNode::propertyStream)
+        .filter(entry ->
+            entry.getValue().isObject()
+                && entry.getValue().valueStream().allMatch(JsonNode::isTextual))
+        .collect(
+            Collectors.toMap(
+                Map.Entry::getKey,
+                entry -> JSON.convertValue(entry.getValue(), RevisionInputs.class)));
   }
 
   static boolean isRecordedBy(Action action) {
@@ -92,7 +112,7 @@ record AcceptedSpec(ZookeeperCluster cluster, Optional<ConfigMap> stored) {
     if (cluster.getSpec() == null) {
       return Optional.empty();
     }
-    var recorded = read();
+    var recorded = read(KEY);
     ObjectNode spec = recorded.orElseGet(() -> JSON.valueToTree(cluster.getSpec()));
     spec.remove("unreadable");
     spec.put(
@@ -105,8 +125,8 @@ record AcceptedSpec(ZookeeperCluster cluster, Optional<ConfigMap> stored) {
     return validateWithout(recorded.isPresent() ? List.of() : violations, tree, validator);
   }
 
-  private Optional<ObjectNode> read() {
-    var json = stored.filter(this::isOwn).map(configMap -> configMap.getData().get(KEY)).orElse("");
+  private Optional<ObjectNode> read(String key) {
+    var json = stored.filter(this::isOwn).map(configMap -> configMap.getData().get(key)).orElse("");
     try {
       return JSON.readTree(json) instanceof ObjectNode spec ? Optional.of(spec) : Optional.empty();
     } catch (JsonProcessingException _) {

@@ -31,7 +31,10 @@ record PlanStep(Planner planner, ChangeSlots slots, PodAdmissionCheck admissionC
       Context<ZookeeperCluster> context) {
     var id = ResourceID.fromResource(cluster);
     var state = observation.state();
-    var plan = runPlanner(id, ensemble, state, recent);
+    var known =
+        recent.withRevisionInputs(
+            AcceptedSpec.of(cluster, ensemble.names(), observation).revisionInputs());
+    var plan = runPlanner(id, ensemble, state, known);
 
     // A working pod must not be replaced with one that the API server would reject.
     var rejection =
@@ -43,7 +46,7 @@ record PlanStep(Planner planner, ChangeSlots slots, PodAdmissionCheck admissionC
             observation.objects()::get,
             context.getClient());
     if (rejection.isPresent()) {
-      plan = runPlanner(id, ensemble, state, recent.withPodRejection(rejection.get()));
+      plan = runPlanner(id, ensemble, state, known.withPodRejection(rejection.get()));
     }
 
     // A request that discards data must be on record before the plan acts on it (I14).

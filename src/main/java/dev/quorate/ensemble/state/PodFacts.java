@@ -2,6 +2,7 @@ package dev.quorate.ensemble.state;
 
 import dev.quorate.model.AuthStage;
 import dev.quorate.model.HostName;
+import dev.quorate.model.Labels;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.TlsStage;
 import java.time.Instant;
@@ -144,6 +145,8 @@ public record PodFacts(
      * has not started or has failed.
      */
     OUTDATED_RESTORE,
+    /** A restart was requested in the pod template after this pod was created. */
+    RESTART_IN_TEMPLATE,
     /** The server closes plaintext sessions. */
     REJECTS_PLAINTEXT,
     /** The AdminServer listens only on the loopback interface. */
@@ -156,6 +159,11 @@ public record PodFacts(
 
   public Optional<String> revision() {
     return settings.revision();
+  }
+
+  /** Like {@link #revision}, but without the mark for outdated addresses of the voters. */
+  public Optional<String> templateRevision() {
+    return revision().map(revision -> revision.replace(Labels.STALE_ADDRESSES_SUFFIX, ""));
   }
 
   public TlsStage tls() {

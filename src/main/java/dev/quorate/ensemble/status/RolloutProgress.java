@@ -4,6 +4,7 @@ import dev.quorate.api.RolloutStatus;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.health.RestartReason;
+import dev.quorate.ensemble.state.health.RevisionChange;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Revisions;
@@ -21,6 +22,7 @@ import java.util.Set;
  *
  * @param member the pod name of the first member that is not ready
  * @param reason why members are restarted, or empty if none is outdated
+ * @param change what has changed for the first outdated member, if that is known
  * @param canary the state of the canary (the first member with the new revision) while the other
  *     members wait for it
  */
@@ -32,6 +34,7 @@ record RolloutProgress(
     int total,
     Optional<String> member,
     Optional<Reason> reason,
+    Optional<RevisionChange> change,
     Optional<Reason> canary) {
 
   private static final Set<Reason> CANARY_REASONS =
@@ -57,6 +60,9 @@ record RolloutProgress(
         input.health().size(),
         findRestartingMember(input),
         findRestartReason(input, revisions),
+        input.state().members().values().stream()
+            .flatMap(m -> RevisionChange.of(m, revisions).stream())
+            .findFirst(),
         findCanaryReason(input));
   }
 
@@ -92,7 +98,9 @@ record RolloutProgress(
               .formatted(updated, total);
       case RESTARTING_MEMBERS ->
           "%d of %d members use the current superuser password".formatted(updated, total);
-      default -> "%d of %d members run revision %s".formatted(updated, total, revision);
+      default ->
+          "%d of %d members run revision %s".formatted(updated, total, revision)
+              + change.map(known -> "; " + known.describe()).orElse("");
     };
   }
 

@@ -148,6 +148,21 @@ class AcceptedSpecTest {
     assertThat(stored.getData().get("spec.json")).contains("hunter2");
     assertThat(ObjectRedactor.toRedactedYaml(stored))
         .contains("API_TOKEN")
-        .doesNotContain("hunter2");
+        .doesNotContain("hunter2", "revisions.json");
+  }
+
+  @Test
+  void revisionInputsAreReadBack() {
+    assertThat(new AcceptedSpec(cluster(""), recordOf("")).revisionInputs())
+        .isNotEmpty()
+        .isEqualTo(PlannerFixture.revisions(Ensembles.three()).inputs());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{", "[]", "{\"a\": null}", "{\"a\": {\"b\": []}}"})
+  void damagedRevisionInputsCountAsMissing(String json) {
+    var stored = recordOf("");
+    stored.orElseThrow().getData().put("revisions.json", json);
+    assertThat(new AcceptedSpec(cluster(""), stored).revisionInputs()).isEmpty();
   }
 }

@@ -7,6 +7,7 @@ import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.PodFacts.Exit;
+import dev.quorate.ensemble.state.health.RevisionChange;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
@@ -74,7 +75,10 @@ public final class BrokenPods {
             && !wouldLoseNeededData(input, id)
         ? Optional.of(
             "the pod is stuck on the outdated revision %s; the current revision is %s"
-                .formatted(pod.revision().orElse("unknown"), desired.get()))
+                    .formatted(pod.revision().orElse("unknown"), desired.get())
+                + RevisionChange.of(input.state().member(id), input.desired().revisions())
+                    .map(change -> ", because " + change.describe())
+                    .orElse(""))
         : Optional.empty();
   }
 

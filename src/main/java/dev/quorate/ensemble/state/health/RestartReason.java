@@ -4,6 +4,7 @@ import dev.quorate.ensemble.state.ObservedMember;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.SuperuserFacts;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Revisions;
@@ -30,7 +31,7 @@ public record RestartReason(Reason reason, String message) {
     return member
         .pod()
         .flatMap(pod ->
-            forOutdatedRevision(member, pod, revisions, ensemble.version())
+            forOutdatedRevision(member, pod, revisions, ensemble)
                 .or(() -> forRestartRequest(pod))
                 .or(() -> forOutdatedPassword(member, ensemble.names(), superuser)));
   }
@@ -49,7 +50,7 @@ public record RestartReason(Reason reason, String message) {
   }
 
   private static Optional<RestartReason> forOutdatedRevision(
-      ObservedMember member, PodFacts pod, Revisions revisions, ZooKeeperVersion version) {
+      ObservedMember member, PodFacts pod, Revisions revisions, Ensemble ensemble) {
     var desired = revisions.forMember(member.id());
     if (desired.isEmpty() || member.runsDesiredRevision(revisions)) {
       return Optional.empty();
@@ -58,23 +59,45 @@ public record RestartReason(Reason reason, String message) {
       return Optional.of(
           new RestartReason(
               Reason.CONFIGURATION_CHANGED,
-              "it lacks the protection from ZOOKEEPER-2846, which more than three servers need"));
+              "its pod is from before an operator upgrade, and lacks the protection from ZOOKEEPER-2846, which more than three servers need"));
     }
-    var runningVersion = member.serving().flatMap(s -> ZooKeeperVersion.parse(s.version()));
+    var change = RevisionChange.of(member, revisions).map(RevisionChange::describe);
+    var otherVersion =
+        member
+            .serving()
+            .flatMap(s -> ZooKeeperVersion.parse(s.version()))
+            .filter(running -> !running.equals(ensemble.version()));
+    if (otherVersion.isPresent()) {
+      String versions =
+          "it runs ZooKeeper %s instead of %s".formatted(otherVersion.get(), ensemble.version());
+      return Optional.of(
+          new RestartReason(
+              Reason.VERSION_CHANGED, change.map(text -> text + "; " + versions).orElse(versions)));
+    }
     return Optional.of(
-        runningVersion.isPresent() && !runningVersion.get().equals(version)
-            ? new RestartReason(
-                Reason.VERSION_CHANGED,
-                "it runs ZooKeeper %s instead of %s".formatted(runningVersion.get(), version))
-            : new RestartReason(
-                Reason.CONFIGURATION_CHANGED,
-                "it runs revision %s instead of %s"
-                    .formatted(pod.revision().orElse("unknown"), desired.get())));
+        new RestartReason(
+            Reason.CONFIGURATION_CHANGED,
+            change.orElseGet(() -> describeWithoutInputs(pod, desired.get(), ensemble))));
+  }
+
+  private static String describeWithoutInputs(PodFacts pod, String desired, Ensemble ensemble) {
+    if (pod.templateRevision().equals(Optional.of(desired))) {
+      return "the IP address of a voter's Service changed";
+    }
+    return pod.revision().isEmpty() && ensemble.names().isAdopted()
+        ? "its pod is from before the adoption (spec.adopt)"
+        : "it runs revision %s instead of %s".formatted(pod.revision().orElse("unknown"), desired);
   }
 
   private static Optional<RestartReason> forRestartRequest(PodFacts pod) {
-    return pod.userRequests().restart()
-        ? Optional.of(new RestartReason(Reason.RESTART_REQUESTED, "a restart was requested"))
-        : Optional.empty();
+    if (!pod.userRequests().restart()) {
+      return Optional.empty();
+    }
+    String means =
+        pod.has(PodFacts.Flag.RESTART_IN_TEMPLATE)
+            ? "kubectl rollout restart, or by Reloader"
+            : "the pod annotation " + Labels.RESTART;
+    return Optional.of(
+        new RestartReason(Reason.RESTART_REQUESTED, "a restart was requested with " + means));
   }
 }
