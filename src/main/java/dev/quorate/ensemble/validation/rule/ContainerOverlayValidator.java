@@ -47,6 +47,7 @@ record ContainerOverlayValidator(String podPath, ValidationReport report, Config
 
   private void checkServerContainer(String field, JsonNode container) {
     container.forEachEntry((key, _) -> checkServerField(field, key));
+    checkTerminationMessagePolicy(field, container.path("terminationMessagePolicy"));
     for (JsonNode variable : container.path("env")) {
       String name = variable.path("name").asText();
       if (name.isEmpty() || RESERVED_ENV_VAR.matcher(name).matches()) {
@@ -70,6 +71,15 @@ record ContainerOverlayValidator(String podPath, ValidationReport report, Config
                     : " is not an absolute path"),
             "use a different mountPath, for example under /mnt");
       }
+    }
+  }
+
+  private void checkTerminationMessagePolicy(String field, JsonNode policy) {
+    if (policy.isTextual() && !policy.asText().equals("FallbackToLogsOnError")) {
+      report.warn(
+          field + ".terminationMessagePolicy",
+          "hides the log of a crashed member from the operator, which then cannot recognize damaged"
+              + " data, a full disk or an empty volume; remove it, or use FallbackToLogsOnError");
     }
   }
 
