@@ -93,6 +93,13 @@ keep_newest_heap_dump() {
 # zkServer.sh has no setting for the main class, but puts JVMFLAGS right before it. So Java runs this class instead.
 readonly SYNC_GUARD=dev.quorate.member.sync.GuardedMain
 
+# Prints settings for zoo.cfg, in which the last line for a key counts. With -1, the server sends snapshots instead of its log
+# files, which may have a gap. Only an active sync guard applies the user's value.
+sync_configuration() {
+  sed -n 's/^snapshotSizeFactor=/quorate.&/p' "$QUORATE_CONFIG_DIR/zoo.cfg"
+  printf '%s\n' snapshotSizeFactor=-1
+}
+
 # After SIGTERM, a JVM pauses for 300 ms with its connections open, which delays the election of a new leader. So the server
 # gets SIGKILL. Process 1 cannot be killed from inside its container, so the server runs as a child of this script.
 run_server() {

@@ -427,6 +427,7 @@ write_configuration() {
       [[ -z ${QUORATE_ADMIN_ADDRESS:-} ]] || printf '%s\n' "admin.serverAddress=$QUORATE_ADMIN_ADDRESS"
       ! speaks_tls || tls_configuration
       client_port_configuration
+      sync_configuration
       # With a negative number of tokens, the server rejects every session, but still votes and answers four-letter words.
       [[ ! -e $quarantine_marker ]] || printf '%s\n' connection_throttle_tokens=-1 quorate.quarantined=true
       printf '%s\n' "DigestAuthenticationProvider.superDigest=$digest"

@@ -1,10 +1,12 @@
 package dev.quorate.member.sync;
 
 import java.io.IOException;
+import java.util.Set;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.audit.ZKAuditProvider;
 import org.apache.zookeeper.server.ExitCode;
 import org.apache.zookeeper.server.ServerCnxnFactory;
+import org.apache.zookeeper.server.ServerMetrics;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
@@ -20,9 +22,19 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs a ZooKeeper server with a {@link GuardedDatabase}, an {@link ExitingSnapLog} and {@link
  * ConnectionLimits}.
+ *
+ * <p>The start script sets {@code snapshotSizeFactor=-1}, and only a guarded database gets the
+ * user's value. So a server that does not use this class or its overrides never sends its log
+ * files.
  */
 public final class GuardedMain extends QuorumPeerMain {
   private static final Logger LOG = LoggerFactory.getLogger(QuorumPeerMain.class);
+
+  /** Read before ZooKeeper overwrites the system property with the value from zoo.cfg. */
+  private static final String SIZE_FACTOR_OF_JVM =
+      System.getProperty(
+          ZKDatabase.SNAPSHOT_SIZE_FACTOR,
+          Double.toString(ZKDatabase.DEFAULT_SNAPSHOT_SIZE_FACTOR));
 
   private FileTxnSnapLog files;
 
@@ -31,7 +43,15 @@ public final class GuardedMain extends QuorumPeerMain {
    * passes the name of ZooKeeper's main class.
    */
   public static void main(String[] args) {
-    ServiceUtils.requestSystemExit(run(args[args.length - 1]).getValue());
+    String configFile = args[args.length - 1];
+    Set<String> problems = CompatibilityCheck.findProblems();
+    if (problems.isEmpty()) {
+      ServiceUtils.requestSystemExit(run(configFile).getValue());
+    } else {
+      LOG.warn(
+          "The sync guard is not active, because it does not fit this ZooKeeper: {}", problems);
+      QuorumPeerMain.main(new String[] {configFile});
+    }
   }
 
   /** The operator recognizes the cause of a crash by ZooKeeper's exit codes and messages. */
@@ -90,7 +110,21 @@ public final class GuardedMain extends QuorumPeerMain {
     @Override
     public void setZKDatabase(ZKDatabase unguarded) {
       unguarded.getDataTree().shutdownWatcher();
-      super.setZKDatabase(new GuardedDatabase(getTxnFactory(), this::withholdsSnapshots));
+      super.setZKDatabase(createGuardedDatabase());
+      ServerMetrics.getMetrics()
+          .getMetricsProvider()
+          .getRootContext()
+          .registerGauge("sync_guard_active", () -> getZkDb() instanceof GuardedDatabase ? 1 : 0);
+    }
+
+    /** ZooKeeper's constructor reads and validates the system property. */
+    private ZKDatabase createGuardedDatabase() {
+      System.setProperty(
+          ZKDatabase.SNAPSHOT_SIZE_FACTOR,
+          System.getProperty("zookeeper.quorate.snapshotSizeFactor", SIZE_FACTOR_OF_JVM));
+      ZKDatabase database = new GuardedDatabase(getTxnFactory(), this::withholdsSnapshots);
+      System.setProperty(ZKDatabase.SNAPSHOT_SIZE_FACTOR, "-1");
+      return database;
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -52,6 +53,33 @@ class RecoveredSessionsIT {
       assertThat(member.process().output()).doesNotContain("Digests are not matching");
       reader.close();
       after.close();
+    }
+  }
+
+  /** Closing them later, on one member only, would make its data differ from that of the others. */
+  @Test
+  void recoveryWithoutTheGuardKeepsSessionsEvenWhenTheGuardReturns(@TempDir Path folder)
+      throws Exception {
+    try (var ensemble = ScriptedEnsemble.of(ZooKeeperDistribution.defaultRelease(), folder)) {
+      var member = ensemble.voters(1).getFirst();
+      member.bootstrapping().start();
+      var owner = connect(member);
+      owner.create("/lock", new byte[0], OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+      ensemble.setFormed(true);
+
+      member.kill();
+      ensemble.setHistory(member.podName() + " first");
+      var wrapper = "BASH_FUNC_zkServer.sh%%";
+      member.withEnv(wrapper, "() { JVMFLAGS= exec zkServer.sh \"$@\"; }").start();
+      connect(member).close();
+      member.kill();
+      member.withoutEnv(wrapper).start();
+      var reader = connect(member);
+
+      assertThat(reader.exists("/lock", false)).isNotNull();
+      assertThat(member.dataDir().resolve("version-2/recoveryEpoch")).doesNotExist();
+      reader.close();
+      owner.close();
     }
   }
 

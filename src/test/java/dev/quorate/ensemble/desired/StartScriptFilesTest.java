@@ -124,6 +124,7 @@ class StartScriptFilesTest extends MemberScriptTestBase {
                 dataLogDir=%s
                 admin.serverAddress=%s
                 metricsProvider.httpHost=%s
+                snapshotSizeFactor=-1
                 DigestAuthenticationProvider.superDigest=%s
                 dynamicConfigFile=%s/zoo.cfg.dynamic
                 """

@@ -1,0 +1,131 @@
+package dev.quorate.member.sync;
+
+import java.io.IOException;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Checks that this package fits the running ZooKeeper release. The JVM accepts a method that no
+ * longer overrides anything, and notices a missing method only at its first call.
+ */
+final class CompatibilityCheck {
+  private static final String OWN_PACKAGE = "dev.quorate.member.sync.";
+
+  private final Set<Class<?>> checked = new HashSet<>();
+  private final Set<String> problems = new TreeSet<>();
+
+  private CompatibilityCheck() {}
+
+  /** Initializes no class of ZooKeeper, because many of them read their settings at that time. */
+  static Set<String> findProblems() {
+    CompatibilityCheck check = new CompatibilityCheck();
+    try {
+      check.checkWithDependencies(GuardedMain.class);
+      check.checkOverloads(GuardedDatabase.class);
+    } catch (IOException | ClassNotFoundException | LinkageError e) {
+      check.problems.add(e.toString());
+    }
+    return check.problems;
+  }
+
+  private void checkWithDependencies(Class<?> type) throws IOException, ClassNotFoundException {
+    if (!checked.add(type)) {
+      return;
+    }
+    checkOverrides(type);
+    for (ConstantPool.Reference reference : new ConstantPool(type).references()) {
+      if (!reference.className.startsWith("java.")) {
+        Class<?> owner = Class.forName(reference.className, false, type.getClassLoader());
+        require(owner, reference.name, reference.descriptor);
+        if (isOwn(owner)) {
+          checkWithDependencies(owner);
+        }
+      }
+    }
+  }
+
+  private void checkOverrides(Class<?> type) {
+    if (type.getSuperclass() != Object.class) {
+      overrides(type)
+          .forEach(method -> require(type.getSuperclass(), method.getName(), descriptor(method)));
+    }
+    for (Method method : type.getMethods()) {
+      if (Modifier.isAbstract(method.getModifiers())) {
+        problems.add(method + " is not implemented");
+      }
+    }
+  }
+
+  /** ZooKeeper might call a new overload instead of the method that is overridden. */
+  private void checkOverloads(Class<?> type) {
+    for (Method method : type.getMethods()) {
+      if (!isOwn(method.getDeclaringClass())
+          && overrides(type).anyMatch(own -> own.getName().equals(method.getName()))) {
+        problems.add(method + " is not overridden");
+      }
+    }
+  }
+
+  /** In this package, an instance method is public or protected only to override another. */
+  private static Stream<Method> overrides(Class<?> type) {
+    return Arrays.stream(type.getDeclaredMethods())
+        .filter(method -> isPublicOrProtected(method) && !Modifier.isStatic(method.getModifiers()));
+  }
+
+  private void require(Class<?> owner, String name, String descriptor) {
+    Stream<? extends Member> candidates =
+        name.equals("<init>")
+            ? Arrays.stream(owner.getDeclaredConstructors())
+            : membersNamed(name, owner);
+    if (candidates
+        .filter(member -> isPublicOrProtected(member) || isOwn(member.getDeclaringClass()))
+        .noneMatch(member -> descriptor(member).equals(descriptor))) {
+      problems.add(owner.getName() + "." + name + " is missing or has changed");
+    }
+  }
+
+  /** Includes inherited fields and methods. */
+  private static Stream<Member> membersNamed(String name, Class<?> type) {
+    Stream<Member> declared =
+        Stream.concat(
+            Arrays.stream(type.getDeclaredFields()), Arrays.stream(type.getDeclaredMethods()));
+    Stream<Class<?>> parents =
+        Stream.concat(Stream.of(type.getSuperclass()), Arrays.stream(type.getInterfaces()));
+    return Stream.concat(
+        declared.filter(member -> member.getName().equals(name)),
+        parents.filter(Objects::nonNull).flatMap(parent -> membersNamed(name, parent)));
+  }
+
+  private static String descriptor(Member member) {
+    if (member instanceof Field) {
+      return methodDescriptor(((Field) member).getType()).substring("()".length());
+    }
+    if (member instanceof Method) {
+      Method method = (Method) member;
+      return methodDescriptor(method.getReturnType(), method.getParameterTypes());
+    }
+    return methodDescriptor(void.class, ((Constructor<?>) member).getParameterTypes());
+  }
+
+  private static String methodDescriptor(Class<?> result, Class<?>... parameters) {
+    return MethodType.methodType(result, parameters).toMethodDescriptorString();
+  }
+
+  private static boolean isPublicOrProtected(Member member) {
+    return Modifier.isPublic(member.getModifiers()) || Modifier.isProtected(member.getModifiers());
+  }
+
+  private static boolean isOwn(Class<?> type) {
+    return type.getName().startsWith(OWN_PACKAGE);
+  }
+}
