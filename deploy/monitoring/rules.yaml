@@ -1028,6 +1028,19 @@ spec:
         RulesNotEvaluated\"}[2m])) > 0"
       labels:
         severity: "warning"
+    - alert: "ZookeeperSyncGuardInactive"
+      annotations:
+        description: "The member sends snapshots instead of its log files, which slows\
+          \ down restarts. A disaster recovery from it does not close client sessions.\
+          \ Use a supported ZooKeeper release with Apache's zkServer.sh, or upgrade\
+          \ Quorate. For the evidence and the next command, run kubectl describe zkc."
+        runbook_url: "docs/runbooks/SyncGuardInactive.md"
+        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member runs without\
+          \ the sync guard, which does not work with its image"
+      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
+        SyncGuardInactive\"}[2m])) > 0"
+      labels:
+        severity: "warning"
     - alert: "ZookeeperQuorumUnknown"
       annotations:
         description: "Either the members are down and writes fail, or the operator\

@@ -584,3 +584,11 @@
     runbook_url: RulesNotEvaluated.md
     summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has provided no data for some diagnostic rules for 15 minutes"
     description: "These rules and their alerts cannot report a problem. Check that the operator can reach every member, and that the members report all metrics. For the evidence and the next command, run kubectl describe zkc."
+- alert: ZookeeperSyncGuardInactive
+  expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule="SyncGuardInactive"}[2m])) > 0
+  labels:
+    severity: warning
+  annotations:
+    runbook_url: SyncGuardInactive.md
+    summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member runs without the sync guard, which does not work with its image"
+    description: "The member sends snapshots instead of its log files, which slows down restarts. A disaster recovery from it does not close client sessions. Use a supported ZooKeeper release with Apache's zkServer.sh, or upgrade Quorate. For the evidence and the next command, run kubectl describe zkc."

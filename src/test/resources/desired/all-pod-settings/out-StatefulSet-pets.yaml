@@ -36,6 +36,7 @@ spec:
         zookeeper.quorate.dev/restart-at: "2026-03-01T10:00:00Z"
         zookeeper.quorate.dev/revision: "h9976j27w9"
         zookeeper.quorate.dev/sync-guard: "true"
+        zookeeper.quorate.dev/sync-guard-report: "true"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,logs"
         kubectl.kubernetes.io/default-container: "zookeeper"
       labels:

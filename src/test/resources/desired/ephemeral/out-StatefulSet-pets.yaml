@@ -31,6 +31,7 @@ spec:
       annotations:
         zookeeper.quorate.dev/revision: "n5j74fgchz"
         zookeeper.quorate.dev/sync-guard: "true"
+        zookeeper.quorate.dev/sync-guard-report: "true"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,logs"
         kubectl.kubernetes.io/default-container: "zookeeper"
       labels:

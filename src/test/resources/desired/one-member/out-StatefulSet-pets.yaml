@@ -34,6 +34,7 @@ spec:
       annotations:
         zookeeper.quorate.dev/revision: "hlv8kpwlxl"
         zookeeper.quorate.dev/sync-guard: "true"
+        zookeeper.quorate.dev/sync-guard-report: "true"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,logs"
         kubectl.kubernetes.io/default-container: "zookeeper"
       labels:

@@ -35,6 +35,7 @@ spec:
         linkerd.io/inject: "disabled"
         zookeeper.quorate.dev/revision: "tqdtqkpfmd"
         zookeeper.quorate.dev/sync-guard: "true"
+        zookeeper.quorate.dev/sync-guard-report: "true"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,logs"
         kubectl.kubernetes.io/default-container: "zookeeper"
         zookeeper.quorate.dev/init-containers: "tune"

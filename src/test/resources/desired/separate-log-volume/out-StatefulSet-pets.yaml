@@ -34,6 +34,7 @@ spec:
       annotations:
         zookeeper.quorate.dev/revision: "z86bxvb75n"
         zookeeper.quorate.dev/sync-guard: "true"
+        zookeeper.quorate.dev/sync-guard-report: "true"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,logs"
         kubectl.kubernetes.io/default-container: "zookeeper"
       labels:

@@ -35,6 +35,7 @@ spec:
         zookeeper.quorate.dev/tls: "Dialling"
         zookeeper.quorate.dev/revision: "hqnztvgp48"
         zookeeper.quorate.dev/sync-guard: "true"
+        zookeeper.quorate.dev/sync-guard-report: "true"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,logs"
         kubectl.kubernetes.io/default-container: "zookeeper"
       labels:

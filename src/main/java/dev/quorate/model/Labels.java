@@ -51,6 +51,9 @@ public final class Labels {
   /** Pod annotation: present if the server runs with the guard against ZOOKEEPER-2846. */
   public static final String SYNC_GUARD = GROUP + "/sync-guard";
 
+  /** Pod annotation: present if an active sync guard shows in the server's metrics. */
+  public static final String SYNC_GUARD_REPORT = GROUP + "/sync-guard-report";
+
   /** Pod annotation: the restore or recovery that the pod expects in the membership ConfigMap. */
   public static final String HISTORY = GROUP + "/history";
 

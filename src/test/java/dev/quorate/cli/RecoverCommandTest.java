@@ -3,6 +3,7 @@ package dev.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.api.ZookeeperCluster;
+import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.cli.command.ExitCode;
 import dev.quorate.ensemble.state.health.MemberExitCode;
 import dev.quorate.model.Labels;
@@ -76,6 +77,29 @@ class RecoverCommandTest {
     createEnsemble("single", 1, 0, "the volume is damaged");
 
     assertThat(cli.run("recover", "single").out()).contains("from the data of single-0");
+  }
+
+  @Test
+  void previewDoesNotPromiseToCloseSessionsWithoutTheSyncGuard() {
+    createEnsemble("unguarded", 1, 0, "the volume is damaged");
+    assertThat(cli.run("recover", "unguarded").out()).contains("sessions are closed");
+
+    var resource =
+        served
+            .client()
+            .resources(ZookeeperCluster.class)
+            .inNamespace("default")
+            .withName("unguarded")
+            .get();
+    resource.setStatus(
+        Yaml.parse(
+            ZookeeperClusterStatus.class,
+            "problems: [{rule: SyncGuardInactive, member: unguarded-0}]"));
+    served.client().resource(resource).updateStatus();
+
+    assertThat(cli.run("recover", "unguarded").out())
+        .contains("sessions may survive")
+        .doesNotContain("sessions are closed");
   }
 
   @Test

@@ -91,6 +91,7 @@ public final class ObservedMemberBuilder {
   public boolean canaryAccepted;
   public boolean evicted;
   public boolean hasSyncGuard = true;
+  public boolean reportsSyncGuard;
   public boolean hasStableAddresses = true;
   public TlsStage tls = TlsStage.PLAIN;
 
@@ -360,6 +361,9 @@ public final class ObservedMemberBuilder {
     var flags = EnumSet.noneOf(PodFacts.Flag.class);
     if (!hasSyncGuard) {
       flags.add(PodFacts.Flag.NO_SYNC_GUARD);
+    }
+    if (reportsSyncGuard) {
+      flags.add(PodFacts.Flag.REPORTS_SYNC_GUARD);
     }
     if (canaryAccepted) {
       flags.add(PodFacts.Flag.CANARY_ACCEPTED);

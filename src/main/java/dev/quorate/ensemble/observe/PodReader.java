@@ -119,6 +119,9 @@ final class PodReader {
     if (annotation(pod, Labels.SYNC_GUARD).isEmpty()) {
       flags.add(PodFacts.Flag.NO_SYNC_GUARD);
     }
+    if (annotation(pod, Labels.SYNC_GUARD_REPORT).isPresent()) {
+      flags.add(PodFacts.Flag.REPORTS_SYNC_GUARD);
+    }
     if (AdminServerAddress.isLoopback(pod.getSpec())) {
       flags.add(PodFacts.Flag.ADMIN_ON_LOOPBACK);
     }

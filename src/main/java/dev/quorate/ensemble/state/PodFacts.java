@@ -140,6 +140,8 @@ public record PodFacts(
     VOTER_HOST_ALIASES,
     /** The pod is from before the sync guard, so it can send a history with a gap. */
     NO_SYNC_GUARD,
+    /** An active sync guard shows in the server's metrics. */
+    REPORTS_SYNC_GUARD,
     /**
      * The pod template restores {@code spec.restoreFrom} differently than this pod, whose restore
      * has not started or has failed.

@@ -269,6 +269,16 @@ public final class RecoverCommand extends ClusterCommand {
         : RESTORE_ADVICE;
   }
 
+  /** A report about any member counts, because the members share their image. */
+  private static String describeSessions(ClusterFacts facts) {
+    if (facts.problems().stream().anyMatch(problem -> "SyncGuardInactive".equals(problem.rule()))) {
+      return "  - Client sessions may survive, because the sync guard is not active. Stop the applications first.";
+    }
+    return facts.hasEphemeralStorage()
+        ? "  - All client sessions are closed, unless an earlier Quorate release created the pod. In that case, stop the applications first."
+        : "  - All client sessions are closed, so clients lose their locks.";
+  }
+
   private List<String> formatPreview(
       ClusterFacts facts, VolumeSurvey survey, MemberDatabase chosen) {
     var lines = new ArrayList<String>();
@@ -286,9 +296,7 @@ public final class RecoverCommand extends ClusterCommand {
                 .formatted(chosen.pod()),
             "  - Writes that only the lost members had are lost. You"
                 + " cannot find out whether such writes exist.",
-            facts.hasEphemeralStorage()
-                ? "  - All client sessions are closed, unless an earlier Quorate release created the pod. In that case, stop the applications first."
-                : "  - All client sessions are closed, so clients lose their locks."));
+            describeSessions(facts)));
     if (survey.size() > 1 && !survey.unknown().isEmpty()) {
       lines.add(
           "  - The members that show \"unknown\" may have newer data, which would be lost too.");

@@ -49,6 +49,7 @@ public record RevisionedPodTemplate(PodTemplateSpec template, String revision) {
     var annotations = tree.withObject("/metadata/annotations");
     annotations.put(Labels.REVISION, revision);
     annotations.put(Labels.SYNC_GUARD, "true");
+    annotations.put(Labels.SYNC_GUARD_REPORT, "true");
     topology.data().history().ifPresent(marker -> annotations.put(Labels.HISTORY, marker));
 
     if (!annotations.has(SAFE_TO_EVICT_VOLUMES)) {

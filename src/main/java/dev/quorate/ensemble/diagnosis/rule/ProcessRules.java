@@ -5,12 +5,14 @@ import static dev.quorate.ensemble.diagnosis.rule.DiagnosticRule.rule;
 import dev.quorate.ensemble.diagnosis.sample.DiagnosticMetric;
 import dev.quorate.ensemble.diagnosis.sample.MemberSample;
 import dev.quorate.ensemble.diagnosis.sample.RecentSamples;
+import dev.quorate.ensemble.state.PodFacts;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * The diagnostic rules for the server process: CPU limit, heap, JVM pauses and file descriptors.
+ * The diagnostic rules for the server process: CPU limit, heap, JVM pauses, file descriptors and
+ * the sync guard.
  */
 public final class ProcessRules {
   private static final Duration WINDOW = Duration.ofMinutes(5);
@@ -140,9 +142,35 @@ public final class ProcessRules {
                       .asPercentage()
                       .above(70)
                       .criticalAbove(85))
-              .causing("ConnectionLimit"));
+              .causing("ConnectionLimit"),
+          rule("D63", "SyncGuardInactive", ProblemArea.PROCESS, Severity.WARNING)
+              .withAdvice(
+                  "runs without the sync guard, which does not work with its image",
+                  "The member sends snapshots instead of its log files, which slows down restarts."
+                      + " A disaster recovery from it does not close client sessions",
+                  "Use a supported ZooKeeper release with Apache's zkServer.sh, or upgrade Quorate",
+                  SuggestedCommands.LOG)
+              .firesWhen(
+                  ConsecutiveSamples.of(2).clearingImmediately(),
+                  new RuleCheck.PerMember((_, member) -> checkSyncGuard(member))));
 
   private ProcessRules() {}
+
+  /** The guard of a pod from an earlier operator has no metric, although it is active. */
+  private static Evaluation checkSyncGuard(MemberSample member) {
+    var pod = member.observed().pod();
+    if (pod.filter(facts -> !facts.has(PodFacts.Flag.REPORTS_SYNC_GUARD)).isPresent()) {
+      return Evaluation.noMatch();
+    }
+    boolean reportsGauges = member.metric(DiagnosticMetric.ZNODES).isPresent();
+    if (pod.isEmpty() || !reportsGauges) {
+      return Evaluation.unknown();
+    }
+    return Evaluation.matchIf(
+        member.metric(DiagnosticMetric.SYNC_GUARD_ACTIVE).orElse(0) == 0,
+        Severity.WARNING,
+        "mntr does not show zk_sync_guard_active 1");
+  }
 
   private static OptionalDouble oldHeapPercent(RecentSamples samples, MemberSample member) {
     return percentUsed(member, DiagnosticMetric.OLD_HEAP_USED, DiagnosticMetric.OLD_HEAP_LARGEST);

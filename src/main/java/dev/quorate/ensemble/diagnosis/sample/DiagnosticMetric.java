@@ -41,6 +41,8 @@ public enum DiagnosticMetric {
           firstAvailable(List.copyOf(MetricNames.inMntr("sasl_login_failures")))
               .apply(mntr)
               .orElse(0))),
+  /** From Quorate's extension. It is 0 if the server does not have the metric. */
+  SYNC_GUARD_ACTIVE(mntr -> OptionalDouble.of(mntr.value("sync_guard_active").orElse(0))),
   CONNECTIONS_REJECTED("connection_rejected"),
   CONNECTION_REQUESTS("connection_request_count"),
   SESSIONS_RESUMED("connection_revalidate_count"),
