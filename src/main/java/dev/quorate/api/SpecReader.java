@@ -57,6 +57,7 @@ abstract class SpecReader<S> extends JsonDeserializer<S> {
   private static ObjectMapper mapper(Class<?> type) {
     var mapper =
         JsonMapper.builder()
+            .addModule(new LazyTypesModule())
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
             .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)

@@ -27,6 +27,7 @@ abstract class StatusReader<S> extends JsonDeserializer<S> {
     this.type = type;
     this.mapper =
         JsonMapper.builder()
+            .addModule(new LazyTypesModule())
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .addMixIn(type, Plain.class)
             .build();

@@ -3,10 +3,12 @@ package dev.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.quorate.cli.cluster.BatchTransport;
 import dev.quorate.cli.cluster.ExecTransport;
 import dev.quorate.cli.cluster.Tunnel;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.testing.RequiresLinux;
+import dev.quorate.zookeeper.FourLetterCommand;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.ExecWatch;
 import java.io.IOException;
@@ -16,6 +18,8 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -67,17 +71,30 @@ class TunnelTest {
   }
 
   private ExecTransport exec(Function<Process, OutputStream> input) {
-    return new ExecTransport(() -> {
-      try {
-        var command =
-            new ProcessBuilder(ExecTransport.relayCommand("127.0.0.1", member.getLocalPort()))
-                .start();
-        commands.add(command);
-        return new LocalExecWatch(command, input.apply(command));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    });
+    return new ExecTransport(
+        () -> start(ExecTransport.relayCommand("127.0.0.1", member.getLocalPort()), input));
+  }
+
+  private Tunnel batchTunnel(Duration timeout) throws IOException {
+    var words = List.of(FourLetterCommand.SRVR, FourLetterCommand.CONF);
+    var line = BatchTransport.command("127.0.0.1", member.getLocalPort(), words, timeout);
+    return new Tunnel(List.of(new BatchTransport(() -> start(line, Process::getOutputStream))));
+  }
+
+  private ExecWatch start(String[] line, Function<Process, OutputStream> input) {
+    try {
+      var command = new ProcessBuilder(line).start();
+      commands.add(command);
+      return new LocalExecWatch(command, input.apply(command));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Socket send(Tunnel tunnel, String word) throws IOException {
+    var client = connect(tunnel);
+    client.getOutputStream().write(word.getBytes(StandardCharsets.UTF_8));
+    return client;
   }
 
   private static Socket connect(Tunnel tunnel) throws IOException {
@@ -94,6 +111,42 @@ class TunnelTest {
       server.getOutputStream().write(EVERY_BYTE);
       assertThat(client.getInputStream().readNBytes(EVERY_BYTE.length)).isEqualTo(EVERY_BYTE);
       assertThat(tunnel.failure()).isEmpty();
+    }
+  }
+
+  @Test
+  void batchSendsAllCommandsWithOneProcess() throws IOException {
+    try (var tunnel = batchTunnel(Duration.ofSeconds(30))) {
+      for (var word : List.of("srvr", "conf")) {
+        var response = (" 100% \\ ü\n" + word + "\n\n").getBytes(StandardCharsets.UTF_8);
+        try (var client = send(tunnel, word)) {
+          try (var server = member.accept()) {
+            assertThat(server.getInputStream().readNBytes(4)).asString().isEqualTo(word);
+            server.getOutputStream().write(response);
+          }
+          assertThat(client.getInputStream().readAllBytes()).isEqualTo(response);
+        }
+      }
+      assertThat(commands).hasSize(1);
+    }
+  }
+
+  @Test
+  void batchExitsIfTheMemberIsFrozen() throws IOException {
+    try (var tunnel = batchTunnel(Duration.ZERO);
+        var client = send(tunnel, "srvr")) {
+      assertThat(client.getInputStream().readAllBytes()).isEmpty();
+      await().until(() -> !commands.getFirst().isAlive());
+    }
+  }
+
+  @Test
+  void batchReportsARefusedConnection() throws IOException {
+    member.close();
+    try (var tunnel = batchTunnel(Duration.ZERO);
+        var client = send(tunnel, "srvr")) {
+      assertThat(client.getInputStream().readAllBytes()).isEmpty();
+      assertThat(tunnel.failure().orElseThrow()).contains("exec failed", "Connection refused");
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.quorate.cli.cluster;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.api.LazyTypesModule;
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.kubeconfig.ApiAccess;
 import dev.quorate.kubeconfig.ApiAccessException;
@@ -18,7 +19,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -55,7 +55,7 @@ public record ApiConnection(
         new KubernetesClientBuilder()
             .withConfig(config)
             .withKubernetesSerialization(serialization())
-            .withHttpClientFactory(new JdkHttpClientFactory())
+            .withHttpClientFactory(new ClosingClientFactory())
             .withHttpClientBuilderConsumer(identity::addTo)
             .build();
     var namespace = options.namespace().or(() -> Optional.ofNullable(config.getNamespace()));
@@ -109,7 +109,9 @@ public record ApiConnection(
    * classes.
    */
   private static KubernetesSerialization serialization() {
-    var serialization = new KubernetesSerialization(new ObjectMapper(), false);
+    var serialization =
+        new KubernetesSerialization(
+            new ObjectMapper().registerModule(new LazyTypesModule()), false);
     serialization.registerKubernetesResource(ZookeeperCluster.class);
     serialization.registerKubernetesResource(Status.class);
     return serialization;

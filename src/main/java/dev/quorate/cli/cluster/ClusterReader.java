@@ -41,19 +41,24 @@ public final class ClusterReader {
   /** Reads all facts, and queries the members. */
   public ClusterFacts readWithMembers(ZookeeperCluster resource) {
     var pods = readPods(resource);
+    // The members take the longest to respond, so everything else is read meanwhile.
+    var applicationReader = new ApplicationReader(apiConnection);
+    var backupReader = new ApplicationReader(apiConnection);
+    var applications = Background.start(() -> applicationReader.read(resource));
+    var backups = Background.start(() -> backupReader.readBackups(resource));
+    var volumes = Background.start(() -> readVolumeSizes(resource));
     Map<String, Probed<LiveMember>> live =
         pods.ifKnown()
             .map(all -> new LiveMemberReader(routes, apiConnection).read(all.values()))
             .orElse(Map.of());
-    var applications = new ApplicationReader(apiConnection);
     return new ClusterFacts(
         resource,
         pods,
         live,
-        readVolumeSizes(resource),
-        applications.read(resource),
-        applications.readBackups(resource),
-        applications.unread(),
+        volumes.get(),
+        applications.get(),
+        backups.get(),
+        Stream.concat(applicationReader.unread().stream(), backupReader.unread().stream()).toList(),
         clock.instant());
   }
 

@@ -37,7 +37,7 @@ public record ExecTransport(Supplier<ExecWatch> relay) implements Tunnel.Transpo
   public Optional<String> carry(InputStream fromClient, OutputStream toClient) {
     String error = "";
     try (var command = relay.get()) {
-      Thread.startVirtualThread(() -> copyToContainer(fromClient, command));
+      Background.run(() -> copyToContainer(fromClient, command));
       copy(command.getOutput(), toClient);
       error = new String(command.getError().readAllBytes(), StandardCharsets.UTF_8).strip();
     } catch (KubernetesClientException e) {

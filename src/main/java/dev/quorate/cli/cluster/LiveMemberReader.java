@@ -85,7 +85,8 @@ public final class LiveMemberReader {
   }
 
   private Probed<LiveMember> read(PodSummary pod) {
-    try (var route = routes.open(client, namespace, pod, pod.port())) {
+    var commands = List.of(FourLetterCommand.SRVR, FourLetterCommand.CONF);
+    try (var route = routes.openFor(client, namespace, pod, commands, queryTimeout)) {
       // The commands are sent one after the other, so that the connection count includes no second
       // connection from the CLI.
       return toProbed(

@@ -21,7 +21,7 @@ public abstract class LoopbackServer implements AutoCloseable {
     while (!server.isClosed()) {
       try {
         var connection = server.accept();
-        Thread.startVirtualThread(() -> serve(connection));
+        Background.run(() -> serve(connection));
       } catch (IOException _) {
         // The server socket was closed, which ends the loop.
       }

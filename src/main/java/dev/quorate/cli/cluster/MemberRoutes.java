@@ -1,6 +1,9 @@
 package dev.quorate.cli.cluster;
 
+import dev.quorate.zookeeper.FourLetterCommand;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,6 +19,16 @@ public interface MemberRoutes {
   default Route open(
       KubernetesClient client, String namespace, PodSummary pod, String container, int port) {
     return open(client, namespace, pod, port);
+  }
+
+  /** Opens a route to the client port that needs to carry only these commands, in this order. */
+  default Route openFor(
+      KubernetesClient client,
+      String namespace,
+      PodSummary pod,
+      List<FourLetterCommand> commands,
+      Duration timeout) {
+    return open(client, namespace, pod, pod.port());
   }
 
   /** A local address that leads to one port of one member. */

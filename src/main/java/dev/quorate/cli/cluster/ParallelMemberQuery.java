@@ -17,7 +17,7 @@ public final class ParallelMemberQuery {
       Collection<PodSummary> pods, Function<PodSummary, Probed<T>> query) {
     Map<String, Future<Probed<T>>> futures = new LinkedHashMap<>();
     Map<String, Probed<T>> results = new LinkedHashMap<>();
-    try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
+    try (var executor = Executors.newThreadPerTaskExecutor(Background.THREADS)) {
       pods.stream()
           .filter(PodSummary::isRunning)
           .forEach(pod -> futures.put(pod.name(), executor.submit(() -> query.apply(pod))));

@@ -34,6 +34,9 @@ public final class Tunnel extends LoopbackServer implements MemberRoutes.Route {
     /** Carries one connection until it ends, and returns the error that ended it, if any. */
     Optional<String> carry(InputStream fromClient, OutputStream toClient);
 
+    /** Releases what the transport keeps between connections. */
+    default void close() {}
+
     /** Returns the message of the innermost cause, which is the API server's own. */
     static String rootCauseMessage(Throwable throwable) {
       Throwable inner = throwable;
@@ -50,12 +53,18 @@ public final class Tunnel extends LoopbackServer implements MemberRoutes.Route {
     this.transports = List.copyOf(transports);
     this.lastWorking = new AtomicReference<>(transports.getFirst());
 
-    Thread.startVirtualThread(this::accept);
+    Background.run(this::accept);
   }
 
   @Override
   public Optional<String> failure() {
     return Optional.ofNullable(failure.get());
+  }
+
+  @Override
+  public void close() {
+    super.close();
+    transports.forEach(Transport::close);
   }
 
   /** Adds the next step to a message about routes. {@code doctor} does not check permissions. */
