@@ -20,7 +20,7 @@ for /f "delims=.-+" %%v in ("%_version%") do set "_found=%%v"
 if %_found% LSS 25 goto unsupported_java
 
 rem These commands load the whole data tree. Options may precede them.
-set "_memory=-Xmx192m"
+set "_memory=-Xmx192m -XX:NewRatio=1"
 :next_argument
 for %%c in (backup restore recover import) do if "%~1"=="%%c" set "_memory=-XX:MaxRAMPercentage=60"
 rem The arguments of shell may contain quotes, which would break these comparisons.
@@ -30,7 +30,7 @@ if not "%~1"=="" goto next_argument
 :start
 
 rem A batch file cannot detect redirected output, so quorate.screen is not set and the CLI always filters control characters.
-"%_java%" -Djute.maxbuffer=1073741823 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow %_memory% -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData "-Dquorate.program=%_program%" "-Dquorate.runbooks=%_home%\runbooks" -cp "%_home%\lib\*" dev.quorate.cli.Main %*
+"%_java%" -Djute.maxbuffer=1073741823 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow %_memory% -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.reflect.useNativeAccessorOnly=true "-Dquorate.program=%_program%" "-Dquorate.runbooks=%_home%\runbooks" -cp "%_home%\lib\*" dev.quorate.cli.Main %*
 exit /b %ERRORLEVEL%
 
 :unsupported_java

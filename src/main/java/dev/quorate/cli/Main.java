@@ -1,7 +1,5 @@
 package dev.quorate.cli;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.LoggerContext;
 import dev.quorate.cli.cluster.CommandContext;
 import dev.quorate.cli.cluster.TunnelRoutes;
 import dev.quorate.cli.command.ExitCode;
@@ -9,8 +7,10 @@ import dev.quorate.cli.text.TerminalSanitizer;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
-import org.slf4j.Logger;
+import java.util.Map;
 import org.slf4j.LoggerFactory;
+import org.slf4j.helpers.NOP_FallbackServiceProvider;
+import org.slf4j.helpers.Reporter;
 
 /** The entry point of the CLI. Runs one command and exits with an {@link ExitCode}. */
 public final class Main {
@@ -26,25 +26,36 @@ public final class Main {
    */
   private static final String SCREEN_PROPERTY = "quorate.screen";
 
+  static final Clock CLOCK = Clock.systemUTC();
+
   private Main() {}
 
   public static void main(String[] args) {
-    // Library logging is turned off, because the commands report all errors themselves.
-    ((LoggerContext) LoggerFactory.getILoggerFactory())
-        .getLogger(Logger.ROOT_LOGGER_NAME)
-        .setLevel(Level.OFF);
+    configureLibraries();
+    if (args.length > 0 && !QuorateCommand.asksForOverview(args)) {
+      WarmUp.start();
+    }
+    System.exit(run(System.getenv(), args));
+  }
+
+  /** Must be called before the libraries are first used. */
+  static void configureLibraries() {
+    // Picocli would otherwise search all jars for Groovy.
+    System.setProperty("picocli.disable.closures", "true");
+    // No logging, because the commands report all errors themselves.
+    System.setProperty(
+        LoggerFactory.PROVIDER_PROPERTY_KEY, NOP_FallbackServiceProvider.class.getName());
+    System.setProperty(Reporter.SLF4J_INTERNAL_VERBOSITY_KEY, "WARN");
+  }
+
+  /** Runs one command, and returns its exit code. */
+  static int run(Map<String, String> environment, String... args) {
     var out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
     var err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-    boolean terminal = isTerminal() && System.getenv("NO_COLOR") == null;
+    boolean terminal = isTerminal() && !environment.containsKey("NO_COLOR");
     var context =
         new CommandContext(
-            out,
-            err,
-            Clock.systemUTC(),
-            System.getenv(),
-            terminal,
-            new TunnelRoutes(),
-            Thread::sleep);
+            out, err, CLOCK, environment, terminal, new TunnelRoutes(), Thread::sleep);
     // ZooKeeper's shell prints directly to System.out. Escape control characters for a terminal,
     // but leave piped data unchanged.
     if (!"false".equals(System.getProperty(SCREEN_PROPERTY))) {
@@ -52,9 +63,10 @@ public final class Main {
     }
     System.setErr(TerminalSanitizer.sanitizingStream(System.err));
     int code =
-        QuorateCommand.of(System.getProperty(PROGRAM_PROPERTY, "quorate"), context).execute(args);
+        QuorateCommand.of(System.getProperty(PROGRAM_PROPERTY, "quorate"), context, args)
+            .execute(args);
     out.flush();
-    System.exit(code);
+    return code;
   }
 
   /**

@@ -32,12 +32,15 @@ import dev.quorate.cli.command.inspect.TopCommand;
 import dev.quorate.cli.command.inspect.VersionCommand;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Properties;
+import java.util.function.Function;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * The root command of the CLI. Registers all subcommands, and maps exceptions to error messages and
@@ -57,47 +60,67 @@ import picocli.CommandLine.IVersionProvider;
       "  kubectl zk doctor zk       # find out why the ensemble zk is not ready",
       "  kubectl zk shell zk ls /   # run a zkCli.sh command"
     },
-    subcommands = GenerateCompletion.class,
     preprocessor = KubectlSyntax.class,
     synopsisSubcommandLabel = "COMMAND")
 final class QuorateCommand {
+  private static final List<Subcommand> SUBCOMMANDS =
+      List.of(
+          new Subcommand(GenerateCompletion.class, _ -> new GenerateCompletion()),
+          new Subcommand(StatusCommand.class, StatusCommand::new),
+          new Subcommand(DoctorCommand.class, DoctorCommand::new),
+          new Subcommand(ExplainCommand.class, ExplainCommand::new),
+          new Subcommand(TopCommand.class, TopCommand::new),
+          new Subcommand(ClientsCommand.class, ClientsCommand::new),
+          new Subcommand(QueryCommand.class, QueryCommand::new),
+          new Subcommand(TreeCommand.class, TreeCommand::new),
+          new Subcommand(ShellCommand.class, ShellCommand::new),
+          new Subcommand(PortForwardCommand.class, PortForwardCommand::new),
+          new Subcommand(ConsoleCommand.class, ConsoleCommand::new),
+          new Subcommand(BenchCommand.class, BenchCommand::new),
+          new Subcommand(SizingCommand.class, SizingCommand::new),
+          new Subcommand(PlanCommand.class, PlanCommand::new),
+          new Subcommand(RestartCommand.class, RestartCommand::new),
+          new Subcommand(ReplaceCommand.class, ReplaceCommand::new),
+          new Subcommand(WaitCommand.class, WaitCommand::new),
+          new Subcommand(BackupCommand.class, BackupCommand::new),
+          new Subcommand(BackupsCommand.class, BackupsCommand::new),
+          new Subcommand(ChangesCommand.class, ChangesCommand::new),
+          new Subcommand(RestoreCommand.class, RestoreCommand::new),
+          new Subcommand(RecoverCommand.class, RecoverCommand::new),
+          new Subcommand(AdoptCommand.class, AdoptCommand::of),
+          new Subcommand(StorageVersionCommand.class, StorageVersionCommand::new),
+          new Subcommand(BundleCommand.class, BundleCommand::new),
+          new Subcommand(VersionCommand.class, VersionCommand::new));
+
+  private record Subcommand(Class<?> type, Function<CommandContext, Object> factory) {
+    String name() {
+      return type.getAnnotation(Command.class).name();
+    }
+
+    /** Returns the command without its options, which suffices for the list of commands. */
+    CommandSpec summary() {
+      var command = type.getAnnotation(Command.class);
+      var spec = CommandSpec.create().name(command.name()).aliases(command.aliases());
+      spec.usageMessage().description(command.description());
+      return spec;
+    }
+  }
 
   /**
    * Builds the command line, ready to be executed.
    *
    * @param program the name under which the user called the program
+   * @param args if they start with a command, the other commands are left out, which saves time
    */
-  static CommandLine of(String program, CommandContext rawContext) {
+  static CommandLine of(String program, CommandContext rawContext, String... args) {
     var commandLine = new CommandLine(new QuorateCommand());
     var context =
         rawContext.withFilteredOutput(text -> findClusterOptions(commandLine).addToCommands(text));
-    commandLine
-        .addSubcommand(new StatusCommand(context))
-        .addSubcommand(new DoctorCommand(context))
-        .addSubcommand(new ExplainCommand(context))
-        .addSubcommand(new TopCommand(context))
-        .addSubcommand(new ClientsCommand(context))
-        .addSubcommand(new QueryCommand(context))
-        .addSubcommand(new TreeCommand(context))
-        .addSubcommand(new ShellCommand(context))
-        .addSubcommand(new PortForwardCommand(context))
-        .addSubcommand(new ConsoleCommand(context))
-        .addSubcommand(new BenchCommand(context))
-        .addSubcommand(new SizingCommand(context))
-        .addSubcommand(new PlanCommand(context))
-        .addSubcommand(new RestartCommand(context))
-        .addSubcommand(new ReplaceCommand(context))
-        .addSubcommand(new WaitCommand(context))
-        .addSubcommand(new BackupCommand(context))
-        .addSubcommand(new BackupsCommand(context))
-        .addSubcommand(new ChangesCommand(context))
-        .addSubcommand(new RestoreCommand(context))
-        .addSubcommand(new RecoverCommand(context))
-        .addSubcommand(AdoptCommand.of(context))
-        .addSubcommand(new StorageVersionCommand(context))
-        .addSubcommand(new BundleCommand(context))
-        .addSubcommand(new VersionCommand(context))
-        .setCommandName(program);
+    for (var subcommand : selectSubcommands(args)) {
+      commandLine.addSubcommand(
+          asksForOverview(args) ? subcommand.summary() : subcommand.factory().apply(context));
+    }
+    commandLine.setCommandName(program);
     shareVersionProvider(commandLine);
     // Help uses the unfiltered writers, because picocli prints its own color codes.
     commandLine.setOut(rawContext.out());
@@ -113,6 +136,20 @@ final class QuorateCommand {
       return new CommandLine.RunLast().execute(parsed);
     });
     return commandLine;
+  }
+
+  static boolean asksForOverview(String... args) {
+    return args.length == 1 && List.of("--help", "-h", "help").contains(args[0]);
+  }
+
+  /** The completion script describes all commands. */
+  private static List<Subcommand> selectSubcommands(String... args) {
+    return SUBCOMMANDS.stream()
+        .filter(subcommand -> args.length > 0 && subcommand.name().equals(args[0]))
+        .filter(subcommand -> subcommand.type() != GenerateCompletion.class)
+        .findFirst()
+        .map(List::of)
+        .orElse(SUBCOMMANDS);
   }
 
   /** Every subcommand has the option {@code --version}, which prints nothing without a provider. */
@@ -145,7 +182,7 @@ final class QuorateCommand {
   private static ClusterOptions findClusterOptions(CommandLine parsed) {
     var command = parsed.getParseResult().asCommandLineList().getLast();
     return command.getCommandSpec().mixins().values().stream()
-        .map(CommandLine.Model.CommandSpec::userObject)
+        .map(CommandSpec::userObject)
         .filter(ClusterOptions.class::isInstance)
         .map(ClusterOptions.class::cast)
         .findFirst()

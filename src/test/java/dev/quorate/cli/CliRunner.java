@@ -56,7 +56,8 @@ public final class CliRunner {
     int code =
         QuorateCommand.of(
                 "kubectl zk",
-                new CommandContext(out, err, clock, environment, false, routes, Thread::sleep))
+                new CommandContext(out, err, clock, environment, false, routes, Thread::sleep),
+                args)
             .execute(args);
     out.flush();
     err.flush();

@@ -27,11 +27,13 @@ class LauncherTest {
 
   @BeforeEach
   void installCliAndFakeJava() throws IOException {
-    home = Files.createDirectory(folder.resolve("quorate cli"));
+    home = Files.createDirectory(folder.resolve("quorate cli")).toRealPath();
     var bin = Files.createDirectory(home.resolve("bin"));
     for (String script : List.of("quorate", "kubectl-zk")) {
       writeExecutable(bin.resolve(script), Files.readString(SCRIPTS.resolve(script)));
     }
+    Files.createSymbolicLink(
+        home.resolve("libexec"), SCRIPTS.resolveSibling("libexec").toAbsolutePath());
     jdk = folder.resolve("jdk");
     Files.createDirectories(jdk.resolve("bin"));
     installFakeJava("25.0.1");
@@ -42,8 +44,8 @@ class LauncherTest {
         jdk.resolve("bin/java"),
         """
         #!/bin/sh
-        case $1 in
-          -version) echo 'openjdk version "%s" 2025-10-21' >&2 ;;
+        case $* in
+          *-version) echo 'openjdk version "%s" 2025-10-21' >&2 ;;
           *) printf '%%s\\n' "$@" ;;
         esac
         """
@@ -67,6 +69,7 @@ class LauncherTest {
     var builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("JAVA_HOME", jdk.toString());
     builder.environment().put("LC_ALL", "C");
+    builder.environment().put("XDG_CACHE_HOME", "/dev/null");
     var process = builder.start();
     var outputLines =
         new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
@@ -109,6 +112,26 @@ class LauncherTest {
         .contains("needs Java 25", "bin/java is 17", "JAVA_HOME");
   }
 
+  @Test
+  void launcherReadsTheVersionFromTheReleaseFile() throws Exception {
+    Files.createFile(Files.createDirectory(jdk.resolve("lib")).resolve("modules"));
+    Files.writeString(
+        jdk.resolve("release"), "JAVA_VERSION=\"21.0.4\"\nJAVA_VERSION_DATE=\"2024-07-16\"\n");
+    assertThat(launchExpectingExitCode(2, home.resolve("bin/quorate"), "status"))
+        .singleElement()
+        .asString()
+        .contains("bin/java is 21.");
+  }
+
+  @Test
+  void windowsLauncherHasTheSameJvmOptions() throws Exception {
+    var options =
+        launch(home.resolve("bin/quorate")).stream()
+            .filter(option -> option.startsWith("-") && !option.startsWith("-Dquorate."))
+            .toList();
+    assertThat(Files.readString(SCRIPTS.resolve("quorate.cmd"))).contains(options);
+  }
+
   /** Java prints such lines for JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS and deprecated options. */
   @Test
   void launcherIgnoresLinesBeforeTheJavaVersion() throws Exception {
@@ -119,8 +142,8 @@ class LauncherTest {
         echo 'NOTE: Picked up JDK_JAVA_OPTIONS: -Dapp="version "17""' >&2
         echo 'Picked up JAVA_TOOL_OPTIONS: -Dother="version "11""' >&2
         echo 'OpenJDK 64-Bit Server VM warning: Option UseThat was deprecated in version "9"' >&2
-        case $1 in
-          -version) echo 'openjdk version "25.0.1" 2025-10-21' >&2 ;;
+        case $* in
+          *-version) echo 'openjdk version "25.0.1" 2025-10-21' >&2 ;;
           *) printf '%s\\n' "$@" ;;
         esac
         """);

@@ -12,19 +12,22 @@ public enum OutputFormat {
   JSON,
   YAML;
 
-  private static final ObjectMapper MAPPER =
-      JsonMapper.builder()
-          .enable(SerializationFeature.INDENT_OUTPUT)
-          .defaultPropertyInclusion(
-              JsonInclude.Value.construct(
-                  JsonInclude.Include.NON_NULL, JsonInclude.Include.NON_NULL))
-          .build();
+  /** Loaded on first use, because picocli initializes this enum for every command. */
+  private static final class Json {
+    static final ObjectMapper MAPPER =
+        JsonMapper.builder()
+            .enable(SerializationFeature.INDENT_OUTPUT)
+            .defaultPropertyInclusion(
+                JsonInclude.Value.construct(
+                    JsonInclude.Include.NON_NULL, JsonInclude.Include.NON_NULL))
+            .build();
+  }
 
   /** Serializes the value as a document that ends with a line break. */
   public String serialize(Object value) {
     try {
       return switch (this) {
-        case JSON -> MAPPER.writeValueAsString(value) + "\n";
+        case JSON -> Json.MAPPER.writeValueAsString(value) + "\n";
         case YAML -> toYaml(value);
       };
     } catch (JsonProcessingException e) {
@@ -34,6 +37,7 @@ public enum OutputFormat {
 
   /** Serializes a Kubernetes object, or any other value, as YAML. */
   public static String toYaml(Object value) {
-    return new KubernetesSerialization(new ObjectMapper(), false).asYaml(MAPPER.valueToTree(value));
+    return new KubernetesSerialization(new ObjectMapper(), false)
+        .asYaml(Json.MAPPER.valueToTree(value));
   }
 }

@@ -1,0 +1,98 @@
+# shellcheck shell=sh disable=SC2154
+# Finds or creates the JVM's ahead-of-time (AOT) cache for bin/quorate, which sets home, java_home and options.
+# The cache contains code, and the JVM does not reliably check it, so this script decides whether it is current and trustworthy.
+
+# Succeeds if nobody else, except root, can replace a folder or this user's files in it. The path must contain no links.
+is_protected() {
+  while [ -n "${1%/*}" ]; do
+    set -- "${1%/*}" "$@"
+  done
+  exposed=$(find / "$@" -prune \( ! -user "$user" ! -user 0 -o \( -perm -020 -o -perm -002 \) ! -perm -1000 \)) && [ -z "$exposed" ]
+}
+
+# Succeeds if each path exists, is not a link, and only this user can write to it.
+is_private() {
+  exposed=$(find "$@" -prune \( -type l -o ! -user "$user" -o -perm -020 -o -perm -002 \)) && [ -z "$exposed" ]
+}
+
+# Changes to the folder of all caches. It creates nothing in a missing home directory, or in that of another user, as under sudo.
+enter_cache_folder() {
+  case ${XDG_CACHE_HOME:-} in
+    /*) base=${XDG_CACHE_HOME%/} ;;
+    *) [ -n "${HOME:-}" ] && base=$HOME/.cache || return ;;
+  esac
+  [ -d "$base" ] || { cd -P "${base%/*}/" && is_protected "$PWD" && mkdir -p "$base"; } || return
+  cd -P "$base" && is_protected "$PWD" && mkdir -p quorate-cli && is_private quorate-cli && cd quorate-cli || return
+}
+
+# Prints a name for these installations of the CLI and Java. Unpacking an archive restores the modification times, so the name
+# also depends on the times of the last status changes, which no program can set. The second stat command is for macOS.
+cache_key() {
+  set -- "$home/bin/quorate" "$home"/lib/*.jar "$java_home/release" "$java_home/lib/modules" "$java_home"/lib/server/libjvm.*
+  files=$(TZ=UTC0 stat -L -c '%n %i %s %y %z' "$@" || stat -L -f '%N %i %z %Fm %Fc' "$@") || return
+  checksum=$(printf '%s' "$files" | cksum) && echo "${checksum%% *}"
+}
+
+# Runs a program at the lowest priority, and without the user's environment, which may contain credentials.
+isolated() {
+  nice -n 19 env -i "LANG=${LC_ALL:-${LC_CTYPE:-${LANG:-}}}" "$@"
+}
+
+# shellcheck disable=SC2086
+isolated_java() {
+  isolated "$java_home/bin/java" $options -Xmx192m -cp "$home/lib/*" "$@"
+}
+
+# Writes cli.aot and completion.sh to the current folder. They get these names only when the cache is complete and has worked once.
+create_cache() {
+  # The user's command goes first, unless it runs for long.
+  seconds=0
+  while [ $((seconds += 1)) -le 30 ] && kill -0 $$ 2>/dev/null; do
+    sleep 1
+  done
+  # Cached adapters would crash on a different CPU, as with a shared home directory (JDK-8388703).
+  isolated "$java_home/bin/keytool" -genkeypair -keystore $$.p12 -storepass training -alias training \
+    -keyalg RSA -keysize 2048 -dname CN=training -ext san=ip:127.0.0.1 &&
+    isolated_java -XX:AOTMode=record -XX:AOTConfiguration=$$.conf dev.quorate.cli.TrainingRun $$.p12 &&
+    isolated_java -XX:AOTMode=create -XX:AOTConfiguration=$$.conf -XX:AOTCache=$$.aot -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching &&
+    isolated_java -XX:AOTMode=on -XX:AOTCache=$$.aot dev.quorate.cli.Main generate-completion >$$.sh &&
+    [ "$(cache_key)" = "$key" ] && sync $$.aot $$.sh && mv -f $$.sh completion.sh && mv -f $$.aot cli.aot
+  rm -f $$.p12 $$.conf $$.aot $$.sh
+}
+
+# The new folder is the lock. If an attempt has failed or was killed, the next one follows an hour later.
+start_creation() {
+  find "$key" -prune -mmin +60 -exec rm -rf {} +
+  mkdir "$key" || return
+  # Keeps the newest three, for users who switch between installations.
+  # shellcheck disable=SC2012
+  ls -dt [0-9]* | sed '/[^0-9]/d' | sed 1,3d | xargs rm -rf
+  cd "$key" || return
+  # An inherited pipe would make its reader wait for this job.
+  (
+    exec </dev/null >log 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
+    trap '' HUP
+    create_cache
+  ) &
+}
+
+# Prints the folder of the cache, or else starts to create it in the background. Call it in a subshell.
+find_cache() {
+  set +e
+  exec 2>/dev/null
+  umask 077
+  # With some of these options, the JVM would reject the cache and exit.
+  case "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+    *-XX:* | *-Xshare* | *@*) return ;;
+  esac
+  key=$(cache_key) && user=$(id -u) && enter_cache_folder || return
+  # The JVM gives these characters a meaning in the path.
+  case $PWD in
+    *[:%]*) return ;;
+  esac
+  if [ -e "$key/cli.aot" ]; then
+    is_private "$key" "$key/cli.aot" "$key/completion.sh" && printf '%s\n' "$PWD/$key"
+  else
+    start_creation
+  fi
+}

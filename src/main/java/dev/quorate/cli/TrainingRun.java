@@ -1,0 +1,99 @@
+package dev.quorate.cli;
+
+import dev.quorate.cli.command.ExitCode;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.internal.SSLUtils;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Runs the most frequent commands against a {@link TrainingApiServer}, while the JVM records what
+ * they need for its ahead-of-time cache. {@code libexec/aot-cache.sh} starts it. It reads neither
+ * the user's kubeconfig nor the environment.
+ */
+public final class TrainingRun {
+  private static final List<String> COMMANDS =
+      List.of(
+          "--help",
+          "generate-completion",
+          "status",
+          "status zk -n default",
+          "status zk -o json",
+          "doctor zk");
+
+  private static final String KUBECONFIG =
+      """
+      current-context: training
+      contexts: [{name: training, context: {cluster: training, user: training}}]
+      clusters:
+        - name: training
+          cluster: {server: "%1$s", certificate-authority-data: %2$s}
+      users:
+        - name: training
+          user: {token: training, client-certificate-data: %2$s, client-key-data: %3$s}
+      """;
+
+  private TrainingRun() {}
+
+  /**
+   * Runs the commands. The argument is a key store with a temporary certificate for the server. It
+   * comes from keytool, because with a reference to Bouncy Castle in the cache, the JVM would
+   * verify that library's signed jar at every start.
+   */
+  public static void main(String[] args) throws Exception {
+    Main.configureLibraries();
+    var password = "training".toCharArray();
+    var keys = KeyStore.getInstance(new File(args[0]), password);
+    var certificate = encode("CERTIFICATE", keys.getCertificate("training").getEncoded());
+    var key = encode("PRIVATE KEY", keys.getKey("training", password).getEncoded());
+    var tls =
+        new ConfigBuilder(Config.empty())
+            .withClientCertData(certificate)
+            .withClientKeyData(key)
+            .build();
+    var kubeconfig = Files.createTempFile(Path.of(""), "kubeconfig", "");
+    try (var server = new TrainingApiServer(SSLUtils.sslContext(tls), Main.CLOCK)) {
+      Files.writeString(kubeconfig, KUBECONFIG.formatted(server.url(), certificate, key));
+      for (var command : COMMANDS) {
+        if (Main.run(Map.of("KUBECONFIG", kubeconfig.toString()), command.split(" ", -1))
+            != ExitCode.OK) {
+          throw new IllegalStateException("the training command failed: " + command);
+        }
+      }
+    } finally {
+      Files.delete(kubeconfig);
+    }
+    loadHttpClient();
+  }
+
+  /** Encodes a certificate or a key as in a kubeconfig. */
+  private static String encode(String type, byte[] content) {
+    var base64 = Base64.getEncoder();
+    var pem =
+        "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
+            .formatted(type, base64.encodeToString(content));
+    return base64.encodeToString(pem.getBytes(StandardCharsets.US_ASCII));
+  }
+
+  /** The imitation does not speak HTTP/2, which real API servers do. */
+  private static void loadHttpClient() throws IOException {
+    var root = Path.of(URI.create("jrt:/java.net.http"));
+    try (var files = Files.walk(root)) {
+      files
+          .map(file -> root.relativize(file).toString())
+          .filter(file -> file.startsWith("jdk/") && file.endsWith(".class"))
+          .map(file -> file.replace(".class", "").replace('/', '.'))
+          .forEach(name -> Class.forName(HttpClient.class.getModule(), name));
+    }
+  }
+}
