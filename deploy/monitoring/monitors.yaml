@@ -28,6 +28,9 @@ spec:
   podMetricsEndpoints:
     - port: metrics
       interval: 15s
+      relabelings:
+        - sourceLabels: [__meta_kubernetes_pod_label_zookeeper_quorate_dev_cluster]
+          targetLabel: ensemble
     - port: metrics-tls # for spec.tls.metrics: Required; these members must be scraped by DNS name
       interval: 15s
       scheme: https
@@ -38,3 +41,5 @@ spec:
           regex: (.+);(.+);(.+)
           replacement: $1.$2-members.$3.svc:7000
           targetLabel: __address__
+        - sourceLabels: [__meta_kubernetes_pod_label_zookeeper_quorate_dev_cluster]
+          targetLabel: ensemble

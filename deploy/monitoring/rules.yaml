@@ -11,44 +11,72 @@ spec:
     interval: "15s"
     rules:
     - expr: |-
-        (
-          2 * group by (namespace, cluster) (quorate_cluster_outage{reason=~"QuorumLost|NoLeader"})
-          or group by (namespace, cluster) (quorate_cluster_outage{reason="QuorumUnknown"})
-        ) and on (namespace, cluster) (
-          time() - timestamp(quorate_cluster_outage) < 20
-          or sum by (namespace, cluster) (count_over_time(quorate_cluster_outage[2m])) > 1
-        )
-        or 0 * group by (namespace, cluster) (quorate_cluster_ready or quorate_cluster_outage)
+        max by (namespace, ensemble, cluster) (label_replace(label_replace(label_join(
+          (2 * quorate_cluster_outage{reason=~"QuorumLost|NoLeader"} or quorate_cluster_outage{reason="QuorumUnknown"})
+          and on (namespace, exported_namespace, ensemble, cluster) (
+            time() - timestamp(quorate_cluster_outage) < 20
+            or sum by (namespace, exported_namespace, ensemble, cluster) (count_over_time(quorate_cluster_outage[2m])) > 1
+          )
+          or -quorate_cluster_outage{reason!~"QuorumLost|NoLeader|QuorumUnknown"}
+          or on (namespace, exported_namespace, ensemble, cluster) 0 * (quorate_cluster_ready or quorate_cluster_outage),
+          "names", ";", "ensemble", "cluster"),
+          "ensemble", "$1", "names", ";?([^;]+).*"),
+          "namespace", "$1", "exported_namespace", "(.+)"))
+      record: "quorate:operator_report"
+    - expr: "clamp_min(quorate:operator_report, 0)"
       record: "quorate:reported_outage"
     - expr: |-
-        group by (namespace, cluster) (label_replace(
-          leader_uptime,
-          "cluster", "$1", "pod", "(.+)-[0-9]+"))
-      record: "quorate:leader_scraped"
+        group by (namespace, ensemble, cluster) (
+          quorate:operator_report
+          or on (namespace, ensemble) (quorate:known_ensemble or on (namespace, ensemble) last_over_time(quorate:known_ensemble[1h]))
+          and on (namespace, ensemble) (last_over_time(quorate:needs_leader[1h]) or last_over_time(quorate:operator_report[5m]))
+        )
+      record: "quorate:known_ensemble"
     - expr: |-
-        0 * group by (namespace, cluster) (quorate_cluster_outage{reason!~"QuorumLost|NoLeader|QuorumUnknown"})
-        or quorate:leader_scraped and (quorate:reported_outage or last_over_time(quorate:leader_expected[1h]))
-        or last_over_time(quorate:leader_expected[1h]) and group by (namespace, cluster) (label_replace(
-          up,
-          "cluster", "$1", "pod", "(.+)-[0-9]+"))
+        quorate:known_ensemble and on (namespace, ensemble) label_replace(
+          group by (namespace, pod) (leader_uptime),
+          "ensemble", "$1", "pod", "(.+)-[0-9]+")
+      record: "quorate:has_leader"
+    - expr: |-
+        min by (namespace, ensemble) (
+          1 + (quorate:operator_report == -1)
+          or quorate:has_leader
+          or on (namespace, ensemble) last_over_time(quorate:needs_leader[1h]) and on (namespace, ensemble) label_replace(
+            group by (namespace, pod) (up),
+            "ensemble", "$1", "pod", "(.+)-[0-9]+")
+        )
+      record: "quorate:needs_leader"
+    - expr: "max by (namespace, cluster) (quorate:has_leader{cluster!=\"\"})"
+      record: "quorate:leader_scraped"
+    - expr: "max by (namespace, cluster) (quorate:known_ensemble{cluster!=\"\"} *\
+        \ on (namespace, ensemble) group_left () quorate:needs_leader)"
       record: "quorate:leader_expected"
     - expr: |-
-        0 * group by (namespace, cluster) (label_replace(
-          (idelta(commit_count[1m]) or idelta(commit_count_total[1m])) > 0
-          or leader_uptime and (commit_count == proposal_count or commit_count_total == proposal_count_total),
-          "cluster", "$1", "pod", "(.+)-[0-9]+"))
-        or group by (namespace, cluster) (label_replace(
-          (idelta(proposal_count[1m]) or idelta(proposal_count_total[1m])) > 0,
-          "cluster", "$1", "pod", "(.+)-[0-9]+"))
+        quorate:known_ensemble * on (namespace, ensemble) group_left () (
+          0 * group by (namespace, ensemble) (label_replace(
+            group by (namespace, pod) (
+              (idelta(commit_count[1m]) or idelta(commit_count_total[1m])) > 0
+              or leader_uptime and (commit_count == proposal_count or commit_count_total == proposal_count_total)
+              or leader_uptime < 20 * 1000
+              or leader_uptime < 3600 * 1000 unless leader_uptime / 1000 > (idelta(leader_uptime[1h]) > 0) / irate(leader_uptime[1h])
+            ),
+            "ensemble", "$1", "pod", "(.+)-[0-9]+"))
+          or group by (namespace, ensemble) (label_replace(
+            group by (namespace, pod) ((idelta(proposal_count[1m]) or idelta(proposal_count_total[1m])) > 0),
+            "ensemble", "$1", "pod", "(.+)-[0-9]+"))
+        )
       record: "quorate:commits_stalled"
-    - expr: "quorate:reported_outage or (last_over_time(quorate:reported_outage[5m])\
-        \ unless quorate:leader_scraped)"
+    - expr: |-
+        quorate:reported_outage
+        or (last_over_time(quorate:reported_outage[5m]) and quorate:known_ensemble unless quorate:has_leader)
       record: "quorate:last_reported_outage"
     - expr: |-
-        group by (namespace, cluster) (
+        group by (namespace, ensemble, cluster) (
           quorate:last_reported_outage == 2
-          or last_over_time(quorate:leader_expected[1h]) == 1 unless quorate:leader_scraped unless quorate:reported_outage == 0
-          or last_over_time(quorate:commits_stalled[1h]) == 1 and quorate:leader_expected == 1
+          or quorate:known_ensemble and on (namespace, ensemble) last_over_time(quorate:needs_leader[1h]) == 1
+            unless quorate:has_leader unless quorate:reported_outage == 0
+          or quorate:known_ensemble and last_over_time(quorate:commits_stalled[1h]) == 1
+            and on (namespace, ensemble) quorate:needs_leader == 1
         )
       record: "quorate:writes_fail"
     - alert: "ZookeeperNoQuorum"
@@ -58,8 +86,8 @@ spec:
           \ running again; status.members shows why each one is down. Do not delete\
           \ any PVC. For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/NoQuorum.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
-          \ no quorum, so it has no leader and writes fail"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ The ensemble has no quorum, so it has no leader and writes fail"
       expr: "quorate:writes_fail"
       for: "30s"
       labels:
@@ -71,10 +99,12 @@ spec:
           \ check that no other server uses its server ID, and restart that member.\
           \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/DivergingViews.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
-          \ members that disagree about the leader or the membership"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        DivergingViews\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ The ensemble has members that disagree about the leader or the membership"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="DivergingViews"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "critical"
     - alert: "ZookeeperOneFailureFromOutage"
@@ -84,10 +114,12 @@ spec:
           \ you change anything else. For the evidence and the next command, run kubectl\
           \ describe zkc."
         runbook_url: "docs/runbooks/OneFailureFromOutage.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble cannot\
-          \ lose another voter without an outage"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        OneFailureFromOutage\"}[2m])) == 1"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ The ensemble cannot lose another voter without an outage"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="OneFailureFromOutage"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       labels:
         severity: "warning"
     - alert: "ZookeeperOneFailureFromOutage"
@@ -97,10 +129,12 @@ spec:
           \ you change anything else. For the evidence and the next command, run kubectl\
           \ describe zkc."
         runbook_url: "docs/runbooks/OneFailureFromOutage.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble cannot\
-          \ lose another voter without an outage"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        OneFailureFromOutage\"}[2m])) == 2"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ The ensemble cannot lose another voter without an outage"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="OneFailureFromOutage"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 2
       labels:
         severity: "critical"
     - alert: "ZookeeperMemberMissing"
@@ -110,10 +144,12 @@ spec:
           \ this member. The operator repairs a member automatically if that is safe.\
           \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/MemberMissing.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member is down\
-          \ or not synced"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        MemberMissing\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member is down or not synced"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="MemberMissing"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperLaggingMember"
@@ -123,10 +159,12 @@ spec:
           \ pauses and network problems. For the evidence and the next command, run\
           \ kubectl describe zkc."
         runbook_url: "docs/runbooks/LaggingMember.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member lags behind\
-          \ the leader"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        LaggingMember\"}[2m])) == 1"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member lags behind the leader"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="LaggingMember"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       labels:
         severity: "warning"
     - alert: "ZookeeperLaggingMember"
@@ -136,10 +174,12 @@ spec:
           \ pauses and network problems. For the evidence and the next command, run\
           \ kubectl describe zkc."
         runbook_url: "docs/runbooks/LaggingMember.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member lags behind\
-          \ the leader"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        LaggingMember\"}[2m])) == 2"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member lags behind the leader"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="LaggingMember"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 2
       labels:
         severity: "critical"
     - alert: "ZookeeperSyncLoops"
@@ -150,10 +190,13 @@ spec:
           \ between the members. For the evidence and the next command, run kubectl\
           \ describe zkc."
         runbook_url: "docs/runbooks/SyncLoops.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble repeatedly\
-          \ sends full snapshots (SNAP syncs) from the leader to followers"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        SyncLoops\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ The ensemble repeatedly sends full snapshots (SNAP syncs) from the leader\
+          \ to followers"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="SyncLoops"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperLeaderFlapping"
@@ -163,10 +206,12 @@ spec:
           \ disks. Then check for packet loss between the members, in each direction.\
           \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/LeaderFlapping.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
-          \ repeated unplanned leader elections"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        LeaderFlapping\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ The ensemble has repeated unplanned leader elections"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="LeaderFlapping"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperSlowElection"
@@ -175,10 +220,12 @@ spec:
           \ that do not respond. For the evidence and the next command, run kubectl\
           \ describe zkc."
         runbook_url: "docs/runbooks/SlowElection.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member took a long\
-          \ time to complete a leader election"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        SlowElection\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member took a long time to complete a leader election"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="SlowElection"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperZxidRollOver"
@@ -189,11 +236,13 @@ spec:
           \ }} zookeeper.quorate.dev/restart=true. For the evidence and the next command,\
           \ run kubectl describe zkc."
         runbook_url: "docs/runbooks/ZxidRollOver.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon\
-          \ step down as leader, because its 32-bit transaction counter (zxid) is\
-          \ nearly exhausted"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        ZxidRollOver\"}[2m])) == 1"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member will soon step down as leader, because its 32-bit transaction\
+          \ counter (zxid) is nearly exhausted"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="ZxidRollOver"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       labels:
         severity: "warning"
     - alert: "ZookeeperZxidRollOver"
@@ -204,11 +253,13 @@ spec:
           \ }} zookeeper.quorate.dev/restart=true. For the evidence and the next command,\
           \ run kubectl describe zkc."
         runbook_url: "docs/runbooks/ZxidRollOver.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon\
-          \ step down as leader, because its 32-bit transaction counter (zxid) is\
-          \ nearly exhausted"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        ZxidRollOver\"}[2m])) == 2"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member will soon step down as leader, because its 32-bit transaction\
+          \ counter (zxid) is nearly exhausted"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="ZxidRollOver"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 2
       labels:
         severity: "critical"
     - alert: "ZookeeperRequestQueue"
@@ -218,10 +269,12 @@ spec:
           \ member's disk and CPU. For read-heavy load, add observers. For the evidence\
           \ and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/RequestQueue.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot keep\
-          \ up with client requests"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        RequestQueue\"}[2m])) == 1"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member cannot keep up with client requests"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="RequestQueue"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       labels:
         severity: "warning"
     - alert: "ZookeeperRequestQueue"
@@ -231,10 +284,12 @@ spec:
           \ member's disk and CPU. For read-heavy load, add observers. For the evidence\
           \ and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/RequestQueue.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot keep\
-          \ up with client requests"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        RequestQueue\"}[2m])) == 2"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member cannot keep up with client requests"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="RequestQueue"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 2
       labels:
         severity: "critical"
     - alert: "ZookeeperSlowLogDisk"
@@ -246,10 +301,12 @@ spec:
           \ an ensemble. For the evidence and the next command, run kubectl describe\
           \ zkc."
         runbook_url: "docs/runbooks/SlowLogDisk.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a slow\
-          \ disk for its transaction log"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        SlowLogDisk\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member has a slow disk for its transaction log"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="SlowLogDisk"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperSlowWrites"
@@ -259,10 +316,12 @@ spec:
           \ the members, and then the CPU limit. For the evidence and the next command,\
           \ run kubectl describe zkc."
         runbook_url: "docs/runbooks/SlowWrites.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has high\
-          \ write latency"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        SlowWrites\"}[2m])) == 1"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member has high write latency"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="SlowWrites"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       labels:
         severity: "warning"
     - alert: "ZookeeperSlowWrites"
@@ -272,10 +331,12 @@ spec:
           \ the members, and then the CPU limit. For the evidence and the next command,\
           \ run kubectl describe zkc."
         runbook_url: "docs/runbooks/SlowWrites.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has high\
-          \ write latency"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        SlowWrites\"}[2m])) == 2"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member has high write latency"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="SlowWrites"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 2
       labels:
         severity: "critical"
     - alert: "ZookeeperSlowReads"
@@ -284,10 +345,12 @@ spec:
           \ znodes, znodes with very many children, and JVM pauses. For the evidence\
           \ and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/SlowReads.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has high\
-          \ read latency"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        SlowReads\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member has high read latency"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="SlowReads"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperProbeFails"
@@ -297,10 +360,12 @@ spec:
           \ password. For the evidence and the next command, run kubectl describe\
           \ zkc."
         runbook_url: "docs/runbooks/ProbeFails.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member fails the\
-          \ performance probe, although it reports that it is healthy"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        ProbeFails\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member fails the performance probe, although it reports that it is healthy"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="ProbeFails"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "critical"
     - alert: "ZookeeperProcessorLimit"
@@ -310,10 +375,12 @@ spec:
           \ that cause the load. For the evidence and the next command, run kubectl\
           \ describe zkc."
         runbook_url: "docs/runbooks/ProcessorLimit.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member is close\
-          \ to its CPU limit"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        ProcessorLimit\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member is close to its CPU limit"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="ProcessorLimit"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperHeapPressure"
@@ -323,10 +390,12 @@ spec:
           \ if you have set it. Alternatively, store less data and set fewer watches.\
           \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/HeapPressure.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has little\
-          \ free JVM heap left"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        HeapPressure\"}[2m])) == 1"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member has little free JVM heap left"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="HeapPressure"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       labels:
         severity: "warning"
     - alert: "ZookeeperHeapPressure"
@@ -336,10 +405,12 @@ spec:
           \ if you have set it. Alternatively, store less data and set fewer watches.\
           \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/HeapPressure.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has little\
-          \ free JVM heap left"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        HeapPressure\"}[2m])) == 2"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member has little free JVM heap left"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="HeapPressure"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 2
       labels:
         severity: "critical"
     - alert: "ZookeeperLongPauses"
@@ -349,10 +420,13 @@ spec:
           \ JVM heap usage and the CPU limit, and check whether the node is swapping.\
           \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/LongPauses.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member had long\
-          \ pauses, caused by garbage collection (GC) or by its node"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        LongPauses\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member had long pauses, caused by garbage collection (GC) or by its\
+          \ node"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="LongPauses"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperContainerRestarted"
@@ -362,10 +436,12 @@ spec:
           \ If it was OOMKilled, increase the memory limit in spec.pod.resources.\
           \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/ContainerRestarted.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member restarted\
-          \ because its ZooKeeper process exited"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        ContainerRestarted\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member restarted because its ZooKeeper process exited"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="ContainerRestarted"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperDiskFilling"
@@ -376,10 +452,12 @@ spec:
           \ the PVCs while the members keep running. For the evidence and the next\
           \ command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/DiskFilling.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a volume\
-          \ that is nearly full"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        DiskFilling\"}[2m])) == 1"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member has a volume that is nearly full"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="DiskFilling"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       labels:
         severity: "warning"
     - alert: "ZookeeperDiskFilling"
@@ -390,10 +468,12 @@ spec:
           \ the PVCs while the members keep running. For the evidence and the next\
           \ command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/DiskFilling.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a volume\
-          \ that is nearly full"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        DiskFilling\"}[2m])) == 2"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member has a volume that is nearly full"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="DiskFilling"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 2
       labels:
         severity: "critical"
     - alert: "ZookeeperTooManyNodes"
@@ -403,10 +483,12 @@ spec:
           \ temporary data, use container or TTL znodes, which ZooKeeper deletes automatically.\
           \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/TooManyNodes.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member holds too\
-          \ many znodes"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        TooManyNodes\"}[2m])) == 1"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member holds too many znodes"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="TooManyNodes"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       labels:
         severity: "warning"
     - alert: "ZookeeperTooManyNodes"
@@ -416,10 +498,12 @@ spec:
           \ temporary data, use container or TTL znodes, which ZooKeeper deletes automatically.\
           \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/TooManyNodes.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member holds too\
-          \ many znodes"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        TooManyNodes\"}[2m])) == 2"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member holds too many znodes"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="TooManyNodes"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 2
       labels:
         severity: "critical"
     - alert: "ZookeeperDataTooLarge"
@@ -429,10 +513,12 @@ spec:
           \ that writes large znodes, and store that data outside of ZooKeeper. For\
           \ the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/DataTooLarge.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member holds more\
-          \ data than ZooKeeper is designed for"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        DataTooLarge\"}[2m])) == 1"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member holds more data than ZooKeeper is designed for"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="DataTooLarge"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       labels:
         severity: "warning"
     - alert: "ZookeeperDataTooLarge"
@@ -442,10 +528,12 @@ spec:
           \ that writes large znodes, and store that data outside of ZooKeeper. For\
           \ the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/DataTooLarge.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member holds more\
-          \ data than ZooKeeper is designed for"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        DataTooLarge\"}[2m])) == 2"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member holds more data than ZooKeeper is designed for"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="DataTooLarge"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 2
       labels:
         severity: "critical"
     - alert: "ZookeeperSlowSync"
@@ -455,10 +543,13 @@ spec:
           \ while all members are synced. For the evidence and the next command, run\
           \ kubectl describe zkc."
         runbook_url: "docs/runbooks/SlowSync.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member needs most\
-          \ of the time that initLimit allows to sync with the leader"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        SlowSync\"}[2m])) == 1"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member needs most of the time that initLimit allows to sync with the\
+          \ leader"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="SlowSync"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       labels:
         severity: "warning"
     - alert: "ZookeeperSlowSync"
@@ -468,10 +559,13 @@ spec:
           \ while all members are synced. For the evidence and the next command, run\
           \ kubectl describe zkc."
         runbook_url: "docs/runbooks/SlowSync.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member needs most\
-          \ of the time that initLimit allows to sync with the leader"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        SlowSync\"}[2m])) == 2"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member needs most of the time that initLimit allows to sync with the\
+          \ leader"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="SlowSync"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 2
       labels:
         severity: "critical"
     - alert: "ZookeeperSlowSnapshots"
@@ -481,10 +575,12 @@ spec:
           \ data volume and the size of the data. For the evidence and the next command,\
           \ run kubectl describe zkc."
         runbook_url: "docs/runbooks/SlowSnapshots.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member takes a\
-          \ long time to write a snapshot"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        SlowSnapshots\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member takes a long time to write a snapshot"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="SlowSnapshots"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperTooManyWatches"
@@ -494,10 +590,12 @@ spec:
           \ keeps growing. For the evidence and the next command, run kubectl describe\
           \ zkc."
         runbook_url: "docs/runbooks/TooManyWatches.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has too\
-          \ many watches"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        TooManyWatches\"}[2m])) == 1"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member has too many watches"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="TooManyWatches"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       labels:
         severity: "warning"
     - alert: "ZookeeperTooManyWatches"
@@ -507,10 +605,12 @@ spec:
           \ keeps growing. For the evidence and the next command, run kubectl describe\
           \ zkc."
         runbook_url: "docs/runbooks/TooManyWatches.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has too\
-          \ many watches"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        TooManyWatches\"}[2m])) == 2"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member has too many watches"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="TooManyWatches"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 2
       labels:
         severity: "critical"
     - alert: "ZookeeperWatchStorm"
@@ -520,10 +620,12 @@ spec:
           \ it into several znodes, or reduce the number of clients that watch it.\
           \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/WatchStorm.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member sends bursts\
-          \ of watch notifications"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        WatchStorm\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member sends bursts of watch notifications"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="WatchStorm"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperEphemeralSurge"
@@ -533,10 +635,12 @@ spec:
           \ redeployed or lost their sessions. For the evidence and the next command,\
           \ run kubectl describe zkc."
         runbook_url: "docs/runbooks/EphemeralSurge.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble gained\
-          \ or lost many ephemeral znodes within a minute"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        EphemeralSurge\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ The ensemble gained or lost many ephemeral znodes within a minute"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="EphemeralSurge"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperSessionsExpiring"
@@ -547,10 +651,12 @@ spec:
           \ timeouts that are only a few seconds long. For the evidence and the next\
           \ command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/SessionsExpiring.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member expires\
-          \ many client sessions"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        SessionsExpiring\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member expires many client sessions"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="SessionsExpiring"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperConnectionChurn"
@@ -559,10 +665,12 @@ spec:
           \ delays other clients. Look for clients that crash or reconnect in a loop.\
           \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/ConnectionChurn.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member receives\
-          \ far more new connections than in the previous minutes"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        ConnectionChurn\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member receives far more new connections than in the previous minutes"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="ConnectionChurn"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperConnectionLimit"
@@ -573,10 +681,12 @@ spec:
           \ you have set maxCnxns, check that total too. For the evidence and the\
           \ next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/ConnectionLimit.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member rejects\
-          \ client connections because a connection limit is reached"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        ConnectionLimit\"}[2m])) == 1"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member rejects client connections because a connection limit is reached"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="ConnectionLimit"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       labels:
         severity: "warning"
     - alert: "ZookeeperConnectionLimit"
@@ -587,10 +697,12 @@ spec:
           \ you have set maxCnxns, check that total too. For the evidence and the\
           \ next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/ConnectionLimit.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member rejects\
-          \ client connections because a connection limit is reached"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        ConnectionLimit\"}[2m])) == 2"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member rejects client connections because a connection limit is reached"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="ConnectionLimit"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 2
       labels:
         severity: "critical"
     - alert: "ZookeeperConnectionImbalance"
@@ -600,10 +712,12 @@ spec:
           \ members, and make them reconnect. For the evidence and the next command,\
           \ run kubectl describe zkc."
         runbook_url: "docs/runbooks/ConnectionImbalance.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
-          \ most client connections on one member"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        ConnectionImbalance\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ The ensemble has most client connections on one member"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="ConnectionImbalance"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperOversizeData"
@@ -614,10 +728,12 @@ spec:
           \ jute.maxbuffer, increase it on both the servers and the clients. For the\
           \ evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/OversizeData.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member handles\
-          \ packets that are close to or above the size limit (jute.maxbuffer)"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        OversizeData\"}[2m])) == 1"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member handles packets that are close to or above the size limit (jute.maxbuffer)"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="OversizeData"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       labels:
         severity: "warning"
     - alert: "ZookeeperOversizeData"
@@ -628,10 +744,12 @@ spec:
           \ jute.maxbuffer, increase it on both the servers and the clients. For the\
           \ evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/OversizeData.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member handles\
-          \ packets that are close to or above the size limit (jute.maxbuffer)"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        OversizeData\"}[2m])) == 2"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member handles packets that are close to or above the size limit (jute.maxbuffer)"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="OversizeData"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 2
       labels:
         severity: "critical"
     - alert: "ZookeeperFileDescriptors"
@@ -641,10 +759,12 @@ spec:
           \ or increase the open files limit (nofile) on the node. For the evidence\
           \ and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/FileDescriptors.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has few\
-          \ free file descriptors left"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        FileDescriptors\"}[2m])) == 1"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member has few free file descriptors left"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="FileDescriptors"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       labels:
         severity: "warning"
     - alert: "ZookeeperFileDescriptors"
@@ -654,10 +774,12 @@ spec:
           \ or increase the open files limit (nofile) on the node. For the evidence\
           \ and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/FileDescriptors.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has few\
-          \ free file descriptors left"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        FileDescriptors\"}[2m])) == 2"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member has few free file descriptors left"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="FileDescriptors"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 2
       labels:
         severity: "critical"
     - alert: "ZookeeperAuthFailures"
@@ -669,10 +791,12 @@ spec:
           \ clients with NoAuth. For the evidence and the next command, run kubectl\
           \ describe zkc."
         runbook_url: "docs/runbooks/AuthFailures.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member rejects\
-          \ client authentication attempts"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        AuthFailures\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member rejects client authentication attempts"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="AuthFailures"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperQuotaNearlyUsed"
@@ -685,10 +809,13 @@ spec:
           \ quotas until the leader restarts. For the evidence and the next command,\
           \ run kubectl describe zkc."
         runbook_url: "docs/runbooks/QuotaNearlyUsed.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
-          \ nearly reached the sum of the quotas below one top-level znode"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        QuotaNearlyUsed\"}[2m])) == 1"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ The ensemble has nearly reached the sum of the quotas below one top-level\
+          \ znode"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="QuotaNearlyUsed"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       labels:
         severity: "warning"
     - alert: "ZookeeperQuotaNearlyUsed"
@@ -701,10 +828,13 @@ spec:
           \ quotas until the leader restarts. For the evidence and the next command,\
           \ run kubectl describe zkc."
         runbook_url: "docs/runbooks/QuotaNearlyUsed.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
-          \ nearly reached the sum of the quotas below one top-level znode"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        QuotaNearlyUsed\"}[2m])) == 2"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ The ensemble has nearly reached the sum of the quotas below one top-level\
+          \ znode"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="QuotaNearlyUsed"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 2
       labels:
         severity: "critical"
     - alert: "ZookeeperDataDivergence"
@@ -716,10 +846,12 @@ spec:
           \ }} --overwrite zookeeper.quorate.dev/replace=true. For the evidence and\
           \ the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/DataDivergence.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has data\
-          \ that differs from the majority of the voters"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        DataDivergence\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member has data that differs from the majority of the voters"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="DataDivergence"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "critical"
     - alert: "ZookeeperCorruptData"
@@ -729,10 +861,12 @@ spec:
           \ moves the corrupt data aside, and the member copies the data from the\
           \ leader. For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/CorruptData.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot load\
-          \ its snapshot or transaction log"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        CorruptData\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member cannot load its snapshot or transaction log"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="CorruptData"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "critical"
     - alert: "ZookeeperNotInPeerList"
@@ -742,36 +876,42 @@ spec:
           \ list: kubectl delete pod <pod> -n {{ $labels.namespace }}. For the evidence\
           \ and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/NotInPeerList.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member was started\
-          \ with a server list that does not include it"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        NotInPeerList\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member was started with a server list that does not include it"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="NotInPeerList"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "critical"
     - alert: "ZookeeperNameUnresolved"
       annotations:
         description: "The member cannot start until its DNS name resolves to its address.\
           \ Check the DNS service of the Kubernetes cluster and the headless Service\
-          \ {{ $labels.cluster }}-members. For the evidence and the next command,\
-          \ run kubectl describe zkc."
+          \ {{ or $labels.ensemble $labels.cluster }}-members. For the evidence and\
+          \ the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/NameUnresolved.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot use\
-          \ its own DNS name"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        NameUnresolved\"}[2m])) == 1"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member cannot use its own DNS name"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="NameUnresolved"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       labels:
         severity: "warning"
     - alert: "ZookeeperNameUnresolved"
       annotations:
         description: "The member cannot start until its DNS name resolves to its address.\
           \ Check the DNS service of the Kubernetes cluster and the headless Service\
-          \ {{ $labels.cluster }}-members. For the evidence and the next command,\
-          \ run kubectl describe zkc."
+          \ {{ or $labels.ensemble $labels.cluster }}-members. For the evidence and\
+          \ the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/NameUnresolved.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot use\
-          \ its own DNS name"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        NameUnresolved\"}[2m])) == 2"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member cannot use its own DNS name"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="NameUnresolved"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 2
       labels:
         severity: "critical"
     - alert: "ZookeeperUnrecoverableError"
@@ -782,10 +922,12 @@ spec:
           \ the latest patch release of your ZooKeeper version. For the evidence and\
           \ the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/UnrecoverableError.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has repeated\
-          \ unrecoverable errors in critical ZooKeeper threads"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        UnrecoverableError\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member has repeated unrecoverable errors in critical ZooKeeper threads"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="UnrecoverableError"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperReadOnlyMember"
@@ -794,10 +936,12 @@ spec:
           \ Check the network between this member and the other members. For the evidence\
           \ and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/ReadOnlyMember.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot reach\
-          \ a majority of the voters and runs in read-only mode"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        ReadOnlyMember\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member cannot reach a majority of the voters and runs in read-only mode"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="ReadOnlyMember"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "critical"
     - alert: "ZookeeperConfigDrift"
@@ -807,10 +951,12 @@ spec:
           \ that cause. The operator then restarts the member. For the evidence and\
           \ the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/ConfigDrift.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member runs with\
-          \ settings that differ from spec.config"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        ConfigDrift\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member runs with settings that differ from spec.config"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="ConfigDrift"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperVersionRisk"
@@ -820,10 +966,12 @@ spec:
           \ latest patch release of your ZooKeeper version. For the evidence and the\
           \ next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/VersionRisk.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble runs\
-          \ a ZooKeeper version with known bugs, or a mix of versions"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        VersionRisk\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ The ensemble runs a ZooKeeper version with known bugs, or a mix of versions"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="VersionRisk"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperThrottlingActive"
@@ -832,10 +980,12 @@ spec:
           \ that cause the load. For read-heavy load, add observers. For the evidence\
           \ and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/ThrottlingActive.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member throttles\
-          \ client requests, or rejects large requests"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        ThrottlingActive\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member throttles client requests, or rejects large requests"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="ThrottlingActive"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperPendingSyncs"
@@ -845,10 +995,12 @@ spec:
           \ call sync more often than necessary. For the evidence and the next command,\
           \ run kubectl describe zkc."
         runbook_url: "docs/runbooks/PendingSyncs.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member is slow\
-          \ to answer sync requests"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        PendingSyncs\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member is slow to answer sync requests"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="PendingSyncs"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperKilledForMemory"
@@ -858,10 +1010,12 @@ spec:
           \ was full and you have set spec.jvm.heap, increase that too. For the evidence\
           \ and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/KilledForMemory.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member ran out\
-          \ of memory (OOM)"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        KilledForMemory\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member ran out of memory (OOM)"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="KilledForMemory"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperDiskFull"
@@ -872,10 +1026,12 @@ spec:
           \ then expands the PVCs while the members keep running. For the evidence\
           \ and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/DiskFull.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member exited because\
-          \ a volume is full"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        DiskFull\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member exited because a volume is full"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="DiskFull"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "critical"
     - alert: "ZookeeperPeerUnreachable"
@@ -886,10 +1042,12 @@ spec:
           \ to spec.networkPolicy.members. Then check the network between the nodes.\
           \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/PeerUnreachable.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot reach\
-          \ another running member"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        PeerUnreachable\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member cannot reach another running member"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="PeerUnreachable"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperProbeSlow"
@@ -899,10 +1057,12 @@ spec:
           \ latency, check the network between the clients and the member. For the\
           \ evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/ProbeSlow.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member responds\
-          \ slowly to the performance probe"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        ProbeSlow\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member responds slowly to the performance probe"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="ProbeSlow"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperClientsMissing"
@@ -913,11 +1073,13 @@ spec:
           \ Restart clients that do not open a new session automatically. For the\
           \ evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/ClientsMissing.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
-          \ clients that did not reconnect after an election, a restart or a session\
-          \ expiry"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        ClientsMissing\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ The ensemble has clients that did not reconnect after an election, a restart\
+          \ or a session expiry"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="ClientsMissing"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperDiskHangs"
@@ -927,10 +1089,12 @@ spec:
           \ not recover and all other voters are synced, delete the pod but keep its\
           \ PVC. For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/DiskHangs.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot write\
-          \ its transaction log, because its disk does not respond"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        DiskHangs\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member cannot write its transaction log, because its disk does not respond"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="DiskHangs"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperRecordTooLarge"
@@ -940,10 +1104,13 @@ spec:
           \ to at least the size of the transaction or znode. Do not delete any PVC.\
           \ For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/RecordTooLarge.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member cannot read\
-          \ a transaction or a znode that is larger than jute.maxbuffer allows"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        RecordTooLarge\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member cannot read a transaction or a znode that is larger than jute.maxbuffer\
+          \ allows"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="RecordTooLarge"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "critical"
     - alert: "ZookeeperHeapFilling"
@@ -954,10 +1121,13 @@ spec:
           \ remove or increase it. For the evidence and the next command, run kubectl\
           \ describe zkc."
         runbook_url: "docs/runbooks/HeapFilling.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon\
-          \ have too little JVM heap for its znodes, watches and recent transactions"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        HeapFilling\"}[2m])) == 1"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member will soon have too little JVM heap for its znodes, watches and\
+          \ recent transactions"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="HeapFilling"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       labels:
         severity: "warning"
     - alert: "ZookeeperHeapFilling"
@@ -968,10 +1138,13 @@ spec:
           \ remove or increase it. For the evidence and the next command, run kubectl\
           \ describe zkc."
         runbook_url: "docs/runbooks/HeapFilling.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member will soon\
-          \ have too little JVM heap for its znodes, watches and recent transactions"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        HeapFilling\"}[2m])) == 2"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member will soon have too little JVM heap for its znodes, watches and\
+          \ recent transactions"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="HeapFilling"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 2
       labels:
         severity: "critical"
     - alert: "ZookeeperSaslLoginFailures"
@@ -982,10 +1155,12 @@ spec:
           \ and restart the client. For the evidence and the next command, run kubectl\
           \ describe zkc."
         runbook_url: "docs/runbooks/SaslLoginFailures.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member rejects\
-          \ SASL logins"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        SaslLoginFailures\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member rejects SASL logins"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="SaslLoginFailures"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperMemoryLimit"
@@ -995,10 +1170,12 @@ spec:
           \ has lowered it, set controlledValues: RequestsOnly in the VPA. For the\
           \ evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/MemoryLimit.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member has a memory\
-          \ limit that is too low for its JVM heap"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        MemoryLimit\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member has a memory limit that is too low for its JVM heap"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="MemoryLimit"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperVotersNotSpread"
@@ -1009,10 +1186,13 @@ spec:
           \ move, replace the follower instead. For the evidence and the next command,\
           \ run kubectl describe zkc."
         runbook_url: "docs/runbooks/VotersNotSpread.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
-          \ a majority of its voters on one node, although they were spread before"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        VotersNotSpread\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ The ensemble has a majority of its voters on one node, although they were\
+          \ spread before"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="VotersNotSpread"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperRulesNotEvaluated"
@@ -1022,10 +1202,12 @@ spec:
           \ all metrics. For the evidence and the next command, run kubectl describe\
           \ zkc."
         runbook_url: "docs/runbooks/RulesNotEvaluated.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: The ensemble has\
-          \ provided no data for some diagnostic rules for 15 minutes"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        RulesNotEvaluated\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ The ensemble has provided no data for some diagnostic rules for 15 minutes"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="RulesNotEvaluated"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperSyncGuardInactive"
@@ -1035,10 +1217,12 @@ spec:
           \ Use a supported ZooKeeper release with Apache's zkServer.sh, or upgrade\
           \ Quorate. For the evidence and the next command, run kubectl describe zkc."
         runbook_url: "docs/runbooks/SyncGuardInactive.md"
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: A member runs without\
-          \ the sync guard, which does not work with its image"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"\
-        SyncGuardInactive\"}[2m])) > 0"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}:\
+          \ A member runs without the sync guard, which does not work with its image"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_problem{rule="SyncGuardInactive"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) > 0
       labels:
         severity: "warning"
     - alert: "ZookeeperQuorumUnknown"
@@ -1047,11 +1231,11 @@ spec:
           \ cannot reach them. Check their nodes, and run kubectl zk doctor."
         runbook_url: "docs/runbooks/ZookeeperQuorumUnknown.md"
         summary: "The operator cannot confirm that ensemble {{ $labels.namespace }}/{{\
-          \ $labels.cluster }} has a quorum"
+          \ or $labels.ensemble $labels.cluster }} has a quorum"
       expr: |-
         quorate:last_reported_outage > 0
-        unless (quorate:leader_scraped and min_over_time(quorate:reported_outage[3m]) == 0)
-        unless on (namespace, cluster) ALERTS{alertname="ZookeeperNoQuorum", alertstate="firing"}
+        unless (quorate:has_leader and min_over_time(quorate:reported_outage[3m]) == 0)
+        unless on (namespace, ensemble, cluster) ALERTS{alertname="ZookeeperNoQuorum", alertstate="firing"}
       for: "30s"
       labels:
         severity: "critical"
@@ -1065,6 +1249,20 @@ spec:
       expr: "absent(quorate_leading == 1)"
       for: "5m"
       labels:
+        namespace: "quorate-system"
+        severity: "warning"
+    - alert: "QuorateControllerDown"
+      annotations:
+        description: "Resources of this kind are not reconciled. If it is a backup\
+          \ controller, scheduled backups stop. Check the operator's log for a missing\
+          \ CRD or RBAC permission."
+        runbook_url: "docs/runbooks/QuorateControllerDown.md"
+        summary: "The {{ $labels.controller }} controller of the Quorate operator\
+          \ is not running"
+      expr: "max by (namespace, controller, cluster) (last_over_time(quorate_controller_running[2m]))\
+        \ == 0"
+      for: "5m"
+      labels:
         severity: "warning"
     - alert: "QuorateNamespaceMissing"
       annotations:
@@ -1074,8 +1272,10 @@ spec:
         runbook_url: "docs/runbooks/QuorateNamespaceMissing.md"
         summary: "The Quorate operator cannot read its watched namespace {{ $labels.namespace\
           \ }}"
-      expr: "max by (namespace) (last_over_time(quorate_namespace_missing[2m])) ==\
-        \ 1"
+      expr: |-
+        max by (namespace, cluster) (label_replace(
+          last_over_time(quorate_namespace_missing[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       for: "5m"
       labels:
         severity: "warning"
@@ -1095,11 +1295,12 @@ spec:
           \ resolved. Run kubectl describe zkc and read status.blocked for the cause\
           \ and the remedy."
         runbook_url: "docs/runbooks/ZookeeperBlocked.md"
-        summary: "A change to ensemble {{ $labels.namespace }}/{{ $labels.cluster\
-          \ }} has been blocked for an hour ({{ $labels.reason }})"
-      expr: "max by (namespace, cluster, reason) (last_over_time(quorate_cluster_blocked{reason!~\"\
-        WaitingForWindow|WaitingForApproval|WaitingForTurn|RolloutPaused|CanarySoaking\"\
-        }[2m])) == 1"
+        summary: "A change to ensemble {{ $labels.namespace }}/{{ or $labels.ensemble\
+          \ $labels.cluster }} has been blocked for an hour ({{ $labels.reason }})"
+      expr: |-
+        max by (namespace, ensemble, cluster, reason) (label_replace(
+          last_over_time(quorate_cluster_blocked{reason!~"WaitingForWindow|WaitingForApproval|WaitingForTurn|RolloutPaused|CanarySoaking"}[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       for: "1h"
       labels:
         severity: "warning"
@@ -1109,10 +1310,12 @@ spec:
           \ members may fail to rejoin. Run kubectl describe zkc to see which Secret\
           \ needs a new certificate."
         runbook_url: "docs/runbooks/ZookeeperCertificateExpiring.md"
-        summary: "A TLS certificate of ensemble {{ $labels.namespace }}/{{ $labels.cluster\
-          \ }} expires within three days and has not been renewed"
-      expr: "max by (namespace, cluster) (last_over_time(quorate_cluster_certificate_alert_timestamp_seconds[2m]))\
-        \ < time()"
+        summary: "A TLS certificate of ensemble {{ $labels.namespace }}/{{ or $labels.ensemble\
+          \ $labels.cluster }} expires within three days and has not been renewed"
+      expr: |-
+        max by (namespace, ensemble, cluster) (label_replace(
+          last_over_time(quorate_cluster_certificate_alert_timestamp_seconds[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) < time()
       for: "3m"
       labels:
         severity: "critical"
@@ -1124,8 +1327,10 @@ spec:
         runbook_url: "docs/runbooks/ZookeeperBackupOverdue.md"
         summary: "Backup schedule {{ $labels.namespace }}/{{ $labels.schedule }} has\
           \ had no successful backup for two scheduled runs, or is invalid"
-      expr: "max by (namespace, schedule) (last_over_time(quorate_backup_overdue[2m]))\
-        \ == 1"
+      expr: |-
+        max by (namespace, schedule, cluster) (label_replace(
+          last_over_time(quorate_backup_overdue[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       for: "15m"
       labels:
         severity: "warning"
@@ -1136,8 +1341,10 @@ spec:
         runbook_url: "docs/runbooks/ZookeeperRestoreCheckFailing.md"
         summary: "Restore check {{ $labels.namespace }}/{{ $labels.restore }} has\
           \ failed, or its newest restorable data is too old"
-      expr: "max by (namespace, restore) (last_over_time(quorate_restore_check_failing[2m]))\
-        \ == 1"
+      expr: |-
+        max by (namespace, restore, cluster) (label_replace(
+          last_over_time(quorate_restore_check_failing[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 1
       for: "15m"
       labels:
         severity: "warning"
@@ -1149,8 +1356,10 @@ spec:
         runbook_url: "docs/runbooks/ZookeeperLogNotStored.md"
         summary: "Backup schedule {{ $labels.namespace }}/{{ $labels.schedule }} is\
           \ not archiving the transaction log"
-      expr: "max by (namespace, schedule) (last_over_time(quorate_backup_log_stored[2m]))\
-        \ == 0"
+      expr: |-
+        max by (namespace, schedule, cluster) (label_replace(
+          last_over_time(quorate_backup_log_stored[2m]),
+          "namespace", "$1", "exported_namespace", "(.+)")) == 0
       for: "10m"
       labels:
         severity: "warning"

@@ -15,10 +15,8 @@ spec:
   podMetricsEndpoints:
     - port: metrics
       {{- include "cluster.scraping" . | nindent 6 }}
-      {{- with .relabelings }}
       relabelings:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
+        {{- include "cluster.relabelings" . | nindent 8 }}
     # For spec.tls.metrics: Required. These members must be scraped by DNS name, not by IP address.
     - port: metrics-tls
       {{- include "cluster.scraping" . | nindent 6 }}
@@ -37,9 +35,15 @@ spec:
           regex: (.+)
           replacement: $1.{{ include "cluster.name" $ }}-members.{{ $.Release.Namespace }}.svc:7000
           targetLabel: __address__
-        {{- with .relabelings }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+        {{- include "cluster.relabelings" . | nindent 8 }}
+{{- end }}
+{{- end }}
+
+{{- define "cluster.relabelings" -}}
+- sourceLabels: [__meta_kubernetes_pod_label_zookeeper_quorate_dev_cluster]
+  targetLabel: ensemble
+{{- with .relabelings }}
+{{ toYaml . }}
 {{- end }}
 {{- end }}
 

@@ -14,7 +14,7 @@ tests:
       - eval_time: 10m
         alertname: QuorateDown
         exp_alerts: &down
-          - exp_labels: {severity: warning}
+          - exp_labels: {severity: warning, namespace: quorate-system}
             exp_annotations:
               runbook_url: https://runbooks.example.com/QuorateDown.md
               summary: No replica of the Quorate operator is active
@@ -34,6 +34,24 @@ tests:
     alert_rule_test:
       - {eval_time: 9m, alertname: QuorateDown, exp_alerts: []}
       - {eval_time: 30m, alertname: QuorateDown, exp_alerts: []}
+
+  - name: one controller cannot start across a failover, and another starts after three minutes
+    interval: 1m
+    input_series:
+      - {series: 'quorate_controller_running{namespace="quorate-system",controller="zookeeperbackup",pod="quorate-0"}', values: "0x2 stale"}
+      - {series: 'quorate_controller_running{namespace="quorate-system",controller="zookeeperbackup",pod="quorate-1"}', values: "_x4 0x3 1"}
+      - {series: 'quorate_controller_running{namespace="quorate-system",controller="zookeeperuser",pod="quorate-1"}', values: "0x2 1x9"}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: QuorateControllerDown, exp_alerts: []}
+      - eval_time: 5m
+        alertname: QuorateControllerDown
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: quorate-system, controller: zookeeperbackup}
+            exp_annotations:
+              runbook_url: https://runbooks.example.com/QuorateControllerDown.md
+              summary: The zookeeperbackup controller of the Quorate operator is not running
+              description: Resources of this kind are not reconciled. If it is a backup controller, scheduled backups stop. Check the operator's log for a missing CRD or RBAC permission.
+      - {eval_time: 8m, alertname: QuorateControllerDown, exp_alerts: []}
 
   - name: a watched namespace is missing from the tenth minute on, across the restart that follows
     interval: 1m
@@ -70,17 +88,17 @@ tests:
   - name: a change waits for an hour for one reason across a failover, another for two reasons in turn, and a third waits for an approval
     interval: 1m
     input_series:
-      - {series: 'quorate_cluster_blocked{namespace="orders",cluster="zk",reason="VoterNotSynced",pod="quorate-0"}', values: "1x30 stale"}
-      - {series: 'quorate_cluster_blocked{namespace="orders",cluster="zk",reason="VoterNotSynced",pod="quorate-1"}', values: "_x32 1x60"}
-      - {series: 'quorate_cluster_blocked{namespace="carts",cluster="zk",reason="ClientsSettling",pod="quorate-0"}', values: "1x29 stale"}
-      - {series: 'quorate_cluster_blocked{namespace="carts",cluster="zk",reason="EvictionRefused",pod="quorate-0"}', values: "_x30 1x20 stale"}
-      - {series: 'quorate_cluster_blocked{namespace="books",cluster="zk",reason="WaitingForApproval",pod="quorate-0"}', values: "1x100"}
+      - {series: 'quorate_cluster_blocked{namespace="orders",ensemble="zk",cluster="zk",reason="VoterNotSynced",pod="quorate-0"}', values: "1x30 stale"}
+      - {series: 'quorate_cluster_blocked{namespace="orders",ensemble="zk",cluster="zk",reason="VoterNotSynced",pod="quorate-1"}', values: "_x32 1x60"}
+      - {series: 'quorate_cluster_blocked{namespace="carts",ensemble="zk",cluster="zk",reason="ClientsSettling",pod="quorate-0"}', values: "1x29 stale"}
+      - {series: 'quorate_cluster_blocked{namespace="carts",ensemble="zk",cluster="zk",reason="EvictionRefused",pod="quorate-0"}', values: "_x30 1x20 stale"}
+      - {series: 'quorate_cluster_blocked{namespace="books",ensemble="zk",cluster="zk",reason="WaitingForApproval",pod="quorate-0"}', values: "1x100"}
     alert_rule_test:
       - {eval_time: 59m, alertname: ZookeeperBlocked, exp_alerts: []}
       - eval_time: 1h
         alertname: ZookeeperBlocked
         exp_alerts:
-          - exp_labels: {severity: warning, namespace: orders, cluster: zk, reason: VoterNotSynced}
+          - exp_labels: {severity: warning, namespace: orders, ensemble: zk, cluster: zk, reason: VoterNotSynced}
             exp_annotations:
               runbook_url: https://runbooks.example.com/ZookeeperBlocked.md
               summary: A change to ensemble orders/zk has been blocked for an hour (VoterNotSynced)
@@ -89,14 +107,14 @@ tests:
   - name: a certificate expires in three days and an hour, and one of another cluster that will be renewed
     interval: 1m
     input_series:
-      - {series: 'quorate_cluster_certificate_alert_timestamp_seconds{namespace="orders",cluster="zk",pod="quorate-0"}', values: "3600x100"}
-      - {series: 'quorate_cluster_certificate_alert_timestamp_seconds{namespace="carts",cluster="zk",pod="quorate-0"}', values: "3600x60 90000x40"}
+      - {series: 'quorate_cluster_certificate_alert_timestamp_seconds{namespace="orders",ensemble="zk",cluster="zk",pod="quorate-0"}', values: "3600x100"}
+      - {series: 'quorate_cluster_certificate_alert_timestamp_seconds{namespace="carts",ensemble="zk",cluster="zk",pod="quorate-0"}', values: "3600x60 90000x40"}
     alert_rule_test:
       - {eval_time: 63m, alertname: ZookeeperCertificateExpiring, exp_alerts: []}
       - eval_time: 64m
         alertname: ZookeeperCertificateExpiring
         exp_alerts:
-          - exp_labels: {severity: critical, namespace: orders, cluster: zk}
+          - exp_labels: {severity: critical, namespace: orders, ensemble: zk, cluster: zk}
             exp_annotations:
               runbook_url: https://runbooks.example.com/ZookeeperCertificateExpiring.md
               summary: A TLS certificate of ensemble orders/zk expires within three days and has not been renewed

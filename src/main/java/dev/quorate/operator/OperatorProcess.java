@@ -2,6 +2,7 @@ package dev.quorate.operator;
 
 import dev.quorate.api.ZookeeperCluster;
 import dev.quorate.ensemble.monitor.ClusterMeters;
+import dev.quorate.ensemble.monitor.EnsembleLabels;
 import dev.quorate.ensemble.observe.ClusterObjectReader;
 import dev.quorate.ensemble.observe.InformerCacheTrimmer;
 import dev.quorate.kubeconfig.ApiAccess;
@@ -53,7 +54,7 @@ public final class OperatorProcess implements AutoCloseable {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final OperatorMeters operatorMeters = new OperatorMeters(registry);
-  private final ClusterMeters clusterMeters = new ClusterMeters(InstantSource.system());
+  private final ClusterMeters clusterMeters;
   private final KubernetesClient client;
   private final WatchedNamespaces namespaces;
   private final ControlLoop<ZookeeperCluster> loop;
@@ -100,6 +101,12 @@ public final class OperatorProcess implements AutoCloseable {
       throws IOException {
     this.config = config;
     this.operatorExit = operatorExit;
+    clusterMeters =
+        new ClusterMeters(
+            InstantSource.system(),
+            config.http().clusterLabel()
+                ? EnsembleLabels.WITH_CLUSTER
+                : EnsembleLabels.WITHOUT_CLUSTER);
     var traffic = new ApiRequestInterceptor(() -> leadership.isHeld(), operatorMeters);
     var watchMonitor = new WatchMonitor(watchSettings, traffic::onWatchUnresponsive);
     client =

@@ -88,6 +88,18 @@ class ChartValuesTest {
                 .containsEntry("app.kubernetes.io/part-of", "shop"));
   }
 
+  /** The value is missing after an upgrade with --reuse-values. */
+  @ParameterizedTest
+  @CsvSource({"true, true", "null, true", "false, false"})
+  void clusterLabelStaysUnlessItIsTurnedOff(String value, boolean expected) throws IOException {
+    var values = "metrics: {clusterLabel: %s}".formatted(value);
+
+    var pod = render(Chart.QUORATE, values, Deployment.class).getFirst().getSpec().getTemplate();
+
+    var environment = OperatorEnvironment.of(pod.getSpec().getContainers().getFirst(), "shop");
+    assertThat(OperatorEnvironment.parse(environment).http().clusterLabel()).isEqualTo(expected);
+  }
+
   @Test
   void commonLabelsDoNotReplaceTheLabelsOfTheSelector() throws IOException {
     var values = "commonLabels: {app.kubernetes.io/component: platform}";

@@ -101,6 +101,23 @@ class MonitoringFilesTest {
         .contains(address.replace("zk-0.", "*.").replace(":7000", ""));
   }
 
+  @Test
+  void everyMemberEndpointAddsTheEnsembleLabel() throws IOException {
+    var relabeling =
+        Map.of(
+            "sourceLabels",
+            List.of("__meta_kubernetes_pod_label_zookeeper_quorate_dev_cluster"),
+            "targetLabel",
+            "ensemble");
+
+    assertThat(
+            monitors()
+                .getLast()
+                .<List<Map<String, List<Object>>>>get("spec", "podMetricsEndpoints"))
+        .hasSize(2)
+        .allSatisfy(endpoint -> assertThat(endpoint.get("relabelings")).contains(relabeling));
+  }
+
   /** Returns each PodMonitor that selects the pod, with the port that it scrapes. */
   private static List<String> scrapedPorts(PodTemplateSpec template) throws IOException {
     var pod = new PodBuilder().withMetadata(template.getMetadata()).build();

@@ -84,7 +84,8 @@ public final class AlertWatch implements AutoCloseable {
   /** Waits until Prometheus has scraped both the operator and the ensemble's leader. */
   public void awaitMonitored(String ensemble) {
     var query =
-        "quorate:leader_expected{cluster='%s'} == 1 and quorate:leader_scraped".formatted(ensemble);
+        "quorate:needs_leader{ensemble='%s'} == 1 and on (namespace, ensemble) quorate:has_leader"
+            .formatted(ensemble);
     Eventually.holds(query, () -> prometheus.value(query).isPresent());
   }
 

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests the shipped alerts with promtool: when each fires, when it does not, and its annotations.
@@ -27,6 +29,8 @@ class AlertsPrometheusIT {
       Path.of("src/test/resources/prometheus/operator-test.yaml");
 
   private static final Path OUTAGE_TESTS = HAND_WRITTEN_TESTS.resolveSibling("outage-test.yaml");
+
+  private static final String ALL = ".";
 
   private Path folder;
   private PrometheusBinaries programs;
@@ -41,8 +45,6 @@ class AlertsPrometheusIT {
     rules.write(folder.resolve("rules.yaml"));
     generated = folder.resolve("problems-test.yaml");
     PromtoolTestGenerator.of(rules).write(generated);
-    Files.copy(OUTAGE_TESTS, folder.resolve(OUTAGE_TESTS.getFileName()));
-    Files.copy(HAND_WRITTEN_TESTS, folder.resolve(HAND_WRITTEN_TESTS.getFileName()));
   }
 
   @Test
@@ -61,17 +63,41 @@ class AlertsPrometheusIT {
                 DiagnosticRules.all().stream()
                     .filter(r -> r.severity() != Severity.INFO && !r.name().equals("NoQuorum"))
                     .count());
-    assertSucceeded(promtool("test", "rules", generated.toString()));
+    assertTestsPass(generated, ScrapeSetup.SHIPPED, ALL);
   }
 
   @Test
   void delayedAlertsFireOnlyAfterTheirDuration() throws Exception {
-    assertSucceeded(promtool("test", "rules", HAND_WRITTEN_TESTS.getFileName().toString()));
+    assertTestsPass(HAND_WRITTEN_TESTS, ScrapeSetup.SHIPPED, ALL);
   }
 
   @Test
   void onlyUnplannedOutagesPage() throws Exception {
-    assertSucceeded(promtool("test", "rules", OUTAGE_TESTS.getFileName().toString()));
+    assertTestsPass(OUTAGE_TESTS, ScrapeSetup.SHIPPED, ALL);
+  }
+
+  /** To stay quick, this leaves out the tests that only repeat an expression. */
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SHIPPED")
+  void alertsWorkWithTheLabelsOfOtherSetups(ScrapeSetup setup) throws Exception {
+    assertTestsPass(generated, setup, "LaggingMember");
+    assertTestsPass(HAND_WRITTEN_TESTS, setup, ALL);
+    assertTestsPass(
+        OUTAGE_TESTS,
+        setup,
+        "failover",
+        "unknown quorum",
+        "was stopped",
+        "elected again",
+        "healthy ensembles");
+  }
+
+  @Test
+  void changingLabelsNeitherPageNorHideAnOutage() throws Exception {
+    assertTestsPass(
+        OUTAGE_TESTS.resolveSibling("upgrade-test.yaml"),
+        ScrapeSetup.MEMBERS_WITHOUT_ENSEMBLE,
+        ALL);
   }
 
   @Test
@@ -108,6 +134,16 @@ class AlertsPrometheusIT {
       }
     }
     return names;
+  }
+
+  /** Runs the tests whose names match one of the patterns. */
+  private void assertTestsPass(Path tests, ScrapeSetup setup, String... names) throws Exception {
+    assertThat(names)
+        .allSatisfy(name -> assertThat(tests).content().containsPattern("- name: .*" + name));
+    var rewritten = folder.resolve(setup + "-" + tests.getFileName());
+    Files.writeString(rewritten, setup.rewrite(Files.readString(tests)));
+    assertSucceeded(
+        promtool("test", "rules", "--run", String.join("|", names), rewritten.toString()));
   }
 
   private static void assertSucceeded(Result result) {

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Evaluates dashboard queries with promtool. */
 class DashboardsPrometheusIT {
-  private static final String ENSEMBLE = "{namespace=\"orders\",cluster=\"zk\"}";
+  private static final String ENSEMBLE =
+      "{namespace=\"orders\",ensemble=\"zk\",cluster=\"production\"}";
   private static final String MEMBER = "{namespace=\"orders\",pod=\"%s\"}";
   private static final String OLD_HEAP = "{namespace=\"orders\",pod=\"%s\",pool=\"G1 Old Gen\"}";
 

@@ -1,17 +1,15 @@
 package dev.quorate.prometheus;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.quorate.artifacts.ChartAlertRules;
 import dev.quorate.ensemble.diagnosis.DiagnosticRules;
 import dev.quorate.ensemble.diagnosis.rule.DiagnosticRule;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Generates a promtool unit test for each alert of a diagnostic rule. The test expects that the
@@ -29,12 +27,9 @@ record PromtoolTestGenerator(List<JsonNode> alerts) {
   }
 
   void write(Path file) throws IOException {
-    var json = JsonNodeFactory.instance.objectNode();
-    json.putArray("rule_files").add("rules.yaml");
-    json.put("evaluation_interval", "15s");
-    var tests = json.putArray("tests");
-    alerts.forEach(alert -> addTest(tests.addObject(), alert, alertOfOtherRule(alert)));
-    new YAMLMapper().writeValue(file.toFile(), json);
+    var header = "rule_files: [rules.yaml]\nevaluation_interval: 15s\ntests:\n";
+    Files.writeString(
+        file, alerts.stream().map(this::test).collect(Collectors.joining("", header, "")));
   }
 
   private JsonNode alertOfOtherRule(JsonNode alert) {
@@ -53,60 +48,46 @@ record PromtoolTestGenerator(List<JsonNode> alerts) {
     return DiagnosticRules.findByName(name.group(1)).orElseThrow();
   }
 
-  private static void addTest(ObjectNode test, JsonNode alert, JsonNode other) {
-    String rule = rule(alert).name();
-    int severityValue = severity(alert).equals("critical") ? 2 : 1;
-    // One value every 15 seconds. The problem is present from minute 1 until minute 2. The alert
-    // lasts
-    // two minutes longer, because a failed scrape looks the same.
-    String values = "_ _ _ _ %1$d %1$d %1$d %1$d stale".formatted(severityValue);
-    test.put("name", rule + ", " + severity(alert)).put("interval", "15s");
-    var series = test.putArray("input_series");
-    addSeries(series, "cluster=\"zk\",pod=\"quorate-0\"", rule, values);
-    addSeries(series, "cluster=\"zk\",pod=\"quorate-1\"", rule, values);
-    addSeries(series, "cluster=\"calm\",pod=\"quorate-0\"", rule, "0 0 0 0 0 0 0 0 0");
-    var expected = test.putArray("alert_rule_test");
-    addExpectationAt(expected, "45s", alert);
-    expectFiring(addExpectationAt(expected, "1m", alert).addObject(), alert);
-    addExpectationAt(expected, "1m", other);
-    expectFiring(addExpectationAt(expected, "105s", alert).addObject(), alert);
-    expectFiring(addExpectationAt(expected, "210s", alert).addObject(), alert);
-    addExpectationAt(expected, "4m", alert);
+  /**
+   * The problem is present from minute 1 until minute 2. The alert lasts two minutes longer,
+   * because a failed scrape looks the same.
+   */
+  private String test(JsonNode alert) {
+    return """
+    - name: %1$s, %2$s
+      interval: 15s
+      input_series:
+        - series: quorate_cluster_problem{namespace="orders",ensemble="zk",cluster="zk",pod="quorate-0",rule="%1$s"}
+          values: _x4 %3$dx3 stale
+        - series: quorate_cluster_problem{namespace="orders",ensemble="zk",cluster="zk",pod="quorate-1",rule="%1$s"}
+          values: _x4 %3$dx3 stale
+        - series: quorate_cluster_problem{namespace="orders",ensemble="calm",cluster="calm",pod="quorate-0",rule="%1$s"}
+          values: "0x8"
+      alert_rule_test:
+        - {eval_time: 45s, alertname: Zookeeper%1$s, exp_alerts: []}
+        - eval_time: 1m
+          alertname: Zookeeper%1$s
+          exp_alerts: &firing
+            - exp_labels: {severity: %2$s, namespace: orders, ensemble: zk, cluster: zk}
+              exp_annotations: {runbook_url: "%4$s/%1$s.md", summary: %5$s, description: %6$s}
+        - {eval_time: 1m, alertname: %7$s, exp_alerts: []}
+        - {eval_time: 105s, alertname: Zookeeper%1$s, exp_alerts: *firing}
+        - {eval_time: 210s, alertname: Zookeeper%1$s, exp_alerts: *firing}
+        - {eval_time: 4m, alertname: Zookeeper%1$s, exp_alerts: []}
+    """
+        .formatted(
+            rule(alert).name(),
+            severity(alert),
+            severity(alert).equals("critical") ? 2 : 1,
+            ChartAlertRules.RUNBOOKS,
+            quoteWithLabels(alert.at("/annotations/summary")),
+            quoteWithLabels(alert.at("/annotations/description")),
+            alertOfOtherRule(alert).path("alert").asText());
   }
 
-  private static void addSeries(ArrayNode list, String labels, String rule, String values) {
-    list.addObject()
-        .put(
-            "series",
-            "quorate_cluster_problem{namespace=\"orders\",%s,rule=\"%s\"}".formatted(labels, rule))
-        .put("values", values);
-  }
-
-  private static ArrayNode addExpectationAt(ArrayNode expected, String time, JsonNode alert) {
-    return expected
-        .addObject()
-        .put("eval_time", time)
-        .put("alertname", alert.path("alert").asText())
-        .putArray("exp_alerts");
-  }
-
-  private static void expectFiring(ObjectNode expected, JsonNode alert) {
-    var rule = rule(alert);
-    expected
-        .putObject("exp_labels")
-        .put("severity", severity(alert))
-        .put("namespace", "orders")
-        .put("cluster", "zk");
-    expected
-        .putObject("exp_annotations")
-        .put("runbook_url", ChartAlertRules.RUNBOOKS + "/" + rule.name() + ".md")
-        .put("summary", replaceLabels(alert.at("/annotations/summary")))
-        .put("description", replaceLabels(alert.at("/annotations/description")));
-  }
-
-  private static String replaceLabels(JsonNode text) {
-    return text.asText()
+  private static String quoteWithLabels(JsonNode text) {
+    return text.toString()
         .replace("{{ $labels.namespace }}", "orders")
-        .replace("{{ $labels.cluster }}", "zk");
+        .replace("{{ or $labels.ensemble $labels.cluster }}", "zk");
   }
 }

@@ -151,6 +151,7 @@ class MonitoringPrometheusIT extends EnsembleTestBase {
           .satisfies(alert ->
               assertThat(alert.labels())
                   .containsEntry("namespace", "default")
+                  .containsEntry("ensemble", ZK)
                   .containsEntry("cluster", ZK)
                   .containsEntry("severity", "warning"));
       assertThat(prometheus.annotations("ZookeeperMemberMissing"))

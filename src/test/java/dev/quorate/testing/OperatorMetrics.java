@@ -7,8 +7,10 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -80,6 +82,15 @@ public record OperatorMetrics(String host, int port) {
         .filter(line -> parseValue(line) == 1)
         .map(line -> line.replaceAll(".*namespace=\"([^\"]+)\".*", "$1"))
         .toList();
+  }
+
+  /** Returns whether each reported controller runs. */
+  public Map<String, Boolean> controllers() {
+    return samples("quorate_controller_running{")
+        .collect(
+            Collectors.toMap(
+                line -> line.replaceAll(".*controller=\"([^\"]+)\".*", "$1"),
+                line -> parseValue(line) == 1));
   }
 
   /** Whether any metric of the performance probe exists. */

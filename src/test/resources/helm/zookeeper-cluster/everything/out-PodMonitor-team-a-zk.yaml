@@ -23,6 +23,10 @@ spec:
     path: "/metrics"
     interval: "15s"
     scrapeTimeout: "10s"
+    relabelings:
+    - sourceLabels:
+      - "__meta_kubernetes_pod_label_zookeeper_quorate_dev_cluster"
+      targetLabel: "ensemble"
   - port: "metrics-tls"
     path: "/metrics"
     interval: "15s"
@@ -36,3 +40,6 @@ spec:
       regex: "(.+)"
       replacement: "$1.zk-members.team-a.svc:7000"
       targetLabel: "__address__"
+    - sourceLabels:
+      - "__meta_kubernetes_pod_label_zookeeper_quorate_dev_cluster"
+      targetLabel: "ensemble"

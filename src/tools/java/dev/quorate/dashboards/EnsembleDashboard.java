@@ -8,7 +8,7 @@ import java.util.List;
  * metrics of its members.
  */
 final class EnsembleDashboard {
-  private static final String SELECTOR = "{namespace=\"$namespace\",cluster=\"$cluster\"}";
+  private static final String SELECTOR = "{namespace=\"$namespace\",ensemble=\"$cluster\"}";
 
   /** A long window, because the probe runs only a few rounds per minute. */
   private static final String PROBE_RATE_WINDOW = "10m";
@@ -30,11 +30,12 @@ final class EnsembleDashboard {
         "namespace", "Namespace", "label_values(quorate_cluster_ready, namespace)");
   }
 
+  /** The variable keeps the name cluster, because saved links contain it. */
   static TemplateVariable clusterVariable() {
     return TemplateVariable.single(
         "cluster",
         "Ensemble",
-        "label_values(quorate_cluster_ready{namespace=\"$namespace\"}, cluster)");
+        "label_values(quorate_cluster_ready{namespace=\"$namespace\"}, ensemble)");
   }
 
   static Dashboard dashboard() {

@@ -64,6 +64,14 @@ final class OperatorDashboard {
             .withColorScheme(PanelColorScheme.ZERO_IS_GOOD)
             .withSeries("stranded", "max(quorate_watchdog_stranded)"),
         Panel.stat(
+                "Controllers down",
+                PanelUnit.COUNT,
+                "The number of controllers, such as those for backups, that cannot start or cannot watch their resources.",
+                "if the value is not 0 (docs/runbooks/QuorateControllerDown.md).")
+            .withColorScheme(PanelColorScheme.ZERO_IS_GOOD)
+            .withSeries(
+                "down", "sum(1 - max by (namespace, controller) (quorate_controller_running))"),
+        Panel.stat(
                 "Missing namespaces",
                 PanelUnit.COUNT,
                 "The number of watched namespaces that do not exist, or in which the operator has no Role.",

@@ -9,8 +9,8 @@ import java.util.List;
  */
 final class OverviewDashboard {
   private static final String SELECTOR = "{namespace=~\"$namespace\"}";
-  private static final String MAX_BY_ENSEMBLE = "max by (namespace, cluster) ";
-  private static final String ENSEMBLE_LEGEND = "{{namespace}}/{{cluster}}";
+  private static final String MAX_BY_ENSEMBLE = "max by (namespace, ensemble) ";
+  private static final String ENSEMBLE_LEGEND = "{{namespace}}/{{ensemble}}";
 
   private OverviewDashboard() {}
 
@@ -117,7 +117,7 @@ final class OverviewDashboard {
         .withColumn(
             "connections",
             PanelUnit.COUNT,
-            "sum by (namespace, cluster) (max by (namespace, cluster, member) (quorate_member_connections"
+            "sum by (namespace, ensemble) (max by (namespace, ensemble, member) (quorate_member_connections"
                 + SELECTOR
                 + "))");
   }
@@ -134,7 +134,7 @@ final class OverviewDashboard {
                     + " network that they share.")
             .withSeries(
                 "{{rule}}",
-                "count by (rule) (max by (namespace, cluster, rule) (quorate_cluster_problem"
+                "count by (rule) (max by (namespace, ensemble, rule) (quorate_cluster_problem"
                     + SELECTOR
                     + ") > 0)"),
         Panel.barChart(
@@ -146,7 +146,7 @@ final class OverviewDashboard {
                     + " explains all reasons.")
             .withSeries(
                 "{{reason}}",
-                "sum by (reason) (max by (namespace, cluster, reason) (quorate_cluster_blocked"
+                "sum by (reason) (max by (namespace, ensemble, reason) (quorate_cluster_blocked"
                     + SELECTOR
                     + "))"),
         Panel.table(
@@ -156,7 +156,7 @@ final class OverviewDashboard {
                     + " the member, the cause and the next command to run.")
             .withSeries(
                 "severity",
-                "max by (namespace, cluster, rule) (quorate_cluster_problem" + SELECTOR + ") > 0"),
+                "max by (namespace, ensemble, rule) (quorate_cluster_problem" + SELECTOR + ") > 0"),
         Panel.barChart(
                 "ZooKeeper CVEs and known bugs",
                 PanelUnit.COUNT,
@@ -166,7 +166,7 @@ final class OverviewDashboard {
                     + " spec.version to the default version.")
             .withSeries(
                 "{{advisory}}",
-                "count by (advisory) (max by (namespace, cluster, advisory) (quorate_cluster_advisory"
+                "count by (advisory) (max by (namespace, ensemble, advisory) (quorate_cluster_advisory"
                     + SELECTOR
                     + ") > 0)"));
   }
@@ -241,7 +241,7 @@ final class OverviewDashboard {
                     + " connections).")
             .withSeries(
                 ENSEMBLE_LEGEND,
-                "topk(10, sum by (namespace, cluster) (max by (namespace, cluster, member) (quorate_member_connections"
+                "topk(10, sum by (namespace, ensemble) (max by (namespace, ensemble, member) (quorate_member_connections"
                     + SELECTOR
                     + ")))"),
         Panel.lineChart(

@@ -154,7 +154,7 @@ record Panel(
     if (visualization == Visualization.TABLE) {
       queries.forEach(
           q -> addOverride(overrides, q.name(), "unit").put("value", q.panelUnit().id()));
-      addEnsembleLink(addOverride(overrides, "cluster", "links").putArray("value").addObject());
+      addEnsembleLink(addOverride(overrides, "ensemble", "links").putArray("value").addObject());
     }
   }
 
@@ -169,7 +169,7 @@ record Panel(
         .put(
             "url",
             "/d/quorate-ensemble?${datasource:queryparam}&var-namespace=${__data.fields.namespace}"
-                + "&var-cluster=${__data.fields.cluster}&${__url_time_range}");
+                + "&var-cluster=${__data.fields.ensemble}&${__url_time_range}");
   }
 
   /** The first step is Grafana's base color, which has no lower bound. */

@@ -187,6 +187,7 @@ public final class BackupControllers implements AutoCloseable {
 
   /** Starts the controllers as soon as their CRDs are installed. Does not block. */
   public void start() {
+    restoreLoop.exportState(); // It counts as down while it waits for the other controllers.
     loops.startWhenCrdsExist(() -> {
       ensembles.addListener(this::requeueResourcesOf);
       restoreLoop.startWhenCrdsExist(() -> {});

@@ -133,8 +133,14 @@ public final class ClusterMeters implements MultiCollector {
   private final BackupMeters backups = new BackupMeters();
   private final Map<ClusterKey, Instant> deletions = new ConcurrentHashMap<>();
   private final InstantSource clock;
+  private final EnsembleLabels ensembleLabels;
 
   public ClusterMeters(InstantSource clock) {
+    this(clock, EnsembleLabels.WITH_CLUSTER);
+  }
+
+  public ClusterMeters(InstantSource clock, EnsembleLabels ensembleLabels) {
+    this.ensembleLabels = ensembleLabels;
     this.clock = clock;
   }
 
@@ -260,7 +266,7 @@ public final class ClusterMeters implements MultiCollector {
     return new MetricSnapshots(
         Stream.of(
                 points.entrySet().stream().map(e -> snapshot(e.getKey(), e.getValue())),
-                probe.snapshots(),
+                probe.snapshots(ensembleLabels),
                 backups.snapshots())
             .flatMap(snapshots -> snapshots)
             .toList());
@@ -276,9 +282,9 @@ public final class ClusterMeters implements MultiCollector {
 
   private record Point(Labels labels, double value) {}
 
-  private static void add(
+  private void add(
       Map<Metric, List<Point>> points, ClusterKey clusterKey, SeriesValue metricSample) {
-    var labels = Labels.of("namespace", clusterKey.namespace(), "cluster", clusterKey.name());
+    var labels = ensembleLabels.of(clusterKey.namespace(), clusterKey.name());
     if (!metricSample.labelValue().isEmpty()) {
       labels = labels.add(metricSample.metric().labels().getLast(), metricSample.labelValue());
     }

@@ -115,8 +115,13 @@ public record OperatorConfig(
       Duration renewDeadline,
       Duration retryPeriod) {}
 
-  /** The address of the HTTP endpoint. Port 0 selects any free port. */
-  public record Http(String host, int port) {}
+  /**
+   * The settings of the HTTP endpoint.
+   *
+   * @param port 0 for any free port
+   * @param clusterLabel whether metrics repeat the ensemble's name in the label {@code cluster}
+   */
+  public record Http(String host, int port, boolean clusterLabel) {}
 
   /** The log format and level. */
   public record Log(Format format, Level level) {

@@ -23,6 +23,12 @@ public enum Metric {
       "quorate_resource_reconciles_total",
       "Reconciles of users, znodes, backups and backup schedules, by controller and result:"
           + " success, or failure (retried later).",
+      Scope.CONTROLLER_RESULT),
+  CONTROLLER_RUNNING(
+      Type.GAUGE,
+      "quorate_controller_running",
+      "1 if the controller of a kind other than ZookeeperCluster has started and watches its"
+          + " resources, otherwise 0. Absent on standby replicas and for disabled controllers.",
       Scope.CONTROLLER),
   RECONCILE_QUEUE(
       Type.GAUGE,
@@ -229,18 +235,19 @@ public enum Metric {
   private enum Scope {
     PROCESS,
     RESULT("result"),
-    CONTROLLER("controller", "result"),
+    CONTROLLER("controller"),
+    CONTROLLER_RESULT("controller", "result"),
     REQUEST("verb", "code"),
     NAMESPACE("namespace"),
-    CLUSTER("namespace", "cluster"),
-    BLOCKER("namespace", "cluster", "reason"),
-    ACTION("namespace", "cluster", "action"),
-    ELECTION("namespace", "cluster", "planned"),
-    RULE("namespace", "cluster", "rule"),
-    ADVISORY("namespace", "cluster", "advisory"),
-    MEMBER("namespace", "cluster", "member"),
-    OPERATION("namespace", "cluster", "member", "operation"),
-    OUTCOME("namespace", "cluster", "member", "outcome"),
+    CLUSTER("namespace", "ensemble", "cluster"),
+    BLOCKER("namespace", "ensemble", "cluster", "reason"),
+    ACTION("namespace", "ensemble", "cluster", "action"),
+    ELECTION("namespace", "ensemble", "cluster", "planned"),
+    RULE("namespace", "ensemble", "cluster", "rule"),
+    ADVISORY("namespace", "ensemble", "cluster", "advisory"),
+    MEMBER("namespace", "ensemble", "cluster", "member"),
+    OPERATION("namespace", "ensemble", "cluster", "member", "operation"),
+    OUTCOME("namespace", "ensemble", "cluster", "member", "outcome"),
     RESTORE("namespace", "restore"),
     SCHEDULE("namespace", "schedule");
 

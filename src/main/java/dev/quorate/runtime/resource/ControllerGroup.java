@@ -3,6 +3,7 @@ package dev.quorate.runtime.resource;
 import dev.quorate.runtime.loop.ControlLoop;
 import dev.quorate.runtime.loop.LoopHealth;
 import dev.quorate.runtime.loop.LoopSettings;
+import dev.quorate.runtime.metrics.Metric;
 import dev.quorate.runtime.metrics.OperatorMeters;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -12,14 +13,16 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -37,12 +40,12 @@ public final class ControllerGroup implements AutoCloseable {
   private final SharedContext context;
   private final Duration retryDelay;
   private final String crdRemedy;
-  private final List<Class<? extends HasMetadata>> types = new ArrayList<>();
-  private final List<ControlLoop<?>> loops = new ArrayList<>();
+  private final Map<Class<? extends HasMetadata>, ControlLoop<?>> loops = new LinkedHashMap<>();
   private final ScheduledExecutorService starter =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofVirtual().name("resource-loops").factory());
-  private boolean missingCrdLogged;
+  private final AtomicBoolean isExported = new AtomicBoolean();
+  private Optional<String> loggedPrerequisite = Optional.empty();
 
   /**
    * What all controllers of the operator share.
@@ -93,8 +96,7 @@ public final class ControllerGroup implements AutoCloseable {
             context.settings().withResync(ResourceRequeueDelays.STEADY_STATE),
             context.meters().forController(HasMetadata.getSingular(type)),
             new ControlLoop.Callbacks(onDeleted, context.onInformerStopped()));
-    types.add(type);
-    loops.add(loop);
+    loops.put(type, loop);
     return loop;
   }
 
@@ -104,11 +106,32 @@ public final class ControllerGroup implements AutoCloseable {
    * @param onStarted runs when all controllers have started
    */
   public void startWhenCrdsExist(Runnable onStarted) {
+    exportState();
     Queue<Runnable> steps = new ArrayDeque<>();
-    loops.forEach(loop -> steps.add(loop::start));
-    loops.forEach(loop -> steps.add(loop::open));
+    loops.values().forEach(loop -> steps.add(loop::start));
+    loops.values().forEach(loop -> steps.add(loop::open));
     steps.add(onStarted);
     starter.execute(() -> startOrRetry(steps));
+  }
+
+  /**
+   * Exports from now on whether each controller runs. One that does not has no other metrics that
+   * could raise an alert.
+   */
+  public void exportState() {
+    if (!isExported.getAndSet(true)) {
+      loops.forEach(this::registerGauge);
+    }
+  }
+
+  private void registerGauge(Class<? extends HasMetadata> type, ControlLoop<?> loop) {
+    context
+        .meters()
+        .registerGauge(
+            Metric.CONTROLLER_RUNNING,
+            () -> loop.isOpen() && loop.notReadyReason().isEmpty() ? 1 : 0,
+            "controller",
+            HasMetadata.getSingular(type));
   }
 
   /** The next attempt continues with the step that failed. */
@@ -133,26 +156,27 @@ public final class ControllerGroup implements AutoCloseable {
 
   private boolean crdsAreAvailable() {
     var missing = findMissingPrerequisite();
-    if (missing.isPresent() && !missingCrdLogged) {
+    if (missing.isPresent() && !missing.equals(loggedPrerequisite)) {
       LOG.warn("{} are not reconciled until {}", kinds(), missing.get());
-      missingCrdLogged = true;
+      loggedPrerequisite = missing;
     }
     return missing.isEmpty();
   }
 
   private String kinds() {
-    return String.join(" and ", types.stream().map(type -> type.getSimpleName() + "s").toList());
+    return String.join(
+        " and ", loops.keySet().stream().map(type -> type.getSimpleName() + "s").toList());
   }
 
   /** Returns the health of each controller, whether or not it has started. */
   public List<LoopHealth> health() {
-    return List.copyOf(loops);
+    return List.copyOf(loops.values());
   }
 
   @Override
   public void close() {
     starter.shutdownNow();
-    loops.forEach(ControlLoop::close);
+    loops.values().forEach(ControlLoop::close);
   }
 
   /**
@@ -164,7 +188,9 @@ public final class ControllerGroup implements AutoCloseable {
    */
   private Optional<String> findMissingPrerequisite() {
     try {
-      types.forEach(type -> listOne(context.client(), type, context.settings().namespaces()));
+      loops
+          .keySet()
+          .forEach(type -> listOne(context.client(), type, context.settings().namespaces()));
       return Optional.empty();
     } catch (KubernetesClientException e) {
       return Optional.of(

@@ -53,13 +53,20 @@ class ProblemAlertsTest {
   private static String condition(DiagnosticRule rule, String value) {
     return rule.name().equals("NoQuorum")
         ? "expr: quorate:writes_fail\n  for: 30s"
-        : "expr: max by (namespace, cluster) (last_over_time(quorate_cluster_problem{rule=\"%s\"}[2m])) %s"
+        : """
+        expr: |-
+            max by (namespace, ensemble, cluster) (label_replace(
+              last_over_time(quorate_cluster_problem{rule="%s"}[2m]),
+              "namespace", "$1", "exported_namespace", "(.+)")) %s\
+        """
             .formatted(rule.name(), value);
   }
 
   private static String alert(DiagnosticRule rule, String value, Severity severity) {
     var advice =
-        rule.advice().withNames("{{ $labels.namespace }}", "{{ $labels.cluster }}", "<pod>");
+        rule.advice()
+            .withNames(
+                "{{ $labels.namespace }}", "{{ or $labels.ensemble $labels.cluster }}", "<pod>");
     return """
     - alert: Zookeeper%s
       %s
@@ -67,7 +74,7 @@ class ProblemAlertsTest {
         severity: %s
       annotations:
         runbook_url: %s.md
-        summary: "{{ $labels.namespace }}/{{ $labels.cluster }}: %s"
+        summary: "{{ $labels.namespace }}/{{ or $labels.ensemble $labels.cluster }}: %s"
         description: "%s. %s. For the evidence and the next command, run kubectl describe zkc."
     """
         .formatted(

@@ -51,6 +51,22 @@ class ClusterMetersTest {
   }
 
   @Test
+  void clusterLabelCanBeRemovedFromEverySeries() {
+    var reduced = new ClusterMeters(() -> now, EnsembleLabels.WITHOUT_CLUSTER);
+    registry.getPrometheusRegistry().unregister(meters);
+    registry.getPrometheusRegistry().register(reduced);
+
+    reduced.record(
+        "orders", "zk", ObservedStates.healthy(3).build(), Plans.of(Reason.ENSEMBLE_READY));
+    reduced.probe().register(new PerformanceProbeMeters.MemberKey("orders", "zk", "zk-0"));
+
+    assertThat(registry.scrape())
+        .contains(
+            "quorate_cluster_ready{ensemble=\"zk\",", "quorate_probe_rounds_total{ensemble=\"zk\",")
+        .doesNotContain("cluster=");
+  }
+
+  @Test
   void healthyEnsembleExportsAllGauges() {
     meters.record(
         "orders",
@@ -60,18 +76,18 @@ class ClusterMetersTest {
     assertThat(gauges())
         .containsExactlyInAnyOrder(
             "quorate_clusters 1.0",
-            "quorate_cluster_ready{cluster=\"zk\",namespace=\"orders\"} 1.0",
-            "quorate_cluster_quorum_available{cluster=\"zk\",namespace=\"orders\"} 1.0",
-            "quorate_cluster_voters{cluster=\"zk\",namespace=\"orders\"} 3.0",
-            "quorate_cluster_synced_voters{cluster=\"zk\",namespace=\"orders\"} 3.0",
-            "quorate_cluster_may_lose{cluster=\"zk\",namespace=\"orders\"} 1.0",
-            "quorate_member_synced{cluster=\"zk\",member=\"zk-0\",namespace=\"orders\"} 1.0",
-            "quorate_member_synced{cluster=\"zk\",member=\"zk-1\",namespace=\"orders\"} 1.0",
-            "quorate_member_synced{cluster=\"zk\",member=\"zk-2\",namespace=\"orders\"} 1.0",
-            "quorate_member_latency_seconds{cluster=\"zk\",member=\"zk-0\",namespace=\"orders\"} 0.0015",
-            "quorate_member_connections{cluster=\"zk\",member=\"zk-0\",namespace=\"orders\"} 12.0",
-            "quorate_member_outstanding_requests{cluster=\"zk\",member=\"zk-0\",namespace=\"orders\"} 3.0",
-            "quorate_member_znodes{cluster=\"zk\",member=\"zk-0\",namespace=\"orders\"} 4711.0");
+            "quorate_cluster_ready{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\"} 1.0",
+            "quorate_cluster_quorum_available{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\"} 1.0",
+            "quorate_cluster_voters{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\"} 3.0",
+            "quorate_cluster_synced_voters{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\"} 3.0",
+            "quorate_cluster_may_lose{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\"} 1.0",
+            "quorate_member_synced{cluster=\"zk\",ensemble=\"zk\",member=\"zk-0\",namespace=\"orders\"} 1.0",
+            "quorate_member_synced{cluster=\"zk\",ensemble=\"zk\",member=\"zk-1\",namespace=\"orders\"} 1.0",
+            "quorate_member_synced{cluster=\"zk\",ensemble=\"zk\",member=\"zk-2\",namespace=\"orders\"} 1.0",
+            "quorate_member_latency_seconds{cluster=\"zk\",ensemble=\"zk\",member=\"zk-0\",namespace=\"orders\"} 0.0015",
+            "quorate_member_connections{cluster=\"zk\",ensemble=\"zk\",member=\"zk-0\",namespace=\"orders\"} 12.0",
+            "quorate_member_outstanding_requests{cluster=\"zk\",ensemble=\"zk\",member=\"zk-0\",namespace=\"orders\"} 3.0",
+            "quorate_member_znodes{cluster=\"zk\",ensemble=\"zk\",member=\"zk-0\",namespace=\"orders\"} 4711.0");
   }
 
   @Test
@@ -88,15 +104,15 @@ class ClusterMetersTest {
     assertThat(gauges())
         .containsExactlyInAnyOrder(
             "quorate_clusters 1.0",
-            "quorate_member_synced{cluster=\"zk\",member=\"zk-0\",namespace=\"orders\"} 0.0",
-            "quorate_member_synced{cluster=\"zk\",member=\"zk-1\",namespace=\"orders\"} 0.0",
-            "quorate_member_synced{cluster=\"zk\",member=\"zk-2\",namespace=\"orders\"} 0.0",
-            "quorate_cluster_ready{cluster=\"zk\",namespace=\"orders\"} 0.0",
-            "quorate_cluster_quorum_available{cluster=\"zk\",namespace=\"orders\"} 0.0",
-            "quorate_cluster_synced_voters{cluster=\"zk\",namespace=\"orders\"} 0.0",
-            "quorate_cluster_may_lose{cluster=\"zk\",namespace=\"orders\"} 0.0",
-            "quorate_cluster_blocked{cluster=\"zk\",namespace=\"orders\",reason=\"QuorumUnknown\"} 1.0",
-            "quorate_cluster_blocked{cluster=\"zk\",namespace=\"orders\",reason=\"MemberUnreachable\"} 1.0");
+            "quorate_member_synced{cluster=\"zk\",ensemble=\"zk\",member=\"zk-0\",namespace=\"orders\"} 0.0",
+            "quorate_member_synced{cluster=\"zk\",ensemble=\"zk\",member=\"zk-1\",namespace=\"orders\"} 0.0",
+            "quorate_member_synced{cluster=\"zk\",ensemble=\"zk\",member=\"zk-2\",namespace=\"orders\"} 0.0",
+            "quorate_cluster_ready{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\"} 0.0",
+            "quorate_cluster_quorum_available{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\"} 0.0",
+            "quorate_cluster_synced_voters{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\"} 0.0",
+            "quorate_cluster_may_lose{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\"} 0.0",
+            "quorate_cluster_blocked{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\",reason=\"QuorumUnknown\"} 1.0",
+            "quorate_cluster_blocked{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\",reason=\"MemberUnreachable\"} 1.0");
   }
 
   @Test
@@ -120,7 +136,7 @@ class ClusterMetersTest {
     meters.record("orders", "zk", ObservedStates.healthy(3).build(), Plans.of(Reason.HEALING));
     assertThat(scraped())
         .contains(
-            "quorate_disruptive_actions_total{action=\"DeletePod\",cluster=\"zk\",namespace=\"orders\"} 2.0")
+            "quorate_disruptive_actions_total{action=\"DeletePod\",cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\"} 2.0")
         .noneMatch(line -> line.contains("CreateSuperuser"));
   }
 
@@ -131,8 +147,8 @@ class ClusterMetersTest {
     meters.recordElection("orders", "zk", true);
     assertThat(scraped())
         .contains(
-            "quorate_cluster_elections_total{cluster=\"zk\",namespace=\"orders\",planned=\"true\"} 2.0",
-            "quorate_cluster_elections_total{cluster=\"zk\",namespace=\"orders\",planned=\"false\"} 1.0");
+            "quorate_cluster_elections_total{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\",planned=\"true\"} 2.0",
+            "quorate_cluster_elections_total{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\",planned=\"false\"} 1.0");
   }
 
   /** Otherwise the first increment would create the series, and {@code rate()} would not see it. */
@@ -142,10 +158,10 @@ class ClusterMetersTest {
         "orders", "zk", ObservedStates.healthy(3).build(), Plans.of(Reason.ENSEMBLE_READY));
     assertThat(scraped())
         .contains(
-            "quorate_cluster_elections_total{cluster=\"zk\",namespace=\"orders\",planned=\"true\"} 0.0",
-            "quorate_cluster_elections_total{cluster=\"zk\",namespace=\"orders\",planned=\"false\"} 0.0",
-            "quorate_disruptive_actions_total{action=\"DeletePod\",cluster=\"zk\",namespace=\"orders\"} 0.0",
-            "quorate_disruptive_actions_total{action=\"Reconfigure\",cluster=\"zk\",namespace=\"orders\"} 0.0");
+            "quorate_cluster_elections_total{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\",planned=\"true\"} 0.0",
+            "quorate_cluster_elections_total{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\",planned=\"false\"} 0.0",
+            "quorate_disruptive_actions_total{action=\"DeletePod\",cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\"} 0.0",
+            "quorate_disruptive_actions_total{action=\"Reconfigure\",cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\"} 0.0");
   }
 
   @Test
@@ -153,8 +169,8 @@ class ClusterMetersTest {
     meters.recordProblems("orders", "zk", Map.of("SlowLogDisk", 1, "NoQuorum", 2));
     assertThat(scraped())
         .contains(
-            "quorate_cluster_problem{cluster=\"zk\",namespace=\"orders\",rule=\"SlowLogDisk\"} 1.0",
-            "quorate_cluster_problem{cluster=\"zk\",namespace=\"orders\",rule=\"NoQuorum\"} 2.0");
+            "quorate_cluster_problem{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\",rule=\"SlowLogDisk\"} 1.0",
+            "quorate_cluster_problem{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\",rule=\"NoQuorum\"} 2.0");
 
     meters.recordProblems("orders", "zk", Map.of());
     assertThat(scraped()).noneMatch(line -> line.contains("problem"));
@@ -166,8 +182,8 @@ class ClusterMetersTest {
         "orders", "zk", Map.of("CVE-2026-79993", true, "CVE-2026-100302", false));
     assertThat(scraped())
         .contains(
-            "quorate_cluster_advisory{advisory=\"CVE-2026-79993\",cluster=\"zk\",namespace=\"orders\"} 1.0",
-            "quorate_cluster_advisory{advisory=\"CVE-2026-100302\",cluster=\"zk\",namespace=\"orders\"} 0.0");
+            "quorate_cluster_advisory{advisory=\"CVE-2026-79993\",cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\"} 1.0",
+            "quorate_cluster_advisory{advisory=\"CVE-2026-100302\",cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\"} 0.0");
 
     meters.recordAdvisories("orders", "zk", Map.of());
     assertThat(scraped()).noneMatch(line -> line.contains("advisory"));
@@ -197,7 +213,7 @@ class ClusterMetersTest {
     assertThat(scraped())
         .containsExactlyInAnyOrder(
             "quorate_clusters 0.0",
-            "quorate_cluster_outage{cluster=\"zk\",namespace=\"orders\",reason=\"Deleted\"} 1.0");
+            "quorate_cluster_outage{cluster=\"zk\",ensemble=\"zk\",namespace=\"orders\",reason=\"Deleted\"} 1.0");
 
     now = now.plus(Duration.ofMinutes(11));
     assertThat(scraped()).containsExactly("quorate_clusters 0.0");
@@ -263,7 +279,7 @@ class ClusterMetersTest {
             .limit(20)
             .collect(Collectors.toMap(DiagnosticRule::name, _ -> 1)));
     meters.recordAdvisories("orders", "zk", Map.of("CVE-1", true, "CVE-2", true, "CVE-3", false));
-    assertThat(scraped().stream().filter(line -> line.contains("cluster=\"zk\"")))
+    assertThat(scraped().stream().filter(line -> line.contains("cluster=\"zk\",ensemble=\"zk\"")))
         .hasSizeBetween(40, 60);
   }
 

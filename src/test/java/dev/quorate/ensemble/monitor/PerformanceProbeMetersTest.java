@@ -21,7 +21,8 @@ class PerformanceProbeMetersTest {
           Duration.ofMillis(4), Duration.ofMillis(1), Duration.ofMillis(20), Duration.ofSeconds(3));
   private static final PerformanceProbeResult FAILED =
       new PerformanceProbeResult.Failed("connect: no answer");
-  private static final String ZK_0_LABELS = "{cluster=\"zk\",member=\"zk-0\",namespace=\"orders\",";
+  private static final String ZK_0_LABELS =
+      "{cluster=\"zk\",ensemble=\"zk\",member=\"zk-0\",namespace=\"orders\",";
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);

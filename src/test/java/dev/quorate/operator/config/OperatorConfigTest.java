@@ -47,7 +47,7 @@ class OperatorConfigTest {
                         Duration.ofSeconds(15),
                         Duration.ofSeconds(10),
                         Duration.ofSeconds(2)),
-                    new OperatorConfig.Http("0.0.0.0", 8080),
+                    new OperatorConfig.Http("0.0.0.0", 8080, true),
                     new OperatorConfig.Log(Format.TEXT, Level.INFO),
                     Optional.empty()),
                 List.of()));
@@ -59,6 +59,7 @@ class OperatorConfigTest {
           Map.entry("QUORATE_CLUSTER_DOMAIN", "k8s.example.org"),
           Map.entry("QUORATE_LASTING_POD_NAMES", "true"),
           Map.entry("QUORATE_PRAVEGA_API", "true"),
+          Map.entry("QUORATE_METRICS_CLUSTER_LABEL", "false"),
           Map.entry("QUORATE_IMAGE_REPOSITORY", "registry.example.com:5000/zookeeper"),
           Map.entry("QUORATE_BACKUP_IMAGE", "mirror/quorate:1"),
           Map.entry("QUORATE_IMAGES", "3.9.5=mirror/zk@sha256:1, 3.8.6=mirror/zk:old"),
@@ -115,7 +116,7 @@ class OperatorConfigTest {
                     Duration.ofSeconds(6),
                     Duration.ofSeconds(4),
                     Duration.ofMillis(500)),
-                new OperatorConfig.Http("127.0.0.1", 0),
+                new OperatorConfig.Http("127.0.0.1", 0, false),
                 new OperatorConfig.Log(Format.JSON, Level.DEBUG),
                 Optional.empty()));
   }

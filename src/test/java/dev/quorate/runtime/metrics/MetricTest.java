@@ -65,6 +65,7 @@ class MetricTest {
     for (Metric gauge :
         List.of(
             Metric.LEADING,
+            Metric.CONTROLLER_RUNNING,
             Metric.RECONCILE_QUEUE,
             Metric.WATCHDOG_STRANDED,
             Metric.CHANGING_CLUSTERS,

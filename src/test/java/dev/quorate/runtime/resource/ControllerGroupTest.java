@@ -68,6 +68,18 @@ class ControllerGroupTest {
   }
 
   @Test
+  void standbyReplicaDoesNotReportItsControllers() {
+    loops.add(ConfigMap.class, new FailingReconciler(), (_, _) -> {});
+    assertThat(registry.scrape()).doesNotContain("quorate_controller_running");
+
+    loops.startWhenCrdsExist(() -> {});
+
+    Eventually.passes(() ->
+        assertThat(registry.scrape())
+            .contains("quorate_controller_running{controller=\"configmap\"} 1.0"));
+  }
+
+  @Test
   void failedStartIsRetried() {
     var loop = loops.add(ConfigMap.class, new FailingReconciler(), (_, _) -> {});
     var attempts = new AtomicInteger();
