@@ -60,6 +60,7 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
   private static final long FIRST_CONFIG = 1L << 32;
 
   private final List<LiveObject> objects = new ArrayList<>();
+  private int uncountedFollowers;
   private Instant now = NOW;
   private QuorumConfig config;
   private boolean formedInStatus;
@@ -308,6 +309,12 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
     return this;
   }
 
+  /** The leader counts one follower less than report that they follow. */
+  public ObservedStates leaderMissesAFollower() {
+    uncountedFollowers = 1;
+    return this;
+  }
+
   /** The leader counts no observers or non-voting followers, whatever those members report. */
   public ObservedStates leaderCountsNoNonVoters() {
     hideNonVotersFromLeader = true;
@@ -367,8 +374,9 @@ public final class ObservedStates extends MemberStateBuilder<ObservedStates> {
         hideNonVotersFromLeader ? 0 : countSynced(id -> config.server(id).isEmpty());
     int observing = hideNonVotersFromLeader ? 0 : countSynced(config.observers()::contains);
     SortedMap<MemberId, ObservedMember> observedMembers = new TreeMap<>();
-    members.forEach(
-        (id, m) -> observedMembers.put(id, m.build(config, synced, nonVotingFollowers, observing)));
+    members.forEach((id, m) ->
+        observedMembers.put(
+            id, m.build(config, synced - uncountedFollowers, nonVotingFollowers, observing)));
     return new ObservedState(
         now,
         objects,

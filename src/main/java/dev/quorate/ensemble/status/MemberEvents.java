@@ -4,6 +4,7 @@ import dev.quorate.api.MemberStatus;
 import dev.quorate.api.RolloutStatus;
 import dev.quorate.ensemble.state.DataPvcFacts;
 import dev.quorate.ensemble.state.ObservedState;
+import dev.quorate.ensemble.state.ServerFacts.Serving;
 import dev.quorate.model.ConditionType;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
@@ -38,7 +39,9 @@ record MemberEvents(StatusView before, StatusView after, EventCollector events) 
       }
       if (to.get() == MemberState.SYNCED) {
         reportRecovery(member, observed);
-      } else if (isFailure(from.get(), to.get()) && !isPlannedEmptyStart(member, observed)) {
+      } else if (isFailure(from.get(), to.get())
+          && !isPlannedEmptyStart(member, observed)
+          && !isMiscounted(member, observed)) {
         events.add(eventReason(to.get()), member.name(), member.name() + ": " + member.message());
       }
     }
@@ -50,6 +53,33 @@ record MemberEvents(StatusView before, StatusView after, EventCollector events) 
         && observed.member(new MemberId(member.id())).pvc().isEmpty()
         && after.rollout().map(RolloutStatus::startedAt).isPresent()
         && after.isTrue(ConditionType.QUORUM_AVAILABLE);
+  }
+
+  /**
+   * The leader can answer just before a different member has joined, or just after it has left. It
+   * then counts fewer followers than report that they follow, and none of them is confirmed.
+   */
+  private boolean isMiscounted(MemberStatus member, ObservedState observed) {
+    return MemberState.SYNCING.text().equals(member.state())
+        && reportsBroadcast(member, observed)
+        && after.members().stream()
+            .anyMatch(other -> reportsBroadcast(other, observed) && joinsOrLeaves(other));
+  }
+
+  private boolean joinsOrLeaves(MemberStatus member) {
+    return MemberState.TERMINATING.text().equals(member.state())
+        || before
+            .member(member.name())
+            .filter(m -> MemberState.SYNCED.text().equals(m.state()))
+            .isEmpty();
+  }
+
+  private static boolean reportsBroadcast(MemberStatus member, ObservedState observed) {
+    return observed
+        .member(new MemberId(member.id()))
+        .serving()
+        .filter(Serving::isInBroadcast)
+        .isPresent();
   }
 
   private boolean isFailure(MemberState from, MemberState to) {

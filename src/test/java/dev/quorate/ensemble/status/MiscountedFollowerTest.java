@@ -1,0 +1,28 @@
+package dev.quorate.ensemble.status;
+
+import static dev.quorate.testing.ObservedStates.healthy;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.testing.ObservedStates;
+import org.junit.jupiter.api.Test;
+
+/** Tests the events when more members report that they follow than their leader counts. */
+class MiscountedFollowerTest {
+  private final ReconcileSequence serving =
+      ReconcileSequence.startingAfter(ReconcileSummaries.threeVoters(healthy(3)));
+  private final ObservedStates miscounted = healthy(3).leader(3).leaderMissesAFollower();
+
+  /** The leader has answered just before that member joined. */
+  @Test
+  void returningMemberCausesNoWarning() {
+    var restarting = serving.reconcile(healthy(3).leader(3).electing(2));
+
+    assertThat(restarting.reconcile(miscounted).headlines())
+        .noneMatch(headline -> headline.startsWith("Warning"));
+  }
+
+  @Test
+  void unexplainedCountCausesAWarning() {
+    assertThat(serving.reconcile(miscounted).headlines()).contains("Warning VoterNotSynced zk-0");
+  }
+}
