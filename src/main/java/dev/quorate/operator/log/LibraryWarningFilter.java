@@ -8,6 +8,7 @@ import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 import dev.quorate.runtime.client.ApiConnectivityLogger;
 import java.io.IOException;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,7 +25,10 @@ final class LibraryWarningFilter extends Filter<ILoggingEvent> {
   @Override
   public FilterReply decide(ILoggingEvent event) {
     boolean alreadyReported = isLibraryWarning(event) && hasCause(event, IOException.class);
-    return alreadyReported || isCanceledElectionRequest(event) || isClosedTlsConnection(event)
+    return alreadyReported
+            || isCanceledElectionRequest(event)
+            || isClosedTlsConnection(event)
+            || isMissingSnapshotTrailer(event)
         ? FilterReply.DENY
         : FilterReply.NEUTRAL;
   }
@@ -36,13 +40,20 @@ final class LibraryWarningFilter extends Filter<ILoggingEvent> {
   }
 
   /**
-   * A member resets its connections when it stops, and the caller handles the failed request. But
-   * only the library names the cause of a failed handshake.
+   * A member resets its connections when it stops, and a closed session cancels its connection
+   * attempt. The caller handles the failed request. But only the library names the cause of a
+   * failed handshake.
    */
   private static boolean isClosedTlsConnection(ILoggingEvent event) {
     return event.getLoggerName().endsWith(".ClientCnxnSocketNetty")
-        && hasCause(event, IOException.class)
+        && (hasCause(event, IOException.class) || hasCause(event, CancellationException.class))
         && !hasCause(event, SSLHandshakeException.class);
+  }
+
+  /** Quorate writes snapshots without the optional digest and last zxid on purpose. */
+  private static boolean isMissingSnapshotTrailer(ILoggingEvent event) {
+    return event.getLoggerName().endsWith(".DataTree")
+        && String.valueOf(event.getMessage()).startsWith("Got EOF");
   }
 
   private static boolean hasCause(ILoggingEvent event, Class<? extends Throwable> type) {

@@ -46,6 +46,10 @@ public final class LogSetup {
           "org.apache.curator.ConnectionState",
           "org.apache.curator.framework.state.ConnectionStateManager");
 
+  /** This logger warns if it cannot close a watch cleanly, as at a shutdown. */
+  private static final String WEB_SOCKET_LOGGER =
+      "io.fabric8.kubernetes.client.jdkhttp.JdkWebSocketImpl";
+
   private LogSetup() {}
 
   public static void apply(Log settings) {
@@ -65,6 +69,7 @@ public final class LogSetup {
     ERROR_ONLY_LOGGERS.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
     OBSERVER_LOGGERS.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
     CURATOR_SESSION_LOGGERS.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
+    context.getLogger(WEB_SOCKET_LOGGER).setLevel(Level.ERROR);
     context.getLogger(ZOOKEEPER_CLIENT_LOGGER).setLevel(Level.OFF);
     context.getLogger(OPERATOR_LOGGER).setLevel(Level.valueOf(settings.level().name()));
   }

@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import javax.net.ssl.SSLHandshakeException;
@@ -137,6 +138,25 @@ class LogSetupTest {
 
     assertThat(new LibraryWarningFilter().decide(closed)).isEqualTo(FilterReply.DENY);
     assertThat(new LibraryWarningFilter().decide(rejected)).isEqualTo(FilterReply.NEUTRAL);
+  }
+
+  @Test
+  void canceledTlsConnectionAttemptIsDropped() {
+    var event =
+        event("org.apache.zookeeper.ClientCnxnSocketNetty", Level.WARN, "future isn't success.");
+    event.setThrowableProxy(new ThrowableProxy(new CancellationException()));
+
+    assertThat(new LibraryWarningFilter().decide(event)).isEqualTo(FilterReply.DENY);
+  }
+
+  @Test
+  void missingSnapshotDigestIsDroppedButAMismatchIsNot() {
+    var logger = "org.apache.zookeeper.server.DataTree";
+    var missing = event(logger, Level.WARN, "Got EOF exception while reading the digest");
+    var mismatch = event(logger, Level.WARN, "Digests are not matching");
+
+    assertThat(new LibraryWarningFilter().decide(missing)).isEqualTo(FilterReply.DENY);
+    assertThat(new LibraryWarningFilter().decide(mismatch)).isEqualTo(FilterReply.NEUTRAL);
   }
 
   @Test
