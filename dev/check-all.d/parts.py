@@ -260,7 +260,7 @@ RELEASE = Part(
                 "CorrectedMistakesE2E",
             ),
         ),
-        # 10 minutes
+        # 16 minutes
         upgrades("--oldest-and-newest"),
         # 18 minutes
         Step(

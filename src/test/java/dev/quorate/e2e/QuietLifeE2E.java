@@ -195,6 +195,11 @@ class QuietLifeE2E extends NodeTestBase {
     var noise = recorder.noise();
     noise.forEach(message -> reporter.publishEntry(message.origin(), message.text()));
     assertThat(noise).filteredOn(QuietLifeE2E::isFalseAlarm).isEmpty();
+    // The kubelet may start a probe just as a container exits, so a few events remain possible.
+    assertThat(noise)
+        .filteredOn(message -> message.text().startsWith("Kubernetes event Unhealthy on zk-"))
+        .as("probe failures while members stop 17 times")
+        .hasSizeLessThan(9);
     assertThat(recorder.podsWithLog())
         .contains("first-backup", "nightly-log", env.operator().activeReplica());
   }
