@@ -15,7 +15,9 @@ class MiscountedFollowerTest {
   /** The leader has answered just before that member joined. */
   @Test
   void returningMemberCausesNoWarning() {
-    var restarting = serving.reconcile(healthy(3).leader(3).electing(2));
+    var restarting =
+        ReconcileSequence.startingAfter(
+            ReconcileSummaries.threeVoters(healthy(3).leader(3).electing(2)));
 
     assertThat(restarting.reconcile(miscounted).headlines())
         .noneMatch(headline -> headline.startsWith("Warning"));
