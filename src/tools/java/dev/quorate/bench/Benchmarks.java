@@ -17,6 +17,7 @@ public final class Benchmarks {
               Map.entry("encrypted-s3", () -> new HeadlineBench()::measureEncryptedS3),
               Map.entry("failover", OperatorFailoverBench::new),
               Map.entry("fleet", FleetBench::new),
+              Map.entry("growth", GrowthBench::new),
               Map.entry("handover", LeaderHandoverBench::new),
               Map.entry("headline", () -> new HeadlineBench()::measureOnOneNode),
               Map.entry("node-loss", () -> new HeadlineBench()::measureNodeLoss),
