@@ -8,7 +8,7 @@ import java.util.TreeMap;
  * What the operator must remember about single members across its restarts. Each map is a key of
  * the membership ConfigMap, with one line {@code ID=VALUE} for each member.
  */
-public record MemberRecords(Quarantine quarantine, Spread spread) {
+public record MemberRecords(Quarantine quarantine, Spread spread, JoinQueue joinQueue) {
   public static final MemberRecords NONE = parse(Map.of());
 
   private static final String QUARANTINE = "quarantine";
@@ -17,6 +17,7 @@ public record MemberRecords(Quarantine quarantine, Spread spread) {
   private static final String VOLUMES = "spread-volumes";
   private static final String ATTEMPT_POD = "spread-attempt-pod";
   private static final String ATTEMPT_NODES = "spread-attempt-nodes";
+  private static final String JOIN_STARTED = "join-started";
 
   /**
    * The members that reject client sessions, because their data differs from that of the majority.
@@ -51,6 +52,10 @@ public record MemberRecords(Quarantine quarantine, Spread spread) {
       Map<MemberId, String> attemptPodUid,
       Map<MemberId, String> attemptNodes) {}
 
+  public MemberRecords with(JoinQueue queue) {
+    return new MemberRecords(quarantine, spread, queue);
+  }
+
   /** Reads the data of the membership ConfigMap. */
   public static MemberRecords parse(Map<String, String> data) {
     return new MemberRecords(
@@ -59,7 +64,8 @@ public record MemberRecords(Quarantine quarantine, Spread spread) {
             read(data, NODES),
             read(data, VOLUMES),
             read(data, ATTEMPT_POD),
-            read(data, ATTEMPT_NODES)));
+            read(data, ATTEMPT_NODES)),
+        new JoinQueue(read(data, JoinQueue.WAITING_KEY), read(data, JOIN_STARTED)));
   }
 
   private static Map<MemberId, String> read(Map<String, String> data, String key) {
@@ -83,6 +89,8 @@ public record MemberRecords(Quarantine quarantine, Spread spread) {
     write(data, VOLUMES, spread.volumeUids());
     write(data, ATTEMPT_POD, spread.attemptPodUid());
     write(data, ATTEMPT_NODES, spread.attemptNodes());
+    write(data, JoinQueue.WAITING_KEY, joinQueue.waitingPods());
+    write(data, JOIN_STARTED, joinQueue.startTimes());
     return data;
   }
 

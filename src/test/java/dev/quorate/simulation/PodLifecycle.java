@@ -95,7 +95,7 @@ final class PodLifecycle {
    */
   static SimState runStartScript(
       SimState simState, int ordinal, Optional<MembershipRecord> mounted, Set<Safeguard> disabled) {
-    if (mounted.isEmpty()) {
+    if (mounted.isEmpty() || mounted.get().waiting().contains(ordinal)) {
       return simState;
     }
     Disk disk = simState.member(ordinal).disk();

@@ -56,6 +56,7 @@ final class SimRenderer {
                 topology.formed(),
                 topology.maxUnavailable(),
                 topology.data().history(),
+                topology.data().memberRecords().joinQueue(),
                 topology.data().needsEmptyConfirmation()));
     return new DesiredResources(
         rest.serviceAccount(),

@@ -1,5 +1,6 @@
 package dev.quorate.simulation;
 
+import dev.quorate.model.JoinQueue;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.simulation.Member.Mode;
 import java.util.ArrayList;
@@ -56,6 +57,7 @@ record SimState(
    * @param history the marker of the history that volumes must belong to; empty text for any
    * @param version the object's version; a write based on a different version is rejected
    * @param asksIfEmpty whether members without data must exit to confirm that
+   * @param joinQueue the members whose pods were created ahead of their turn
    */
   record MembershipRecord(
       MemberBitSet voters,
@@ -63,9 +65,14 @@ record SimState(
       boolean formed,
       int version,
       String history,
-      boolean asksIfEmpty) {
+      boolean asksIfEmpty,
+      JoinQueue joinQueue) {
     MembershipRecord(MemberBitSet voters, MemberBitSet observers, boolean formed, int version) {
-      this(voters, observers, formed, version, "", false);
+      this(voters, observers, formed, version, "", false, JoinQueue.EMPTY);
+    }
+
+    MemberBitSet waiting() {
+      return MemberBitSet.of(joinQueue.waitingPods().keySet());
     }
 
     MemberBitSet all() {
@@ -78,7 +85,8 @@ record SimState(
           && observers.equals(other.observers)
           && formed == other.formed
           && history.equals(other.history)
-          && asksIfEmpty == other.asksIfEmpty;
+          && asksIfEmpty == other.asksIfEmpty
+          && joinQueue.equals(other.joinQueue);
     }
   }
 

@@ -20,6 +20,7 @@ import dev.quorate.ensemble.state.SuperuserFacts;
 import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.model.DataLayout;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.MemberRecords;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
@@ -110,7 +111,8 @@ record SimStateCollector(
                         lines(resourceNames, l),
                         l.formed(),
                         Optional.of(l.history()).filter(h -> !h.isEmpty()),
-                        true))),
+                        true,
+                        MemberRecords.NONE.with(l.joinQueue())))),
         statefulSets,
         superuser(),
         hasCertificates ? spec.certificates() : TlsFacts.NONE,

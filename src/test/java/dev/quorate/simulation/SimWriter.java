@@ -5,7 +5,9 @@ import dev.quorate.ensemble.plan.RemainingVoters;
 import dev.quorate.ensemble.plan.WriteResult;
 import dev.quorate.ensemble.state.ObservedPodTemplate;
 import dev.quorate.ensemble.state.QuorumView;
+import dev.quorate.model.JoinQueue;
 import dev.quorate.model.Labels;
+import dev.quorate.model.MemberRecords;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Revisions;
@@ -125,7 +127,8 @@ final class SimWriter implements UnmodelledWrites {
                   map.getData().get("servers"), WrittenObjectParser::parseMembership),
               "true".equals(map.getData().get("formed")),
               map.getData().getOrDefault("history", ""),
-              map.getData().containsKey("confirm-empty"));
+              map.getData().containsKey("confirm-empty"),
+              MemberRecords.parse(map.getData()).joinQueue());
       case StatefulSet set when isOfObservers(set) -> scaleObservers(set);
       case StatefulSet set -> {
         replicas = Optional.of(set.getSpec().getReplicas());
@@ -144,10 +147,14 @@ final class SimWriter implements UnmodelledWrites {
   }
 
   private WriteResult writeMembership(
-      MembershipRecord servers, boolean formed, String history, boolean asksIfEmpty) {
+      MembershipRecord servers,
+      boolean formed,
+      String history,
+      boolean asksIfEmpty,
+      JoinQueue joinQueue) {
     var desired =
         new MembershipRecord(
-            servers.voters(), servers.observers(), formed, 0, history, asksIfEmpty);
+            servers.voters(), servers.observers(), formed, 0, history, asksIfEmpty, joinQueue);
     writtenMembership = Optional.of(desired);
     if (seen.membership().filter(desired::hasSameContent).isPresent()) {
       return WriteResult.unchanged();
@@ -167,7 +174,8 @@ final class SimWriter implements UnmodelledWrites {
                             formed,
                             version,
                             history,
-                            asksIfEmpty))));
+                            asksIfEmpty,
+                            joinQueue))));
   }
 
   private WriteResult scale(StatefulSet set) {

@@ -13,6 +13,16 @@ public final class RecordedMemberships {
   /** Creates the record of an ensemble without a recorded version. */
   public static RecordedMembership of(
       List<ServerLine> servers, boolean formed, Optional<String> history, boolean adminOnLoopback) {
+    return of(servers, formed, history, adminOnLoopback, MemberRecords.NONE);
+  }
+
+  /** Creates the same record with entries for single members. */
+  public static RecordedMembership of(
+      List<ServerLine> servers,
+      boolean formed,
+      Optional<String> history,
+      boolean adminOnLoopback,
+      MemberRecords records) {
     return new RecordedMembership(
         servers,
         formed,
@@ -21,6 +31,6 @@ public final class RecordedMemberships {
         RecordedMembership.FALLBACK_VERSION,
         Optional.empty(),
         false,
-        MemberRecords.NONE);
+        records);
   }
 }

@@ -2,6 +2,7 @@ package dev.quorate.ensemble.desired;
 
 import dev.quorate.api.RetentionPolicy;
 import dev.quorate.ensemble.desired.object.ObjectMetadata;
+import dev.quorate.ensemble.desired.pod.JoinQueueTemplate;
 import dev.quorate.ensemble.desired.pod.MemberVolumes;
 import dev.quorate.ensemble.desired.pod.RevisionedPodTemplate;
 import dev.quorate.model.Ensemble;
@@ -23,6 +24,11 @@ final class MembersStatefulSet {
 
   static StatefulSet of(
       Ensemble ensemble, Role role, Topology topology, RevisionedPodTemplate pods) {
+    var numbering = ensemble.names().serverIdMapping();
+    boolean hasWaitingPods =
+        topology.data().memberRecords().joinQueue().waitingPods().keySet().stream()
+            .anyMatch(
+                id -> id.role() == role && numbering.isWithinReplicas(id, topology.replicas(role)));
     return new StatefulSetBuilder()
         .withMetadata(ObjectMetadata.of(ensemble, ensemble.names().statefulSet(role)))
         .withNewSpec()
@@ -37,7 +43,7 @@ final class MembersStatefulSet {
         .withNewSelector()
         .withMatchLabels(Labels.roleSelector(ensemble.names().cluster(), role))
         .endSelector()
-        .withTemplate(pods.template())
+        .withTemplate(hasWaitingPods ? JoinQueueTemplate.applyTo(pods.template()) : pods.template())
         .withVolumeClaimTemplates(MemberVolumes.pvcTemplates(ensemble, role))
         .endSpec()
         .build();

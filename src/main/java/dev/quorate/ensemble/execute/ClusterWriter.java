@@ -75,4 +75,12 @@ public interface ClusterWriter {
    * state that the plan was based on (invariant I8). Returns what changed, or empty if nothing did.
    */
   Optional<String> findChangeSincePlan();
+
+  /**
+   * Like {@link #findChangeSincePlan}, but the pods of members outside the configuration may have
+   * progressed in their start. A joining member's pod usually becomes ready during the write check.
+   */
+  default Optional<String> findChangeBeforeJoin() {
+    return findChangeSincePlan();
+  }
 }

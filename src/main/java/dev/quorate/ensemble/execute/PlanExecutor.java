@@ -109,8 +109,7 @@ public final class PlanExecutor {
       case Action.EvictPod evict -> withQuorumCheck(evict, writer, () -> writer.evictPod(evict));
       case Action.Reconfigure change ->
           withQuorumCheck(change, writer, () -> writer.reconfigure(change));
-      case Action.AddPod add ->
-          withPreconditions(add, writer, () -> writer.scaleStatefulSet(add, add.statefulSet()));
+      case Action.AddPod add -> withPreconditions(add, writer, () -> addPod(add, writer));
       case Action.GrowClaim grow -> withPreconditions(grow, writer, () -> writer.expandPvc(grow));
       case Action.OrphanPods orphan ->
           withPreconditions(orphan, writer, () -> writer.orphanPods(orphan));
@@ -132,6 +131,14 @@ public final class PlanExecutor {
               .andThen(
                   () -> withPreconditions(replace, writer, () -> writer.replaceVolumes(replace)));
     };
+  }
+
+  /** A member that leaves the join queue is a change, although its StatefulSet stays the same. */
+  private static WriteResult addPod(Action.AddPod add, ClusterWriter writer) {
+    var queued =
+        add.membership().map(Action.Apply::new).map(writer::apply).orElse(WriteResult.unchanged());
+    var scaled = queued.andThen(() -> writer.scaleStatefulSet(add, add.statefulSet()));
+    return scaled instanceof WriteResult.Unchanged ? queued : scaled;
   }
 
   private static WriteResult beginHistory(Action.BeginHistory begin, ClusterWriter writer) {
@@ -175,9 +182,9 @@ public final class PlanExecutor {
 
   private static WriteResult withPreconditions(
       Action action, ClusterWriter writer, Supplier<WriteResult> write) {
-    return writer
-        .findChangeSincePlan()
-        .map(change -> ActionDescription.skipped(action, change))
-        .orElseGet(write);
+    boolean addsMember =
+        action instanceof Action.Reconfigure reconfigure && reconfigure.addsMember();
+    var difference = addsMember ? writer.findChangeBeforeJoin() : writer.findChangeSincePlan();
+    return difference.map(change -> ActionDescription.skipped(action, change)).orElseGet(write);
   }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.observe;
 
+import dev.quorate.model.JoinQueue;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import io.fabric8.kubernetes.api.model.Container;
@@ -47,6 +48,7 @@ final class InjectedInitContainer {
     var annotations = NullSafe.annotations(pod.getMetadata());
     return name.equals(ResourceKeys.VOLUMES_CONTAINER)
         || name.equals(ResourceKeys.RESTORE_CONTAINER)
+        || name.equals(JoinQueue.CONTAINER)
         || List.of(annotations.getOrDefault(Labels.INIT_CONTAINERS, "").split(",")).contains(name)
         || annotations.getOrDefault(Labels.REVISION, "").endsWith(Labels.EDITED_SUFFIX)
         || statefulSet.stream()

@@ -228,14 +228,25 @@ public sealed interface Action permits Action.Disruptive, Action.Harmless {
     boolean removesVoter() {
       return change.leaving().stream().anyMatch(from.voters()::contains);
     }
+
+    /** Whether the change only adds servers that the configuration does not have. */
+    public boolean addsMember() {
+      return change.leaving().isEmpty()
+          && change.joining().stream().allMatch(line -> from.server(line.id()).isEmpty());
+    }
   }
 
   /**
-   * Scales up a StatefulSet to create the pod of a joining member. No running member is affected.
+   * Lets a new member start. That creates its pod together with those of the following members, or
+   * ends its wait in the join queue. No running member is affected.
    *
-   * @param statefulSet the StatefulSet with one more replica
+   * @param membership the membership ConfigMap, which is written first; empty if the join queue
+   *     stays the same
+   * @param statefulSet the StatefulSet with the replicas for all these pods
    */
-  record AddPod(MemberId member, StatefulSet statefulSet, String message) implements Disruptive {}
+  record AddPod(
+      MemberId member, Optional<ConfigMap> membership, StatefulSet statefulSet, String message)
+      implements Disruptive {}
 
   /**
    * Removes the pods of members that have left, after a real write has committed without them

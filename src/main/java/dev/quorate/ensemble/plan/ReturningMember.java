@@ -5,6 +5,7 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.PodReadinessIssue;
 import dev.quorate.ensemble.state.WarningEvent;
+import dev.quorate.model.JoinQueue;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -71,7 +72,9 @@ record ReturningMember(PendingTemplate change, ObservedMember member) {
   }
 
   private boolean hasPassed(Duration period, Instant since) {
-    return since.plus(period).isBefore(change.input().state().now());
+    var state = change.input().state();
+    var latest = state.now().minus(period);
+    return since.isBefore(latest) && !state.hasWaitedToJoinSince(member.id(), latest);
   }
 
   private static boolean isUnschedulable(PodFacts pod) {
@@ -130,6 +133,7 @@ record ReturningMember(PendingTemplate change, ObservedMember member) {
   }
 
   private static Stream<Container> containers(PodSpec spec) {
-    return Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream());
+    return Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream())
+        .filter(container -> !JoinQueue.CONTAINER.equals(container.getName()));
   }
 }

@@ -8,6 +8,7 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.planner.adoption.AdoptionPlanner;
+import dev.quorate.ensemble.planner.membership.JoinQueueSteps;
 import dev.quorate.ensemble.planner.membership.TopologyResolver;
 import dev.quorate.ensemble.planner.membership.UnscheduledSurvivor;
 import dev.quorate.ensemble.planner.repair.NextQuarantine;
@@ -92,7 +93,8 @@ public final class Planner {
     var records =
         new MemberRecords(
             NextQuarantine.of(ensemble, state, recent.dataComparison()),
-            NextSpread.of(ensemble, state));
+            NextSpread.of(ensemble, state),
+            state.memberRecords().joinQueue());
     var topology = TopologyResolver.resolve(ensemble, state, formationState, records);
     var builder = new PlanBuilder(ensemble, state, formationState, topology, intervals);
     var earlyPlan = DecisionOrder.earlyExit(ensemble, state, topology.isPresent(), builder);
@@ -156,7 +158,7 @@ public final class Planner {
 
   private Plan decide(PlanInput input, TemplateHold hold, PlanBuilder builder) {
     var recent = input.recent();
-    var result = hold.result();
+    var result = JoinQueueSteps.afterPreviousJoinIsRecorded(input, hold.result());
     var evictionPause = EvictionPause.findReason(input, result, recent);
     var effectiveInput =
         result.removesVoter() || evictionPause.isPresent() ? withoutEvictions(input) : input;

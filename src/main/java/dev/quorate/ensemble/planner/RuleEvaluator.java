@@ -6,6 +6,7 @@ import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.plan.PlanningRule;
 import dev.quorate.ensemble.plan.RuleResult;
 import dev.quorate.ensemble.plan.Stage;
+import dev.quorate.ensemble.planner.membership.JoinQueueSteps;
 import dev.quorate.ensemble.planner.volume.UrgentExpansion;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
@@ -33,7 +34,10 @@ record RuleEvaluator(List<PlanningRule> rules, DisruptionPolicy policy) {
         return policy
             .findBlocker(input, disruption)
             .map(policyHold ->
-                evaluateWhileHeld(input, policyHold, rules.subList(heldIndex, rules.size())))
+                JoinQueueSteps.removeWaitingPods(input, policyHold)
+                    .orElseGet(() ->
+                        evaluateWhileHeld(
+                            input, policyHold, rules.subList(heldIndex, rules.size()))))
             .map(held -> held instanceof RuleResult.Held ? withUrgentExpansion(input, held) : held)
             .orElse(disruption);
       }

@@ -305,4 +305,21 @@ public record ObservedState(
   public MemberRecords memberRecords() {
     return knownMembership().map(RecordedMembership::memberRecords).orElse(MemberRecords.NONE);
   }
+
+  /** Whether the member's pod was requested ahead of its turn to join, and must still wait. */
+  public boolean waitsToJoin(MemberId id) {
+    return memberRecords().joinQueue().waitingPods().containsKey(id)
+        && isWithinReplicas(id)
+        && member(id).server().ifKnown().isEmpty();
+  }
+
+  /** Whether the member has been in the join queue since then. That wait counts for no deadline. */
+  public boolean hasWaitedToJoinSince(MemberId id, Instant time) {
+    return waitsToJoin(id)
+        || memberRecords()
+            .joinQueue()
+            .startTime(id)
+            .filter(start -> !start.isBefore(time))
+            .isPresent();
+  }
 }

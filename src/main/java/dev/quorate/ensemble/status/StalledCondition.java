@@ -60,7 +60,7 @@ final class StalledCondition {
     int deadline = planned.validated().ensemble().rollout().progressDeadlineSeconds();
     Instant latest = input.state().now().minusSeconds(deadline);
     return input.health().values().stream()
-        .filter(h -> !input.isReady(h.id()))
+        .filter(h -> !input.isReady(h.id()) && !input.state().hasWaitedToJoinSince(h.id(), latest))
         .filter(h -> input.pod(h.id()).filter(pod -> becameUnreadyBefore(pod, latest)).isPresent())
         .map(h ->
             ConditionValue.ofTrue(

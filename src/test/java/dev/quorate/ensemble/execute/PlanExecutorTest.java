@@ -151,7 +151,7 @@ class PlanExecutorTest {
             List.of(),
             "zk-2 leaves");
     execute(leave);
-    execute(new Action.AddPod(new MemberId(4), set(4), "zk-3 is made"));
+    execute(new Action.AddPod(new MemberId(4), Optional.empty(), set(4), "zk-3 is made"));
     writer.difference = Optional.of("the spec has changed");
     execute(leave);
     assertThat(writer.calls)

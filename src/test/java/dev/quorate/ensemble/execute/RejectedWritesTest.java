@@ -166,4 +166,16 @@ class RejectedWritesTest {
   void pruneActionRejectsAnUnknownKind() {
     assertThatIllegalArgumentException().isThrownBy(() -> new Action.Prune("Secret", "zk", "uid"));
   }
+
+  @Test
+  void onlyAJoinToleratesThatNewPodsKeepStarting() {
+    var steps = new PlannerFixture();
+    execute(steps.plan(Ensembles.of(5).build(), ObservedStates.healthy(3).synced(4)), "nothing");
+    assertThat(calls)
+        .containsSequence("checkRemainingVoters", "findChangeBeforeJoin", "reconfigure");
+    calls.clear();
+    execute(steps.plan(Ensembles.three(), ObservedStates.healthy(5)), "nothing");
+    assertThat(calls)
+        .containsSequence("checkRemainingVoters", "findChangeSincePlan", "reconfigure");
+  }
 }

@@ -93,7 +93,7 @@ class DisruptionPolicyTest {
   /** A maintenance window delays new members as well as restarts. */
   @Test
   void addingAMemberIsBlocked() {
-    assertBlocked(Ensembles.of(5).build(), ObservedStates.healthy(3), "make 4 pods");
+    assertBlocked(Ensembles.of(5).build(), ObservedStates.healthy(3), "make 5 pods");
   }
 
   @Test
@@ -131,7 +131,7 @@ class DisruptionPolicyTest {
     lines.add(unmanaged);
     var away = ObservedStates.healthy(3).committed(new QuorumConfig(9L << 32, lines)).formed();
     var five = Ensembles.of(5).build();
-    assertThat(unblocked.nextSteps(five, away)).containsExactly("make 4 pods");
+    assertThat(unblocked.nextSteps(five, away)).containsExactly("make 5 pods");
     assertThat(blocked.nextSteps(five, away))
         .containsExactly("wait for VoterNotSynced server.7", "wait for Paused");
   }
@@ -160,7 +160,7 @@ class DisruptionPolicyTest {
   void scalingNeverPausesAtTwoVoters() {
     assertNotBlocked(THREE, ObservedStates.healthy(2), "make 3 pods");
     assertNotBlocked(Ensembles.of(1).build(), ObservedStates.healthy(2), "leave [2]");
-    assertBlocked(THREE, ObservedStates.healthy(1), "make 2 pods");
+    assertBlocked(THREE, ObservedStates.healthy(1), "make 3 pods");
     assertBlocked(Ensembles.of(1).build(), ObservedStates.healthy(3), "leave [3]");
   }
 

@@ -38,7 +38,7 @@ class EphemeralRestartTest {
 
   @Test
   void scalingUpComesBeforeTheRestart() {
-    assertThat(nextSteps(3, 1)).containsExactly("make 2 pods");
+    assertThat(nextSteps(3, 1)).containsExactly("make 3 pods");
   }
 
   @Test

@@ -7,7 +7,9 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.JoinQueue;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.MemberRecords;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.Role;
@@ -78,6 +80,11 @@ public final class FakeEnsemble {
   private Plan reconcile(Ensemble ensemble) {
     states.publishedPlan(publishedSteps.map(a -> a.outline().lines()).orElse(List.of()));
     var plan = steps.planWithActualRevisions(ensemble, states);
+    if (!states.build().memberRecords().joinQueue().equals(JoinQueue.EMPTY)) {
+      // The next member starts only after the routine update of the membership ConfigMap.
+      states.memberRecords(steps.lastTopology().data().memberRecords());
+      plan = steps.planWithActualRevisions(ensemble, states);
+    }
     if (plan.pendingSteps()
         instanceof Probed.Known<Optional<PendingSteps>>(Optional<PendingSteps> pendingSteps)) {
       publishedSteps = pendingSteps;
@@ -98,6 +105,7 @@ public final class FakeEnsemble {
       case Action.AddPod a -> {
         startedSteps.add("Add " + NAMES.pod(a.member()));
         scale(a.member().role(), a.statefulSet().getSpec().getReplicas());
+        a.membership().ifPresent(map -> states.memberRecords(MemberRecords.parse(map.getData())));
         start(ensemble, a.member());
       }
       case Action.RemovePods a -> {

@@ -43,7 +43,7 @@ class KnownOperatorFailuresTest {
     assertThat(steps.configuredServers())
         .containsExactly("1 participant", "2 participant", "3 participant");
     assertThat(next(5, ObservedStates.healthy(3).withoutFormedRecord()))
-        .containsExactly("make 4 pods");
+        .containsExactly("make 5 pods");
     assertThat(steps.lastTopology().formed()).isTrue();
     assertThat(next(1, ObservedStates.healthy(3).withoutFormedRecord()).getFirst())
         .startsWith("leave [3]");

@@ -42,7 +42,7 @@ public class ObserversTest {
 
   @Test
   void observerJoinsAndNeverGetsAVote() {
-    assertThat(next(2, ObservedStates.healthy(3))).containsExactly("make 1 pods");
+    assertThat(next(2, ObservedStates.healthy(3))).containsExactly("make 2 pods");
     assertThat(next(2, ObservedStates.healthy(3).observerReplicas(1).syncing(101)))
         .containsExactly("wait for AddingMember zk-observer-0");
     assertThat(next(2, ObservedStates.healthy(3).observerReplicas(1).synced(101)))
@@ -57,7 +57,7 @@ public class ObserversTest {
   @Test
   void votersJoinBeforeObservers() {
     var both = Ensembles.of(5).observers(1).build();
-    assertThat(steps.nextSteps(both, ObservedStates.healthy(3))).containsExactly("make 4 pods");
+    assertThat(steps.nextSteps(both, ObservedStates.healthy(3))).containsExactly("make 5 pods");
   }
 
   @Test

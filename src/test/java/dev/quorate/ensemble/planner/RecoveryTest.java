@@ -196,7 +196,7 @@ class RecoveryTest {
     var state = restoredAlone().revision(PlannerFixture.revisions(ensemble).voters()).build();
 
     assertThat(steps.nextSteps(ensemble, state, RecentObservations.NONE.withRecovering(true)))
-        .containsExactly("make 2 pods");
+        .containsExactly("make 3 pods");
   }
 
   /** Kubernetes would delete the last copy of the data as soon as the pod has stopped. */

@@ -389,7 +389,7 @@ class RepairTest {
     assertThat(steps.nextSteps(one, alone)).containsExactly("wait for ReplacingMember zk-0");
     assertThat(steps.plan(one, alone).stage().message())
         .contains("only copy of the data", "set spec.replicas to 3 first");
-    assertThat(next(alone)).containsExactly("make 2 pods");
+    assertThat(next(alone)).containsExactly("make 3 pods");
   }
 
   @Test

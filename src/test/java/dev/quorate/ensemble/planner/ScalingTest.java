@@ -50,8 +50,8 @@ class ScalingTest {
   }
 
   @Test
-  void createsOneJoinerPodFirstWithoutRecordingIt() {
-    assertThat(next(5, ObservedStates.healthy(3))).containsExactly("make 4 pods");
+  void createsTheNewPodsFirstWithoutListingTheirMembers() {
+    assertThat(next(5, ObservedStates.healthy(3))).containsExactly("make 5 pods");
     assertThat(configuredServers())
         .containsExactly("1 participant", "2 participant", "3 participant");
     assertThat(steps.lastTopology().voterReplicas()).isEqualTo(3);
@@ -88,7 +88,7 @@ class ScalingTest {
     assertThat(configuredServers())
         .containsExactly("1 participant", "2 participant", "3 participant");
     assertThat(next(5, ObservedStates.healthy(3).synced(4).replicas(3)))
-        .containsExactly("make 4 pods");
+        .containsExactly("make 5 pods");
     assertThat(configuredServers())
         .containsExactly("1 participant", "2 participant", "3 participant");
   }

@@ -246,7 +246,7 @@ class StorageClassChangeTest {
   void joinerIsCreatedOnlyAfterTheTemplatesHaveTheNewClass() {
     var five = ensemble(5, "10Gi", "fast");
     assertThat(next(five, standard().build())).containsExactly(REPLACE_SET);
-    assertThat(next(five, replaced().build())).containsExactly("make 4 pods of class fast");
+    assertThat(next(five, replaced().build())).containsExactly("make 5 pods of class fast");
   }
 
   // A new size at the same time

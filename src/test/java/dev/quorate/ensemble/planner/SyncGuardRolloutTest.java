@@ -38,12 +38,12 @@ class SyncGuardRolloutTest {
   void threeVotersRestartBeforeTheyGrow() {
     assertThat(next(Ensembles.of(5), 3, 2)).containsExactly("evict zk-1");
     assertThat(next(Ensembles.of(3).observers(1), 3, 2)).containsExactly("evict zk-1");
-    assertThat(next(Ensembles.of(5), 3)).containsExactly("make 4 pods");
+    assertThat(next(Ensembles.of(5), 3)).containsExactly("make 5 pods");
   }
 
   @Test
   void theOnlyVoterGrowsWithoutAnOutage() {
-    assertThat(next(Ensembles.of(5), 1, 1)).containsExactly("make 2 pods");
+    assertThat(next(Ensembles.of(5), 1, 1)).containsExactly("make 5 pods");
     assertThat(next(Ensembles.of(1).observers(3), 1, 1)).doesNotContain("evict zk-0");
   }
 

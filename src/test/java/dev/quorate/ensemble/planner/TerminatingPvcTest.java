@@ -29,7 +29,7 @@ class TerminatingPvcTest {
 
   @Test
   void scalingUpComesBeforeTheRestart() {
-    assertThat(next(Ensembles.of(3), 1)).containsExactly("make 2 pods");
+    assertThat(next(Ensembles.of(3), 1)).containsExactly("make 3 pods");
     assertThat(next(Ensembles.of(3), 3).getFirst()).startsWith("evict zk-0");
   }
 

@@ -217,8 +217,8 @@ class VolumeExpansionRuleTest {
   @Test
   void doesNothingWhileTheMembershipChanges() {
     var five = Ensembles.of(5).storage(Ensembles.persistent("20Gi")).build();
-    assertThat(next(five, volumes().build())).containsExactly("make 4 pods");
-    assertThat(next(five, volumes().allProvisioned("20Gi").build())).containsExactly("make 4 pods");
+    assertThat(next(five, volumes().build())).containsExactly("make 5 pods");
+    assertThat(next(five, volumes().allProvisioned("20Gi").build())).containsExactly("make 5 pods");
   }
 
   // Failures

@@ -9,6 +9,7 @@ import dev.quorate.model.JobImage;
 import dev.quorate.model.RestoreSource;
 import dev.quorate.model.TlsStage;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.JoinQueues;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.TlsSecrets;
 import java.util.List;
@@ -62,5 +63,15 @@ class StalledConditionTest {
     assertThat(stalled(encrypted, TlsSecrets.addTo(withoutSecrets, encrypted, new String[0])))
         .returns("True", Condition::status)
         .returns("CertificatesLost", Condition::reason);
+  }
+
+  @Test
+  void timeInTheJoinQueueDoesNotCountTowardsTheDeadline() {
+    var five = Ensembles.of(5).build();
+    var states = ObservedStates.healthy(4).replicas(5);
+
+    assertThat(stalled(five, JoinQueues.waiting(states, 5)).status()).isEqualTo("False");
+    assertThat(stalled(five, JoinQueues.started(states, 5, 900)).status()).isEqualTo("False");
+    assertThat(stalled(five, JoinQueues.started(states, 5, 901)).status()).isEqualTo("True");
   }
 }

@@ -4,7 +4,6 @@ import dev.quorate.ensemble.desired.object.PodParts;
 import dev.quorate.model.Labels;
 import dev.quorate.model.ResourceKeys;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 
@@ -26,7 +25,7 @@ final class BootstrapTemplate {
     return new PodTemplateSpecBuilder(template)
         .editSpec()
         // Added last, because other init containers may have to make the volumes readable first.
-        .addToInitContainers(volumeCheckContainer(serverContainer(template)))
+        .addToInitContainers(volumeCheckContainer(template))
         .editMatchingContainer(ServerContainer::isServer)
         .addToEnv(PodParts.envVar("QUORATE_BOOTSTRAP_DIR", PATH))
         .addToVolumeMounts(PodParts.mount(VOLUME, PATH))
@@ -44,27 +43,10 @@ final class BootstrapTemplate {
         .build();
   }
 
-  private static Container serverContainer(PodTemplateSpec template) {
-    return template.getSpec().getContainers().stream()
-        .filter(container -> ResourceKeys.SERVER_CONTAINER.equals(container.getName()))
-        .findFirst()
-        .orElseThrow();
-  }
-
-  /**
-   * Copies the server container, so that it sees the volumes as the server will, including what an
-   * overlay added.
-   */
-  private static Container volumeCheckContainer(Container server) {
-    return new ContainerBuilder(server)
-        .withName(ResourceKeys.VOLUMES_CONTAINER)
+  private static Container volumeCheckContainer(PodTemplateSpec template) {
+    return ServerContainer.copyAsInitContainer(template, ResourceKeys.VOLUMES_CONTAINER)
         .addToCommand("tell-volumes", TERMINATION_LOG)
         .withTerminationMessagePath(TERMINATION_LOG)
-        .withPorts()
-        .withLifecycle(null)
-        .withStartupProbe(null)
-        .withLivenessProbe(null)
-        .withReadinessProbe(null)
         .build();
   }
 }

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 
@@ -64,5 +65,24 @@ final class ServerContainer {
         .withDrop("ALL")
         .endCapabilities()
         .build();
+  }
+
+  /**
+   * Copies the server container, so that an init container has its image, volumes and security
+   * context, including what an overlay added.
+   */
+  static ContainerBuilder copyAsInitContainer(PodTemplateSpec template, String name) {
+    var server =
+        template.getSpec().getContainers().stream()
+            .filter(container -> ResourceKeys.SERVER_CONTAINER.equals(container.getName()))
+            .findFirst()
+            .orElseThrow();
+    return new ContainerBuilder(server)
+        .withName(name)
+        .withPorts()
+        .withLifecycle(null)
+        .withStartupProbe(null)
+        .withLivenessProbe(null)
+        .withReadinessProbe(null);
   }
 }

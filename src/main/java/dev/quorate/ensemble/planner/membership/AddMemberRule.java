@@ -22,7 +22,8 @@ import java.util.Optional;
  * Adds desired members that are not yet in the dynamic configuration. A member joins in three
  * steps: its pod is created, it syncs from the leader without a vote (invariant I4), and only then
  * is it added to the configuration. Members join one at a time, voters first, and only while all
- * voters are synced.
+ * voters are synced. The pods of later members are created early, and wait ({@link
+ * JoinQueueSteps}).
  */
 public final class AddMemberRule implements PlanningRule {
   private static final Duration NORMAL_BINDING_TIME = Duration.ofMinutes(1);
@@ -44,10 +45,14 @@ public final class AddMemberRule implements PlanningRule {
     if (StatefulSetScaling.isReadyToJoin(input.state(), joiner)) {
       return promote(input, joiner);
     }
-    int liveReplicas = input.state().replicas(joiner.role());
     if (input.state().isWithinReplicas(joiner)) {
-      return waitUntilSynced(input, joiner);
+      return recreateBrokenPod(input, joiner)
+          .orElseGet(() ->
+              input.state().waitsToJoin(joiner)
+                  ? start(input, joiner, " is next to join and has no vote yet")
+                  : waitUntilSynced(input, joiner));
     }
+    int liveReplicas = input.state().replicas(joiner.role());
     return checkIdConflict(input, joiner, liveReplicas).orElseGet(() -> createPod(input, joiner));
   }
 
@@ -134,26 +139,32 @@ public final class AddMemberRule implements PlanningRule {
       return RuleResult.waitFor(
           stage(input, joiner, summary), Reason.ADDING_MEMBER, input.podName(joiner), summary);
     }
-    String summary = input.podName(joiner) + " is being created and has no vote yet";
+    return start(input, joiner, " is being created and has no vote yet");
+  }
+
+  private static RuleResult start(PlanInput input, MemberId joiner, String description) {
+    String summary = input.podName(joiner) + description;
     return new RuleResult.Disrupt(
-        stage(input, joiner, summary),
-        new Action.AddPod(
-            joiner,
-            StatefulSetScaling.withReplicas(joiner.role(), input, replicasIncluding(input, joiner)),
-            summary));
+        stage(input, joiner, summary), JoinQueueSteps.start(input, joiner, summary));
+  }
+
+  private static Optional<RuleResult> recreateBrokenPod(PlanInput input, MemberId joiner) {
+    return BrokenPods.findPodToReplace(input)
+        .map(delete ->
+            new RuleResult.Act(
+                stage(input, joiner, "recreating a pod that never started"), delete));
   }
 
   private static RuleResult waitUntilSynced(PlanInput input, MemberId joiner) {
-    var broken = BrokenPods.findPodToReplace(input);
-    if (broken.isPresent()) {
-      return new RuleResult.Act(
-          stage(input, joiner, "recreating a pod that never started"), broken.get());
-    }
     var health = MemberHealthCheck.of(input.state().member(joiner), input.state());
     String summary =
         "waiting for %s to copy the leader's data before it joins: %s"
             .formatted(input.podName(joiner), health.message());
-    boolean late = isPodOlderThan(input, joiner, deadline(input));
+    boolean late =
+        isPodOlderThan(input, joiner, deadline(input))
+            && !input
+                .state()
+                .hasWaitedToJoinSince(joiner, input.state().now().minus(deadline(input)));
     String message = late ? summary + "; " + deadlineMessage(input, joiner) : summary;
     if (isPodOlderThan(input, joiner, NORMAL_BINDING_TIME)) {
       message += StorageClassMismatchRule.describeUnboundPvc(input, joiner);

@@ -12,6 +12,7 @@ import dev.quorate.ensemble.state.health.FormationState;
 import dev.quorate.ensemble.state.health.MembershipDiff;
 import dev.quorate.ensemble.state.health.PodReadiness;
 import dev.quorate.model.Ensemble;
+import dev.quorate.model.JoinQueue;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.MemberRecords;
 import dev.quorate.model.QuorumConfig;
@@ -55,7 +56,8 @@ public final class TopologyResolver {
       MemberRecords updated) {
     var records =
         NewHistoryProgress.findReadyToStart(ensemble, state).isPresent()
-            ? new MemberRecords(MemberRecords.NONE.quarantine(), updated.spread())
+            ? new MemberRecords(
+                MemberRecords.NONE.quarantine(), updated.spread(), updated.joinQueue())
             : updated;
     return resolveServers(ensemble, state, formationState)
         .map(servers -> buildTopology(servers, ensemble, state, formationState, records));
@@ -74,6 +76,13 @@ public final class TopologyResolver {
             : replicas(Role.VOTER, servers, ensemble, state);
     var addresses = VoterAddresses.of(ensemble, state);
     var tls = NextTlsStage.of(ensemble, state);
+    boolean asksIfEmpty = needsEmptyConfirmation(ensemble, state, formationState);
+    // A waiting pod could neither confirm that it is empty, nor take part in a bootstrap.
+    var joinQueue =
+        asksIfEmpty || !formationState.isFormed()
+            ? JoinQueue.EMPTY
+            : JoinQueueSteps.prune(
+                records.joinQueue(), ensemble, state, managedIds(servers, ensemble));
     return new Topology(
         voters,
         replicas(Role.OBSERVER, servers, ensemble, state),
@@ -95,8 +104,8 @@ public final class TopologyResolver {
             state.history().filter(_ -> formationState.isFormed()),
             NewHistoryProgress.isRestoring(ensemble, state),
             state.lastKnownVersion(),
-            needsEmptyConfirmation(ensemble, state, formationState),
-            records),
+            asksIfEmpty,
+            records.with(joinQueue)),
         VoterAddresses.podDnsMode(ensemble, state, voters, addresses.keySet()));
   }
 

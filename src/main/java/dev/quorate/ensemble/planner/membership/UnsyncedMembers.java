@@ -18,7 +18,7 @@ public final class UnsyncedMembers {
   public static List<Blocker> blockers(PlanInput input) {
     return Stream.concat(
             input.health().values().stream()
-                .filter(UnsyncedMembers::needsWaiting)
+                .filter(h -> needsWaiting(input, h))
                 .map(h -> Blocker.of(h.reason(), input.podName(h.id()), h.message())),
             UnmanagedVoterRule.blockers(input).stream())
         .toList();
@@ -27,16 +27,19 @@ public final class UnsyncedMembers {
   public static String describe(PlanInput input) {
     String members =
         input.health().values().stream()
-            .filter(UnsyncedMembers::needsWaiting)
+            .filter(h -> needsWaiting(input, h))
             .map(h -> input.podName(h.id()) + ": " + h.message())
             .collect(Collectors.joining("; "));
     return members.isEmpty() ? "every member is synced" : members;
   }
 
   /**
-   * A synced member without a vote waits for the operator, so the operator does not wait for it.
+   * A queued member, or a synced one without a vote, waits for the operator, so the operator does
+   * not wait for it.
    */
-  private static boolean needsWaiting(MemberHealth health) {
-    return !health.isSynced() && health.reason() != Reason.MEMBER_WITHOUT_VOTE;
+  private static boolean needsWaiting(PlanInput input, MemberHealth health) {
+    return !health.isSynced()
+        && health.reason() != Reason.MEMBER_WITHOUT_VOTE
+        && !input.state().waitsToJoin(health.id());
   }
 }

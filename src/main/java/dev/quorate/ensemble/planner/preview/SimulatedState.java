@@ -66,6 +66,9 @@ record SimulatedState(PlanInput input, ObservedState state) {
     if (state.quorum().external().contains(id)) {
       return state.member(id);
     }
+    if (state.waitsToJoin(id)) {
+      return member.withoutPod();
+    }
     boolean hasReplica = state.isWithinReplicas(id);
     boolean stays = state.member(id).pod().filter(pod -> !pod.terminating()).isPresent();
     return hasReplica || stays || input.committedConfig().server(id).isPresent()
@@ -97,8 +100,9 @@ record SimulatedState(PlanInput input, ObservedState state) {
                   .findFirst()
                   .orElseThrow());
       case Action.Reconfigure a -> afterReconfiguration(a.change());
+      // Each member is a separate step, so the pods that wait for their turn are left out.
       case Action.AddPod a ->
-          afterScaling(a.member().role(), a.statefulSet().getSpec().getReplicas());
+          afterScaling(a.member().role(), state.numbering().ordinal(a.member()) + 1);
       case Action.RemovePods a ->
           afterScaling(a.members().getFirst().role(), a.statefulSet().getSpec().getReplicas());
       case Action.GrowClaim a ->

@@ -3,9 +3,11 @@ package dev.quorate.ensemble.planner.repair;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.ensemble.state.ObservedMember;
+import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.health.EphemeralData;
+import dev.quorate.model.MemberId;
 import dev.quorate.model.NewHistoryRequest;
 import java.time.Duration;
 import java.util.Optional;
@@ -31,6 +33,9 @@ public final class PodStartRetry {
    * for CPU.
    */
   private static final Duration SERVER_START_TIMEOUT = Duration.ofSeconds(12);
+
+  /** The kubelet may not have had the new membership ConfigMap at the first sync. */
+  private static final Duration JOIN_QUEUE_TIMEOUT = Duration.ofSeconds(1);
 
   private static final int REFRESH_INTERVAL_SECONDS = 5;
 
@@ -70,13 +75,22 @@ public final class PodStartRetry {
   private static Stream<Action> retryStuckStarts(PlanInput input) {
     return input.state().members().values().stream()
         .filter(member -> member.server().ifKnown().isEmpty())
-        .flatMap(member -> member.pod().stream())
-        .filter(pod -> !pod.terminating() && pod.placement().node().isPresent())
-        .flatMap(
-            pod -> retry(pod, Duration.between(pod.createdAt(), input.state().now())).stream());
+        .flatMap(member ->
+            member
+                .pod()
+                .filter(pod -> !pod.terminating() && pod.placement().node().isPresent())
+                .flatMap(pod -> retry(input.state(), member.id(), pod))
+                .stream());
   }
 
-  private static Optional<Action> retry(PodFacts pod, Duration age) {
+  /** A pod in the join queue sees that its turn has come only after a sync. */
+  private static Optional<Action> retry(ObservedState state, MemberId id, PodFacts pod) {
+    var turn = state.memberRecords().joinQueue().startTime(id);
+    if (turn.isPresent() && pod.ip().isPresent() && pod.phase() == PodFacts.Phase.PENDING) {
+      var elapsed = elapsedRetryStep(JOIN_QUEUE_TIMEOUT, Duration.between(turn.get(), state.now()));
+      return syncOnce(pod, elapsed.orElse("0s"));
+    }
+    var age = Duration.between(pod.createdAt(), state.now());
     return findTimeout(pod)
         .flatMap(timeout -> elapsedRetryStep(timeout, age))
         .flatMap(elapsed -> syncOnce(pod, elapsed));

@@ -4,6 +4,7 @@ import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.PodFacts.ContainerState;
 import dev.quorate.ensemble.state.PodFacts.Exit;
 import dev.quorate.ensemble.state.PodReadinessIssue;
+import dev.quorate.model.JoinQueue;
 import dev.quorate.model.MemberId;
 import dev.quorate.model.Reason;
 import dev.quorate.model.ResourceKeys;
@@ -35,6 +36,12 @@ record InitContainerCheck(
           Reason.IMAGE_UNAVAILABLE,
           "the image of init container %s cannot be pulled (%s): %s"
               .formatted(otherContainer.name(), reason, message));
+    }
+    if (JoinQueue.CONTAINER.equals(otherContainer.name())
+        && otherContainer.state() instanceof ContainerState.Running) {
+      return problem(
+          Reason.POD_STARTING,
+          "the member waits for its turn, because new members join one at a time");
     }
     var exit = otherContainer.latestExit();
     if (exit.isPresent()) {

@@ -76,7 +76,7 @@ final class CureTable {
               .from("{config: {autopurge.snapRetainCount: 100}}"),
           cure("DiskFull", LARGER_VOLUME, ofAnyVoters(DISK_FULL)).then(startsWith("grow data-zk-")),
           notApplicable("DiskHangs", "spec.storage.log", "the field only tells which path to test"),
-          cure("FewVoters", "{replicas: 3}", ofOnlyVoter(SERVING)).then(startsWith("make 2 pods")),
+          cure("FewVoters", "{replicas: 3}", ofOnlyVoter(SERVING)).then(startsWith("make 3 pods")),
           cure(
               "FewVoters",
               "{pod: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname}]}}}}",
@@ -156,7 +156,7 @@ final class CureTable {
               "RecordTooLarge",
               "spec.config.jute.maxbuffer",
               "scenario.LargeRecordsIT#outageAtZooKeeperDefaultLimitIsDiagnosedAndAdviceFixesIt"),
-          cure("RequestQueue", OBSERVERS, ofAll(OVERLOADED)).then(startsWith("make 1 pods")),
+          cure("RequestQueue", OBSERVERS, ofAll(OVERLOADED)).then(startsWith("make 2 pods")),
           cure("RulesNotEvaluated", NO_JVM_OPTION, ofAll(SERVING)).from(JVM_OPTION),
           cure("SessionsExpiring", "{config: {minSessionTimeout: 10000}}", ofAll(OVERLOADED)),
           cure("SlowElection", "{config: {cnxTimeout: null}}", ofAll(SERVING), ofAll(ELECTING))
@@ -167,7 +167,7 @@ final class CureTable {
               "SlowLogDisk",
               "spec.storage.log",
               "the field is immutable, and the runbook links to a migration"),
-          cure("SlowReads", OBSERVERS, ofAll(OVERLOADED)).then(startsWith("make 1 pods")),
+          cure("SlowReads", OBSERVERS, ofAll(OVERLOADED)).then(startsWith("make 2 pods")),
           cure("SlowSnapshots", "{config: {snapshot.compression.method: snappy}}", ofAll(SERVING)),
           cure("SlowSnapshots", "{config: {snapshot.compression.method: snappy}}", ofAll(SLOW_DATA))
               .then(CureTable::needsHigherInitLimit),
