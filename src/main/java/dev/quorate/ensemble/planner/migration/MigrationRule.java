@@ -40,6 +40,16 @@ public final class MigrationRule implements PlanningRule {
         .orElseGet(RuleResult::notApplicable);
   }
 
+  /** Never returns "not applicable", because a later rule would give a synced member its vote. */
+  @Override
+  public RuleResult evaluateWhileHeld(PlanInput input) {
+    var healed = new HealRule().evaluate(input);
+    return healed instanceof RuleResult.Act || healed instanceof RuleResult.Wait
+        ? healed
+        : new RuleResult.Report(
+            input.stage(Reason.MOVING, "the next step is held back"), List.of());
+  }
+
   private static RuleResult nextStep(PlanInput input, Migration migration) {
     var problem =
         MigrationChecks.checkAllServersInSpec(input.ensemble(), input.state())

@@ -15,7 +15,9 @@ import dev.quorate.ensemble.state.SourceEnsembleFacts;
 import dev.quorate.ensemble.state.health.MembershipDrift;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.EnsembleOrigin;
+import dev.quorate.model.JoinQueue;
 import dev.quorate.model.MemberId;
+import dev.quorate.model.MemberRecords;
 import dev.quorate.model.Migration;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceNames;
@@ -28,6 +30,7 @@ import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.RecordedMemberships;
 import dev.quorate.zookeeper.Login;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -294,5 +297,46 @@ class MigrationTest {
     assertThat(plan.blockers().stream().flatMap(blocker -> blocker.sourceRequest().stream()))
         .containsExactly(expected);
     assertThat(SourceRequest.parseLegacyMessage(plan.stage().message())).contains(expected);
+  }
+
+  /** The first member follows the source, and the other two are in the join queue. */
+  private static ObservedStates queued() {
+    var servers = new ArrayList<>(SOURCE_SERVERS);
+    servers.add(NAMES.serverLine(new MemberId(11), Role.OBSERVER));
+    var queue = new JoinQueue(Map.of(new MemberId(12), "zk-1", new MemberId(13), "zk-2"), Map.of());
+    var recorded =
+        RecordedMemberships.of(
+            servers, true, Optional.empty(), false, MemberRecords.NONE.with(queue));
+    return following(config(VERSION, 1, 2, 3))
+        .creating(12)
+        .creating(13)
+        .membership(Probed.known(Optional.of(recorded)));
+  }
+
+  /** No member joins before all follow, so a queue that waited for a join would never move. */
+  @Test
+  void nextServerStartsWhenThePreviousOneFollowsTheSource() {
+    var plan =
+        steps.plan(FOLLOWING, observe(queued(), source(config(VERSION, 1, 2, 3), 1, 1, 2, 3)));
+
+    assertThat(plan.actions().getLast())
+        .isInstanceOfSatisfying(
+            Action.AddPod.class,
+            add ->
+                assertThat(add.membership().orElseThrow().getData())
+                    .containsEntry(JoinQueue.WAITING_KEY, "13=zk-2\n"));
+  }
+
+  @Test
+  void noMemberGetsAVoteWhileTheStartOfTheNextOneIsHeldBack() {
+    var held = Ensembles.of(3).withOrigin(FOLLOWING.names().origin()).requireApproval().build();
+    var source = source(config(VERSION, 1, 2, 3), 1, 1, 2, 3);
+
+    assertThat(steps.nextSteps(held, observe(queued(), source)))
+        .containsExactly("keep 1 pods, not [12, 13]");
+    assertThat(
+            steps.nextSteps(
+                held, observe(queued().replicas(1).podMissing(12).podMissing(13), source)))
+        .containsExactly("wait for WaitingForApproval");
   }
 }
