@@ -21,7 +21,6 @@ import io.fabric8.kubernetes.api.Pluralize;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -38,9 +37,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -222,8 +221,7 @@ public final class KubernetesWriter implements ClusterWriter {
     return attempt(
         action,
         () -> {
-          if (action.allowed()
-              && !currentPodVersions().keySet().equals(observedPodVersions().keySet())) {
+          if (action.allowed() && !comparePods().hasSameUids()) {
             return ActionDescription.skipped(action, "the member pods have changed");
           }
           String allowed = Boolean.toString(action.allowed());
@@ -355,6 +353,15 @@ public final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public Optional<String> findChangeSincePlan() {
+    return findChange(PodComparison::isUnchanged);
+  }
+
+  @Override
+  public Optional<String> findChangeBeforeJoin() {
+    return findChange(PodComparison::allowsJoin);
+  }
+
+  private Optional<String> findChange(Predicate<PodComparison> podsAreAsPlanned) {
     var resource = readResource().orElse(null);
     if (resource == null) {
       return Optional.of(DELETED);
@@ -372,7 +379,7 @@ public final class KubernetesWriter implements ClusterWriter {
         .isPresent()) {
       return Optional.of("the restore or recovery was canceled");
     }
-    return currentPodVersions().equals(observedPodVersions())
+    return podsAreAsPlanned.test(comparePods())
         ? findChangedObject().or(this::findExpiredObservation)
         : Optional.of("the member pods have changed");
   }
@@ -431,25 +438,16 @@ public final class KubernetesWriter implements ClusterWriter {
         .build();
   }
 
-  private Map<String, String> currentPodVersions() {
-    Map<String, String> pods = new TreeMap<>();
-    for (Pod pod :
+  private PodComparison comparePods() {
+    return PodComparison.of(
+        state,
         client
             .pods()
             .inNamespace(namespace())
             .withLabels(Labels.clusterSelector(ensemble.names().cluster()))
             .withLabel(Labels.ROLE)
             .list()
-            .getItems()) {
-      pods.put(pod.getMetadata().getUid(), pod.getMetadata().getResourceVersion());
-    }
-    return pods;
-  }
-
-  private Map<String, String> observedPodVersions() {
-    Map<String, String> pods = new TreeMap<>();
-    state.pods().forEach(pod -> pods.put(pod.uid(), pod.resourceVersion()));
-    return pods;
+            .getItems());
   }
 
   private WriteResult delete(String plural, String name, String uid, String resourceVersion) {
