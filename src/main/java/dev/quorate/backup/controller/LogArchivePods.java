@@ -4,6 +4,7 @@ import dev.quorate.api.ZookeeperBackupSchedule;
 import dev.quorate.ensemble.desired.pod.BackupPod;
 import dev.quorate.ensemble.lookup.CachedEnsemble;
 import dev.quorate.ensemble.lookup.EnsembleLookup;
+import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.ConditionValue;
@@ -82,12 +83,52 @@ record LogArchivePods(
     return switch (ensembles.find(schedule, schedule.getSpec().clusterRef())) {
       case EnsembleLookup.Result.Found(CachedEnsemble cached) ->
           reconcile(schedule, cached, ownedPods);
-      case EnsembleLookup.Result.NotFound(ConditionValue condition) -> Optional.of(condition);
+      case EnsembleLookup.Result.NotFound(ConditionValue condition) ->
+          Optional.of(stopAfterDeletion(schedule, ownedPods, condition));
       case EnsembleLookup.Result.NotReady(ConditionValue condition)
           when ownedPods.all().isEmpty() ->
           Optional.of(condition);
       default -> Optional.empty();
     };
+  }
+
+  /**
+   * Deletes the pods of a deleted ensemble once no member can acknowledge a write. A pod uploads
+   * its last transactions when it terminates. A pod that runs but is not ready stays, because its
+   * uploads may be failing, and it may have the only copy of the last writes.
+   */
+  private ConditionValue stopAfterDeletion(
+      ZookeeperBackupSchedule schedule, OwnedPods ownedPods, ConditionValue missing) {
+    var pods = ownedPods.all().stream().filter(pod -> !pod.isMarkedForDeletion()).toList();
+    if (pods.isEmpty() || hasMemberPods(schedule)) {
+      return missing;
+    }
+    var kept =
+        pods.stream().filter(pod -> JobPodStatus.isRunning(pod) && !isArchiving(pod)).toList();
+    delete(pods.stream().filter(pod -> !kept.contains(pod)));
+    if (kept.isEmpty()) {
+      return missing;
+    }
+    return ConditionValue.ofFalse(
+        missing.reason(),
+        "%s; pod %s may not have stored the last writes, so it runs until you delete the schedule; to check for upload errors, run %s"
+            .formatted(
+                missing.message(),
+                OwnedPods.name(kept.getFirst()),
+                OwnedPods.logsCommand(kept.getFirst())));
+  }
+
+  private boolean hasMemberPods(ZookeeperBackupSchedule schedule) {
+    var cluster = EnsembleLookup.clusterId(schedule, schedule.getSpec().clusterRef());
+    var members =
+        writer
+            .client()
+            .pods()
+            .inNamespace(cluster.getNamespace().orElseThrow())
+            .withLabels(Labels.clusterSelector(cluster.getName()))
+            .withLabel(Labels.ROLE)
+            .list();
+    return !members.getItems().isEmpty();
   }
 
   /** Members that are being stopped acknowledge writes until their servers have exited. */

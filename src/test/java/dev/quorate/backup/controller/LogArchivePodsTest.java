@@ -19,9 +19,11 @@ import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.RecordedMemberships;
 import dev.quorate.testing.RestoreTrials;
 import dev.quorate.testing.Topologies;
+import dev.quorate.testing.Yaml;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.TolerationBuilder;
@@ -454,5 +456,47 @@ class LogArchivePodsTest {
                 .reconcile(schedule, OwnedPods.of(schedule, pods, NOW)))
         .isPresent();
     assertThat(client.pods().inNamespace("ns").list().getItems()).isEmpty();
+  }
+
+  private String reconcileWithoutEnsemble(Pod pod) {
+    var schedule = schedule("claimName: backups");
+    return newManager("quorate:1", new EnsembleCache())
+        .reconcile(schedule, OwnedPods.of(schedule, List.of(pod), NOW))
+        .orElseThrow()
+        .message();
+  }
+
+  @Test
+  void podOfADeletedEnsembleIsDeletedAfterTheLastMember() {
+    var pod = archiving(createFirstPod());
+    var member =
+        new PodBuilder()
+            .withNewMetadata()
+            .withName("zk-0")
+            .withNamespace("ns")
+            .addToLabels(Labels.clusterSelector("zk"))
+            .addToLabels(Labels.ROLE, "voter")
+            .endMetadata()
+            .build();
+    client.resource(member).create();
+
+    reconcileWithoutEnsemble(pod);
+    assertThat(client.resource(pod).get()).as("while a member may acknowledge writes").isNotNull();
+
+    client.resource(member).delete();
+    reconcileWithoutEnsemble(pod);
+    assertThat(client.resource(pod).get()).isNull();
+  }
+
+  @Test
+  void podThatMayHaveUnstoredWritesOutlivesItsEnsemble() {
+    var pod = createFirstPod();
+    pod.setStatus(
+        Yaml.parse(
+            PodStatus.class,
+            "{phase: Running, containerStatuses: [{name: backup, ready: false, state: {running: {}}}]}"));
+
+    assertThat(reconcileWithoutEnsemble(pod)).contains("kubectl logs nightly-log -n ns");
+    assertThat(client.resource(pod).get()).isNotNull();
   }
 }
