@@ -7,6 +7,7 @@ import dev.quorate.cli.cluster.LastChange;
 import dev.quorate.cli.cluster.ObservedLease;
 import dev.quorate.cli.cluster.OperatorHealth;
 import dev.quorate.cli.screen.ClusterCheckup;
+import dev.quorate.cli.screen.DoctorReport;
 import dev.quorate.cli.screen.DoctorScreen;
 import dev.quorate.cli.screen.NotReady;
 import dev.quorate.cli.text.ColorMode;
@@ -40,6 +41,7 @@ class ClusterCheckupTest {
         List.of(problems),
         List.of(),
         List.of(),
+        Optional.empty(),
         ClusterFactsFixture.NOW);
   }
 
@@ -70,6 +72,7 @@ class ClusterCheckupTest {
             List.of(),
             List.of(),
             List.of(),
+            Optional.empty(),
             ClusterFactsFixture.NOW);
 
     assertThat(checkup.isClear()).isFalse();
@@ -257,5 +260,39 @@ class ClusterCheckupTest {
     assertThat(doctor(cluster.withoutPod("zk-1")))
         .startsWith("zk in ns: quorum available (voters: 2 of 3")
         .contains("status out of date", "zk-1 (pod missing)");
+  }
+
+  @Test
+  void specWarningsAreListedButDoNotFailTheCheck() {
+    var cluster =
+        ClusterFactsFixture.of("ready")
+            .healthy()
+            .withStatusField(
+                "conditions",
+"""
+- {type: DiagnosisClear, status: 'True'}
+- {type: SpecWarnings, status: 'True', reason: UnknownConfig, message: 'spec.config.maxClientCnxn: is ignored'}
+""");
+
+    assertThat(doctor(cluster))
+        .startsWith("zk in ns: no problems, but the spec has warnings")
+        .contains("UnknownConfig", "spec.config.maxClientCnxn: is ignored");
+    assertThat(ClusterCheckup.of(cluster.facts(), HEALTHY_OPERATOR).isClear()).isTrue();
+  }
+
+  @Test
+  void problemOfTheReplicatedDataIsShownOnce() {
+    var cluster = ClusterFactsFixture.of("ready").healthy();
+    for (var member : List.of("zk-0", "zk-1", "zk-2")) {
+      cluster.withProblem("{rule: TooManyNodes, level: Warning, member: %s}".formatted(member));
+      cluster.withProblem("{rule: SlowLogDisk, level: Warning, member: %s}".formatted(member));
+    }
+
+    assertThat(doctor(cluster))
+        .startsWith("zk in ns: 4 problems, 4 root causes")
+        .containsOnlyOnce("Warning TooManyNodes")
+        .contains("TooManyNodes (zk-0, zk-1, zk-2)");
+    assertThat(DoctorReport.of(ClusterCheckup.of(cluster.facts(), HEALTHY_OPERATOR)).problems())
+        .hasSize(6);
   }
 }

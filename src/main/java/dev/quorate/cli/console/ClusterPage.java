@@ -163,7 +163,7 @@ record ClusterPage(
     return div(
             p(
                 Html.withTone(SeverityTone.of(problem), problem.level() + " " + problem.rule()),
-                text(ClusterCheckup.formatMemberAndAge(problem, facts.now()))),
+                text(examination.formatMembersAndAge(problem))),
             p(options.addToCommands(ClusterCheckup.toSentence(problem))),
             iff(
                 problem.command() != null,

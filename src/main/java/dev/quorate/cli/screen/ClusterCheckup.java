@@ -1,6 +1,7 @@
 package dev.quorate.cli.screen;
 
 import dev.quorate.api.AdvisoryStatus;
+import dev.quorate.api.Condition;
 import dev.quorate.api.ProblemStatus;
 import dev.quorate.cli.cluster.ClusterFacts;
 import dev.quorate.cli.cluster.LastChange;
@@ -9,6 +10,8 @@ import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.HumanFormat;
 import dev.quorate.cli.text.SeverityTone;
 import dev.quorate.ensemble.diagnosis.DiagnosticRules;
+import dev.quorate.model.ConditionType;
+import dev.quorate.model.Conditions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -35,6 +38,7 @@ public record ClusterCheckup(
     List<ProblemStatus> problems,
     List<AdvisoryStatus> advisories,
     List<String> requests,
+    Optional<Condition> specWarnings,
     Instant now) {
   /**
    * No period is appended to a message that ends in a command, because the user will copy the
@@ -61,6 +65,7 @@ public record ClusterCheckup(
         facts.problems(),
         facts.advisories(),
         requests,
+        facts.condition(ConditionType.SPEC_WARNINGS).filter(Conditions::isTrue),
         facts.now());
   }
 
@@ -74,9 +79,25 @@ public record ClusterCheckup(
         && problems.stream().noneMatch(SeverityTone::isSerious);
   }
 
+  /**
+   * Returns the problems to show. A problem of the replicated data appears once for all members.
+   */
+  public List<ProblemStatus> distinctProblems() {
+    return problems.stream().filter(p -> occurrencesOf(p).getFirst().equals(p)).toList();
+  }
+
+  private List<ProblemStatus> occurrencesOf(ProblemStatus problem) {
+    if (!DiagnosticRules.isAboutReplicatedData(problem.rule())) {
+      return List.of(problem);
+    }
+    return problems.stream()
+        .filter(p -> problem.rule().equals(p.rule()) && Objects.equals(problem.level(), p.level()))
+        .toList();
+  }
+
   /** Returns the problems that no other listed problem causes, in their original order. */
   public List<ProblemStatus> rootCauses() {
-    return problems.stream().filter(this::isRootCause).toList();
+    return distinctProblems().stream().filter(this::isRootCause).toList();
   }
 
   /** Returns the root causes of the outage; none if there is no outage. */
@@ -121,7 +142,7 @@ public record ClusterCheckup(
             .filter(cause::equals)
             .isPresent();
     return isFirst
-        ? problems.stream()
+        ? distinctProblems().stream()
             .filter(p -> !isRootCause(p) && Objects.equals(p.causedBy(), cause.rule()))
             .toList()
         : List.of();
@@ -141,8 +162,19 @@ public record ClusterCheckup(
 
   /** Formats the affected member and the duration of a problem, to follow its name. */
   public static String formatMemberAndAge(ProblemStatus problem, Instant now) {
-    var memberSuffix = problem.member() == null ? "" : " (%s)".formatted(problem.member());
-    return "%s, for %s".formatted(memberSuffix, HumanFormat.age(problem.since(), now));
+    return formatMembersAndAge(List.of(problem), now);
+  }
+
+  /** Like {@link #formatMemberAndAge}, for one of the {@link #distinctProblems}. */
+  public String formatMembersAndAge(ProblemStatus problem) {
+    return formatMembersAndAge(occurrencesOf(problem), now);
+  }
+
+  private static String formatMembersAndAge(List<ProblemStatus> occurrences, Instant now) {
+    var members =
+        occurrences.stream().map(ProblemStatus::member).filter(Objects::nonNull).sorted().toList();
+    var suffix = members.isEmpty() ? "" : " (%s)".formatted(String.join(", ", members));
+    return "%s, for %s".formatted(suffix, HumanFormat.age(occurrences.getFirst().since(), now));
   }
 
   /**

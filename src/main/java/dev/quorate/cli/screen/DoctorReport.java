@@ -2,6 +2,7 @@ package dev.quorate.cli.screen;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.quorate.api.AdvisoryStatus;
+import dev.quorate.api.Condition;
 import dev.quorate.api.ProblemStatus;
 import java.util.List;
 
@@ -12,6 +13,7 @@ import java.util.List;
  * @param requests omitted if there is no pending or ignored destructive request
  * @param outage omitted if there is none
  * @param outdated omitted if the status is up to date
+ * @param specWarnings the SpecWarnings condition; omitted if there are none
  */
 public record DoctorReport(
     String namespace,
@@ -25,7 +27,8 @@ public record DoctorReport(
     NotReady notReady,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> requests,
     @JsonInclude(JsonInclude.Include.NON_NULL) Outage outage,
-    @JsonInclude(JsonInclude.Include.NON_NULL) OutdatedStatus outdated) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) OutdatedStatus outdated,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Condition specWarnings) {
 
   public static DoctorReport of(ClusterCheckup examination) {
     return new DoctorReport(
@@ -40,6 +43,7 @@ public record DoctorReport(
         examination.notReady().orElse(null),
         examination.requests(),
         examination.outage().orElse(null),
-        examination.outdated().orElse(null));
+        examination.outdated().orElse(null),
+        examination.specWarnings().orElse(null));
   }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.cli.screen;
 
+import dev.quorate.api.Condition;
 import dev.quorate.api.ProblemStatus;
 import dev.quorate.cli.text.ColorMode;
 import dev.quorate.cli.text.CommandHints;
@@ -12,6 +13,7 @@ import dev.quorate.ensemble.diagnosis.DiagnosticRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Renders the output of the {@code doctor} command: each root cause, the problems that follow from
@@ -75,9 +77,10 @@ public final class DoctorScreen {
     }
     examination.otherCauses().forEach(cause -> addSection(cause, "", shown));
     // Two problems that name each other as cause have no root cause, but must still be shown.
-    examination.problems().stream()
+    examination.distinctProblems().stream()
         .filter(p -> !shown.contains(p))
         .forEach(p -> addSection(p, "", shown));
+    examination.specWarnings().ifPresent(this::addSpecWarnings);
     addAdvisories();
     if (!examination.operator().notes().isEmpty()) {
       textPage.blankLine();
@@ -105,8 +108,16 @@ public final class DoctorScreen {
             .anyMatch(outage -> Objects.equals(outage.message(), notReady.message()));
   }
 
+  private void addSpecWarnings(Condition warnings) {
+    textPage.blankLine().line(textPage.style(Tone.WARNING, "Spec warnings: " + warnings.reason()));
+    textPage.paragraph(INDENT, ClusterCheckup.toSentence(warnings.message()));
+  }
+
   private void addAdvisories() {
-    var shown = examination.problems().stream().map(ProblemStatus::message);
+    var shown =
+        Stream.concat(
+            examination.problems().stream().map(ProblemStatus::message),
+            examination.specWarnings().map(Condition::message).stream());
     var unmentioned = AdvisoryFilter.unmentioned(examination.advisories(), shown);
     if (!unmentioned.isEmpty()) {
       textPage.blankLine().line("Known bugs and CVEs of the running ZooKeeper version:");
@@ -121,9 +132,15 @@ public final class DoctorScreen {
 
   private String headline(String prefix) {
     if (examination.isClear()) {
-      return prefix + textPage.style(Tone.GOOD, "no problems") + formatNoteCount();
+      return prefix
+          + textPage.style(Tone.GOOD, "no problems")
+          + formatNoteCount()
+          + examination
+              .specWarnings()
+              .map(_ -> textPage.style(Tone.WARNING, ", but the spec has warnings"))
+              .orElse("");
     }
-    int problems = examination.problems().size();
+    int problems = examination.distinctProblems().size();
     var ready = examination.notReady().map(n -> textPage.style(tone(n), "not ready"));
     if (problems == 0) {
       return prefix + ready.orElse(textPage.style(Tone.WARNING, "unknown"));
@@ -194,6 +211,6 @@ public final class DoctorScreen {
   private String title(ProblemStatus problem, boolean isCause) {
     return (isCause ? "" : "leads to: ")
         + textPage.style(SeverityTone.of(problem), problem.level() + " " + problem.rule())
-        + ClusterCheckup.formatMemberAndAge(problem, examination.now());
+        + examination.formatMembersAndAge(problem);
   }
 }

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,7 +42,15 @@ public final class DiagnosticRules {
   private static final Map<String, DiagnosticRule> BY_NAME =
       ALL.stream().collect(Collectors.toUnmodifiableMap(DiagnosticRule::name, Function.identity()));
 
+  private static final Set<String> ABOUT_REPLICATED_DATA =
+      Set.of("TooManyNodes", "DataTooLarge", "HeapFilling");
+
   private DiagnosticRules() {}
+
+  /** Returns whether the rule fires for each member, although all members hold the same data. */
+  public static boolean isAboutReplicatedData(String name) {
+    return name != null && ABOUT_REPLICATED_DATA.contains(name);
+  }
 
   public static List<DiagnosticRule> all() {
     return ALL;

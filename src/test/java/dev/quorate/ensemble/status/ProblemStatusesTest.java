@@ -96,6 +96,24 @@ class ProblemStatusesTest {
   }
 
   @Test
+  void problemOfTheReplicatedDataCausesOneEvent() {
+    var first = problem("TooManyNodes", Severity.WARNING, "zk-0");
+    var second = problem("TooManyNodes", Severity.WARNING, "zk-1");
+    var third = problem("TooManyNodes", Severity.WARNING, "zk-2");
+    var worse = problem("TooManyNodes", Severity.CRITICAL, "zk-2");
+    reconcileWith(CLEAR);
+
+    assertThat(reconcileWith(resultOf(first, second)).events)
+        .containsExactly("Warning ProblemDetected zk-0");
+    assertThat(reconcileWith(resultOf(first, second, third)).events).isEmpty();
+    assertThat(status.problems()).hasSize(3);
+    assertThat(reconcileWith(resultOf(first, second, worse)).events)
+        .containsExactly("Warning ProblemDetected zk-2");
+    assertThat(reconcileWith(resultOf(first, second)).events).isEmpty();
+    assertThat(reconcileWith(CLEAR).events).containsExactly("Normal ProblemCleared zk-0");
+  }
+
+  @Test
   void conditionIsUnknownBeforeTheFirstDiagnosis() {
     reconcileWith(DiagnosisResult.NONE);
     assertThat(condition()).isEqualTo("Unknown NotExamined");
