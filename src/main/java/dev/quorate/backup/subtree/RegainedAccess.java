@@ -18,13 +18,17 @@ final class RegainedAccess {
 
   /**
    * Compares the ACL of each written znode with that of the same live znode, or else of its nearest
-   * live ancestor.
+   * live ancestor. Clients usually create open znodes under a restricted parent, so world:anyone
+   * counts on a deleted znode only if its access has been restricted since.
    *
    * @param parentAcl the live ACL of the parent of the subtree
    * @return the identities as {@code scheme:id}, without password digests
    */
   static SortedSet<String> find(
-      RestorePlan plan, Map<String, ZnodeState> live, List<AclEntry> parentAcl) {
+      SubtreeSource source,
+      RestorePlan plan,
+      Map<String, ZnodeState> live,
+      List<AclEntry> parentAcl) {
     var written = new HashMap<>(plan.aclChanges);
     plan.created.forEach((path, znode) -> written.put(path, znode.acl()));
     var identities = new TreeSet<String>();
@@ -34,11 +38,19 @@ final class RegainedAccess {
         nearest = ZnodePaths.parent(nearest);
       }
       var granted = live.containsKey(nearest) ? toEntries(live.get(nearest).acl()) : parentAcl;
+      boolean checksAnyone = live.containsKey(path) || source.mayHaveRestrictedAnyone();
       toEntries(acl).stream()
+          .filter(entry -> checksAnyone || !entry.isForAnyone())
           .filter(entry -> !isGranted(entry, granted))
           .forEach(entry -> identities.add(displayName(entry)));
     });
     return identities;
+  }
+
+  /** Returns whether a change of an ACL takes permissions from world:anyone. */
+  static boolean restrictsAnyone(List<ACL> before, List<ACL> after) {
+    return toEntries(before).stream()
+        .anyMatch(entry -> entry.isForAnyone() && !isGranted(entry, toEntries(after)));
   }
 
   private static List<AclEntry> toEntries(List<ACL> acl) {

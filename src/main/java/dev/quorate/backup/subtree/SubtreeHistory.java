@@ -45,6 +45,9 @@ final class SubtreeHistory implements OfflineDatabase.ReplayListener {
   private Instant copiedTime;
   private boolean hasReachedMarker;
   private boolean hasLaterGap;
+  private boolean hasTransactions;
+  private Instant reportStart;
+  private boolean mayHaveRestrictedAnyone;
 
   /**
    * Creates the observer.
@@ -61,6 +64,7 @@ final class SubtreeHistory implements OfflineDatabase.ReplayListener {
   void startFrom(Instant backupTime) {
     if (!hasPassedTargetTime()) {
       copiedTime = backupTime;
+      reportStart = backupTime.isAfter(request.until()) ? backupTime : request.until();
     }
   }
 
@@ -77,8 +81,15 @@ final class SubtreeHistory implements OfflineDatabase.ReplayListener {
     return copy != null;
   }
 
+  /**
+   * A change report must not omit changes, so it skips only backups from before archiving began.
+   */
+  boolean canSkipGap() {
+    return !request.reportOnly() || !hasTransactions;
+  }
+
   ChangeReport changes() {
-    return changes.toReport(request.path(), request.until());
+    return changes.toReport(request.path(), reportStart);
   }
 
   /**
@@ -95,7 +106,8 @@ final class SubtreeHistory implements OfflineDatabase.ReplayListener {
             znode.mode(),
             znode.ttl(),
             znode.czxid()));
-    return new SubtreeSource(copy, copiedZxid, copiedTime, hasLaterGap);
+    return new SubtreeSource(
+        copy, copiedZxid, copiedTime, hasLaterGap, hasLaterGap || mayHaveRestrictedAnyone);
   }
 
   /** Copies the subtree from data that is known to be that of the target time. */
@@ -118,6 +130,7 @@ final class SubtreeHistory implements OfflineDatabase.ReplayListener {
   @Override
   public void beforeTransaction(TxnHeader header, Record transaction, DataTree tree)
       throws IOException {
+    hasTransactions = true;
     hasReachedMarker |= header.getClientId() == markerSession;
     if (copy == null && header.getTime() > request.until().toEpochMilli()) {
       copyFrom(tree);
@@ -148,7 +161,28 @@ final class SubtreeHistory implements OfflineDatabase.ReplayListener {
     };
   }
 
+  /**
+   * Returns whether the operation may take permissions from world:anyone in or above the subtree.
+   */
+  private boolean mayRestrictAnyone(Record operation, DataTree tree) {
+    return switch (operation) {
+      case SetACLTxn set when isAncestor(set.getPath()) || copy.containsKey(set.getPath()) -> {
+        var znode = tree.getNode(set.getPath());
+        yield znode == null || RegainedAccess.restrictsAnyone(tree.getACL(znode), set.getAcl());
+      }
+      case CreateTxn create when copy.containsKey(create.getPath()) ->
+          RegainedAccess.restrictsAnyone(copy.get(create.getPath()).acl(), create.getAcl());
+      case DeleteTxn delete -> isAncestor(delete.getPath());
+      case null, default -> false;
+    };
+  }
+
+  private boolean isAncestor(String path) {
+    return !path.equals(request.path()) && ZnodePaths.isWithin(request.path(), path);
+  }
+
   private void observe(TxnHeader header, Record operation, DataTree tree) {
+    mayHaveRestrictedAnyone |= hasPassedTargetTime() && mayRestrictAnyone(operation, tree);
     switch (operation) {
       case CreateTxn create ->
           created(header, create.getPath(), create.getData(), create.getParentCVersion());

@@ -136,7 +136,10 @@ public record SubtreeJob(
         .toList();
   }
 
-  /** Returns the backups from before the target time, newest first. */
+  /**
+   * Returns the backups from before the target time, newest first. If there are none, a change
+   * report starts with the oldest backup.
+   */
   private List<StoredBackup> selectBackups(BackupRepository repository, StorageDamage damage)
       throws IOException {
     var backups = listBackups(repository, damage);
@@ -150,6 +153,9 @@ public record SubtreeJob(
                         .formatted(task.place().path())));
     var until = task.request().until();
     if (earliest.isAfter(until)) {
+      if (task.request().reportOnly()) {
+        return backups;
+      }
       throw new IOException(
           "the transaction log archive does not cover %s; use a time after %s, within a range that kubectl zk backups lists as restorable"
               .formatted(until, earliest));
@@ -190,7 +196,7 @@ public record SubtreeJob(
       }
       idlePolls = database.zxid() == before ? idlePolls + 1 : 0;
       if (idlePolls % MAX_POLLS_WITH_GAP == MAX_POLLS_WITH_GAP - 1) {
-        var next = findBackupAfterGap(repository, backup, database.zxid(), hasGap, damage);
+        var next = findBackupAfterGap(repository, backup, database.zxid(), hasGap, history, damage);
         if (next.isPresent()) {
           copyBeforeGap(history, database, segments);
           return next;
@@ -208,17 +214,17 @@ public record SubtreeJob(
 
   /**
    * Returns the first later backup from which the archive continues. Without a gap in the segments,
-   * only the base backup of a new archive counts, because the log pod may just be slow. A change
-   * report never crosses a gap, because it would omit changes.
+   * only the base backup of a new archive counts, because the log pod may just be slow.
    */
   private Optional<StoredBackup> findBackupAfterGap(
       BackupRepository repository,
       StoredBackup current,
       long zxid,
       boolean hasGap,
+      SubtreeHistory history,
       StorageDamage damage)
       throws IOException {
-    if (task.request().reportOnly()) {
+    if (!history.canSkipGap()) {
       return Optional.empty();
     }
     var later =
@@ -246,7 +252,7 @@ public record SubtreeJob(
   /** An idle ensemble has no transaction between the target time and the gap. */
   private void copyBeforeGap(
       SubtreeHistory history, OfflineDatabase database, List<Segment> segments) throws IOException {
-    if (history.hasPassedTargetTime()) {
+    if (history.hasPassedTargetTime() || task.request().reportOnly()) {
       return;
     }
     var until = task.request().until();

@@ -61,7 +61,7 @@ record SubtreeRestorer(SubtreeSession session, SubtreeTask task, Sleeper sleeper
         var plan = new RestorePlan(source.znodes(), live, request.replace());
         new SubtreeRestoreGuards(session, task).check(plan, live);
         if (first == null) {
-          regained = RegainedAccess.find(plan, live, readParentAcl());
+          regained = RegainedAccess.find(source, plan, live, readParentAcl());
           first = plan;
         }
         if (request.dryRun() || plan.writes() == 0) {

@@ -10,6 +10,12 @@ import java.util.NavigableMap;
  * @param zxid the last transaction up to the target time
  * @param time the time of that transaction, or of the backup if that has the transaction
  * @param hasLaterGap whether transactions between the target time and the present are not archived
+ * @param mayHaveRestrictedAnyone whether world:anyone may have lost permissions in or above the
+ *     subtree since the target time
  */
 record SubtreeSource(
-    NavigableMap<String, ZnodeState> znodes, long zxid, Instant time, boolean hasLaterGap) {}
+    NavigableMap<String, ZnodeState> znodes,
+    long zxid,
+    Instant time,
+    boolean hasLaterGap,
+    boolean mayHaveRestrictedAnyone) {}

@@ -296,7 +296,8 @@ class SubtreeJobIT {
   @Test
   void lastRoundOfWritesIsVerified() throws Exception {
     var znode = new ZnodeState(null, Ids.OPEN_ACL_UNSAFE, 0, 0, CreateMode.PERSISTENT, -1, 1);
-    var source = new SubtreeSource(new TreeMap<>(Map.of("/once", znode)), 1, Instant.EPOCH, false);
+    var source =
+        new SubtreeSource(new TreeMap<>(Map.of("/once", znode)), 1, Instant.EPOCH, false, false);
     var task = zk.task(new SubtreeTask.Request("/once", Instant.EPOCH, false, false, false));
     try (var session = openSession()) {
       assertThat(new SubtreeRestorer(session, task, Thread::sleep, 1).restore(source).created())
@@ -492,7 +493,7 @@ class SubtreeJobIT {
                   new ZnodeState(null, certificateAcl, 0, 0, CreateMode.PERSISTENT, -1, 1)));
       assertThatThrownBy(() ->
               new SubtreeRestorer(session, zk.task(request), Thread::sleep)
-                  .restore(new SubtreeSource(source, 1, Instant.EPOCH, false)))
+                  .restore(new SubtreeSource(source, 1, Instant.EPOCH, false, false)))
           .hasMessageContaining("scheme x509");
     }
     assertThat(client.exists("/limits", false)).isNull();

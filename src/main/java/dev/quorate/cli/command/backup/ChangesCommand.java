@@ -9,10 +9,12 @@ import dev.quorate.cli.command.OutputOption;
 import dev.quorate.cli.command.TimeoutOption;
 import dev.quorate.cli.text.CommandHints;
 import dev.quorate.cli.text.HumanFormat;
+import dev.quorate.cli.text.Lines;
 import dev.quorate.cli.text.Table;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.job.ChangeReport;
 import dev.quorate.model.job.TaskJson;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -62,6 +64,13 @@ public final class ChangesCommand extends ClusterCommand {
         limit,
         status -> {
           var report = readReport(status.pod());
+          if (Instant.parse(report.since()).isAfter(start)) {
+            Lines.print(
+                context.err(),
+                List.of(
+                    "The archive does not reach back to --since %s. Listing the changes since %s."
+                        .formatted(since, report.since())));
+          }
           output.print(context.forData(), () -> lines(report, api().namespace()), () -> report);
           return ExitCode.OK;
         });

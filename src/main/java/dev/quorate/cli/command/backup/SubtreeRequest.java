@@ -153,7 +153,9 @@ record SubtreeRequest(ApiConnection apiConnection, CommandContext context, Strin
       }
       if (condition.type().equals("Stalled")) {
         throw new CommandException(
-            "ZookeeperRestore %s cannot finish: %s.".formatted(name, condition.message()));
+            restore.getSpec().mode() == RestoreMode.REPORT
+                ? "Cannot list the changes: %s.".formatted(condition.message())
+                : "ZookeeperRestore %s cannot finish: %s.".formatted(name, condition.message()));
       }
     }
     conditions.forEach(condition -> progress.print("Waiting: " + condition.message()));
