@@ -54,6 +54,7 @@ record FiringRule(DiagnosticRule rule, Optional<MemberId> member, Instant since,
         advice.remedy(),
         advice.command(),
         rule.runbookPath(),
-        cause.map(firing -> firing.rule().name()));
+        cause.map(firing -> firing.rule().name()),
+        match.clients());
   }
 }

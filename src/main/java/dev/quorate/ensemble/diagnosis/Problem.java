@@ -2,6 +2,7 @@ package dev.quorate.ensemble.diagnosis;
 
 import dev.quorate.ensemble.diagnosis.rule.Severity;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param command the command to run next
  * @param runbook the file path of the rule's runbook
  * @param consequenceOf the name of the rule that explains this problem, or empty for a root cause
+ * @param clients the addresses of the clients that the message lists
  */
 public record Problem(
     String rule,
@@ -28,4 +30,5 @@ public record Problem(
     String remedy,
     String command,
     String runbook,
-    Optional<String> consequenceOf) {}
+    Optional<String> consequenceOf,
+    List<String> clients) {}

@@ -28,10 +28,14 @@ final class StatusStep {
   /** The statuses whose write has failed, but whose events were published. */
   private final Map<ResourceID, ZookeeperClusterStatus> rejected;
 
+  /** The diagnosis whose events were published last. */
+  private final Map<ResourceID, DiagnosisResult> reportedDiagnoses;
+
   StatusStep(
       ReconcilerComponents components, ClusterOwnershipTracker ownership, PerClusterState memory) {
     this.components = components;
     this.ownership = ownership;
+    this.reportedDiagnoses = memory.newMap();
     this.rejected = memory.newMap();
     this.debouncer = new StatusDebouncer(memory, System::nanoTime);
     this.repairs = new RepairEventFilter(memory);
@@ -61,8 +65,11 @@ final class StatusStep {
                 before, cluster.getMetadata().getGeneration(), result, diagnosis, requests, now);
     var status = undeclaredFields.removeFrom(computed, now);
 
+    var newClients =
+        diagnosis.rulesWithNewClients(reportedDiagnoses.getOrDefault(id, DiagnosisResult.NONE));
     var events =
-        StatusEvents.of(before, status, result.state(), repairs.reportableActions(id, result))
+        StatusEvents.of(
+                before, status, result.state(), repairs.reportableActions(id, result), newClients)
             .stream()
             .filter(event -> !requests.explains(event))
             .toList();
@@ -76,11 +83,13 @@ final class StatusStep {
       if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND
           && e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
         rejected.put(id, status);
+        reportedDiagnoses.put(id, diagnosis);
         components.events().publish(cluster, elections.filter(id, events, status, now));
       }
       throw e;
     }
     rejected.remove(id);
+    reportedDiagnoses.put(id, diagnosis);
     components
         .events()
         .publishOrEndReconciliation(cluster, elections.filter(id, events, status, now));

@@ -76,4 +76,13 @@ public record DiagnosisResult(
             .filter(reportedRules::contains)
             .collect(Collectors.toSet()));
   }
+
+  /** Returns the rules whose problems list a client that the earlier result did not. */
+  public Set<String> rulesWithNewClients(DiagnosisResult earlier) {
+    var known = earlier.problems.stream().flatMap(problem -> problem.clients().stream()).toList();
+    return problems.stream()
+        .filter(problem -> !known.containsAll(problem.clients()))
+        .map(Problem::reason)
+        .collect(Collectors.toSet());
+  }
 }

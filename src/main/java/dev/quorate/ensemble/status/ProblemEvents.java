@@ -2,9 +2,9 @@ package dev.quorate.ensemble.status;
 
 import dev.quorate.api.ProblemStatus;
 import dev.quorate.ensemble.diagnosis.DiagnosticRules;
-import dev.quorate.ensemble.diagnosis.client.MissingClient;
 import dev.quorate.model.Reason;
 import java.util.ArrayList;
+import java.util.Set;
 
 /**
  * Creates Kubernetes events for diagnosed problems that appeared, became more severe, name a
@@ -13,11 +13,12 @@ import java.util.ArrayList;
  */
 record ProblemEvents(StatusView before, StatusView after, EventCollector events) {
 
-  void collect() {
+  void collect(Set<String> rulesWithNewClients) {
     if (before.isMissing()) {
       return;
     }
     var reported = new ArrayList<>(before.problems());
+    reported.removeIf(old -> old.rule() != null && rulesWithNewClients.contains(old.rule()));
     for (var problem : after.problems()) {
       if (ProblemStatuses.isAtLeastWarning(problem)
           && reported.stream().noneMatch(old -> wasAlreadyReported(old, problem))) {
@@ -39,9 +40,7 @@ record ProblemEvents(StatusView before, StatusView after, EventCollector events)
 
   private static boolean wasAlreadyReported(ProblemStatus previous, ProblemStatus current) {
     return isSameFact(previous, current)
-        && ProblemStatuses.severity(previous) >= ProblemStatuses.severity(current)
-        && MissingClient.addressesIn(String.valueOf(previous.message()))
-            .containsAll(MissingClient.addressesIn(String.valueOf(current.message())));
+        && ProblemStatuses.severity(previous) >= ProblemStatuses.severity(current);
   }
 
   private static boolean isSameFact(ProblemStatus one, ProblemStatus other) {

@@ -7,6 +7,7 @@ import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.model.ClusterEvent;
 import dev.quorate.model.Reason;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Computes the Kubernetes events of one reconciliation from the actions that it performed and from
@@ -41,12 +42,14 @@ public final class StatusEvents {
    * @param previous the status before the reconciliation, or null if there was none
    * @param observed the state that was observed before any action
    * @param done the actions that changed something
+   * @param rulesWithNewClients see {@link DiagnosisResult#rulesWithNewClients}
    */
   public static List<ClusterEvent> of(
       ZookeeperClusterStatus previous,
       ZookeeperClusterStatus current,
       ObservedState observed,
-      List<Action> done) {
+      List<Action> done,
+      Set<String> rulesWithNewClients) {
     var before = StatusView.of(previous);
     var after = StatusView.of(current);
     var events = new EventCollector();
@@ -58,7 +61,7 @@ public final class StatusEvents {
     new QuorumEvents(before, after, events).collect();
     new MemberEvents(before, after, events).collect(observed);
     RequestReport.reportRestored(before, after, events);
-    new ProblemEvents(before, after, events).collect();
+    new ProblemEvents(before, after, events).collect(rulesWithNewClients);
     return events.toList();
   }
 }

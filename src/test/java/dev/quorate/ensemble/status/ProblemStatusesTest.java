@@ -7,18 +7,24 @@ import static org.assertj.core.api.Assertions.entry;
 import dev.quorate.api.Condition;
 import dev.quorate.api.ProblemStatus;
 import dev.quorate.api.ZookeeperClusterStatus;
+import dev.quorate.ensemble.diagnosis.Diagnosis;
 import dev.quorate.ensemble.diagnosis.Problem;
 import dev.quorate.ensemble.diagnosis.client.MissingClient;
 import dev.quorate.ensemble.diagnosis.rule.Severity;
+import dev.quorate.ensemble.diagnosis.sample.DiagnosisContext;
+import dev.quorate.ensemble.diagnosis.sample.EnsembleSample;
+import dev.quorate.ensemble.diagnosis.sample.Thresholds;
 import dev.quorate.ensemble.state.ClientPod;
 import dev.quorate.ensemble.state.Probed;
 import dev.quorate.model.ClusterEvent;
+import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Kstatus;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.ReportedStatus;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -35,6 +41,7 @@ class ProblemStatusesTest {
   private static final String RUNBOOKS = "https://git.example.com/runbooks";
 
   private ZookeeperClusterStatus status;
+  private DiagnosisResult diagnosis = DiagnosisResult.NONE;
   private List<ClusterEvent> clusterEvents = List.of();
   private List<String> events = List.of();
 
@@ -42,7 +49,10 @@ class ProblemStatusesTest {
     var before = status;
     var pass = ReconcileSummaries.threeVoters(healthy(3));
     status = new StatusComputer(RUNBOOKS).compute(before, 1, pass, result, NOW);
-    clusterEvents = StatusEvents.of(before, status, pass.state(), List.of());
+    clusterEvents =
+        StatusEvents.of(
+            before, status, pass.state(), List.of(), result.rulesWithNewClients(diagnosis));
+    diagnosis = result;
     events = clusterEvents.stream().map(ProblemStatusesTest::text).toList();
     return this;
   }
@@ -72,7 +82,8 @@ class ProblemStatusesTest {
         "Look at it",
         "kubectl describe pod zk-1",
         "docs/diagnosis.md#d99",
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   private static final Problem DISK = problem("SlowLogDisk", Severity.WARNING, "zk-1");
@@ -264,7 +275,8 @@ class ProblemStatusesTest {
             "…",
             "…",
             "…",
-            Optional.empty());
+            Optional.empty(),
+            List.of());
 
     reconcileWith(resultOf(later));
     assertThat(status.problems().getFirst().since()).isEqualTo(since);
@@ -310,18 +322,15 @@ class ProblemStatusesTest {
   }
 
   private static DiagnosisResult missing(MissingClient... clients) {
-    var listed = Stream.of(clients).map(MissingClient::describe).toList();
+    var context =
+        new DiagnosisContext(
+            Ensembles.three().names(), Map.of(), Thresholds.defaults(), Map.of(), false);
+    var sample =
+        EnsembleSample.of(context, healthy(3).build(), Map.of())
+            .withMissingClients(List.of(clients));
     return resultOf(
-        new Problem(
-            "D55",
-            "ClientsMissing",
-            Severity.WARNING,
-            Optional.empty(),
-            NOW,
-            "zk has clients that did not reconnect (%s)".formatted(String.join("; ", listed)),
-            "Restart them",
-            "kubectl zk clients zk",
-            "docs/runbooks/ClientsMissing.md",
-            Optional.empty()));
+        Diagnosis.empty().next(sample).problems().stream()
+            .filter(problem -> problem.reason().equals("ClientsMissing"))
+            .toArray(Problem[]::new));
   }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Simulates consecutive reconciliations, one second apart, and collects the resulting status and
@@ -38,7 +39,7 @@ final class ReconcileSequence {
   ReconcileSequence reconcile(ReconcileSummary summary, Action... done) {
     now = now.plusSeconds(1);
     var next = new StatusComputer().compute(status, generation, summary, now);
-    StatusEvents.of(status, next, summary.state(), Arrays.asList(done)).stream()
+    StatusEvents.of(status, next, summary.state(), Arrays.asList(done), Set.of()).stream()
         .map(ReconcileSequence::requireDocumented)
         .map(ReconcileSequence::text)
         .forEach(events::add);

@@ -20,6 +20,7 @@ import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Plans;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -344,7 +345,8 @@ class StatusEventsTest {
 
   @Test
   void nullPreviousStatusCausesNoEvents() {
-    assertThat(StatusEvents.of(null, status(healthy(3)), healthy(3).build(), List.of())).isEmpty();
+    assertThat(StatusEvents.of(null, status(healthy(3)), healthy(3).build(), List.of(), Set.of()))
+        .isEmpty();
   }
 
   private static ZookeeperClusterStatus status(ObservedStates states) {

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -103,7 +104,8 @@ class StatusGoldenTest {
                     statusCase.summary(),
                     StatusCase.NOW.plusSeconds(3600)))
         .isEqualTo(status);
-    assertThat(StatusEvents.of(status, status, statusCase.summary().state(), List.of())).isEmpty();
+    assertThat(StatusEvents.of(status, status, statusCase.summary().state(), List.of(), Set.of()))
+        .isEmpty();
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -223,7 +224,8 @@ class StatusPropertiesTest {
           var once = run.status();
           var twice = new StatusComputer().compute(once, 7, run.summary(), NOW.plusSeconds(86_400));
           assertThat(twice).isEqualTo(once);
-          assertThat(StatusEvents.of(once, twice, run.summary().state(), List.of())).isEmpty();
+          assertThat(StatusEvents.of(once, twice, run.summary().state(), List.of(), Set.of()))
+              .isEmpty();
         });
   }
 

@@ -1,9 +1,7 @@
 package dev.quorate.ensemble.diagnosis.client;
 
 import dev.quorate.ensemble.state.ClientPod;
-import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -16,14 +14,6 @@ import java.util.stream.Collectors;
  */
 public record MissingClient(
     String address, int usualSessions, int currentSessions, Optional<ClientPod> pod) {
-
-  private static final Pattern DESCRIPTION =
-      Pattern.compile("([^\\s(]+)(?: \\(pod [^)]*\\))?: \\d+ of \\d+ session");
-
-  /** Returns the addresses of the clients whose descriptions are in the message. */
-  public static List<String> addressesIn(String message) {
-    return DESCRIPTION.matcher(message).results().map(found -> found.group(1)).toList();
-  }
 
   /** Returns, for example, {@code 10.0.3.7 (pod shop/orders-0, user orders): 0 of 2 sessions}. */
   public String describe() {

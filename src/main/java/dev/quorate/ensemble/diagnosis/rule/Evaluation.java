@@ -1,5 +1,6 @@
 package dev.quorate.ensemble.diagnosis.rule;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,29 +16,44 @@ public sealed interface Evaluation {
    *     again only when the key changes, so that a fluctuating value causes no updates.
    * @param evidence the observed facts that show the problem
    * @param adviceOverride text for this specific case, or empty to use the rule's advice
+   * @param clients the addresses of the clients that the evidence lists
    */
   record Match(
-      Severity severity, String kind, String evidence, Optional<AdviceOverride> adviceOverride)
+      Severity severity,
+      String kind,
+      String evidence,
+      Optional<AdviceOverride> adviceOverride,
+      List<String> clients)
       implements Evaluation {
     /** Creates a match whose evidence is also its key. */
     Match(Severity severity, String evidence) {
-      this(severity, evidence, evidence, Optional.empty());
+      this(severity, evidence, evidence, Optional.empty(), List.of());
     }
 
     /** Returns a copy with additional evidence, if there is any. */
     Match withEvidence(Optional<String> more) {
       return new Match(
-          severity, kind, more.map(m -> evidence + "; " + m).orElse(evidence), adviceOverride);
+          severity,
+          kind,
+          more.map(m -> evidence + "; " + m).orElse(evidence),
+          adviceOverride,
+          clients);
     }
 
     /** Returns a copy with the severity critical. */
     public Match asCritical() {
-      return new Match(Severity.CRITICAL, kind, evidence, adviceOverride);
+      return new Match(Severity.CRITICAL, kind, evidence, adviceOverride, clients);
     }
 
     /** Returns a copy with the advice for this specific case. */
     Match withAdvice(String symptom, String remedy) {
-      return new Match(severity, kind, evidence, Optional.of(new AdviceOverride(symptom, remedy)));
+      return new Match(
+          severity, kind, evidence, Optional.of(new AdviceOverride(symptom, remedy)), clients);
+    }
+
+    /** Returns a copy that is about the clients with these addresses. */
+    Match withClients(List<String> addresses) {
+      return new Match(severity, kind, evidence, adviceOverride, addresses);
     }
   }
 
@@ -55,7 +71,7 @@ public sealed interface Evaluation {
   }
 
   static Evaluation match(Severity severity, String kind, String evidence) {
-    return new Match(severity, kind, evidence, Optional.empty());
+    return new Match(severity, kind, evidence, Optional.empty(), List.of());
   }
 
   static Evaluation noMatch() {

@@ -166,15 +166,14 @@ public final class SessionRules {
 
   private static Evaluation checkMissingClients(RecentSamples samples) {
     var clients = samples.latest().missingClients();
-    var listed =
-        clients.stream()
-            .limit(MAX_LISTED_CLIENTS)
-            .map(MissingClient::describe)
-            .collect(Collectors.joining("; "));
-    return Evaluation.matchIf(
-        !clients.isEmpty(),
-        Severity.WARNING,
-        clients.size() > MAX_LISTED_CLIENTS ? listed + "; and more" : listed);
+    if (clients.isEmpty()) {
+      return Evaluation.noMatch();
+    }
+    var listed = clients.stream().limit(MAX_LISTED_CLIENTS).toList();
+    var evidence = listed.stream().map(MissingClient::describe).collect(Collectors.joining("; "));
+    return new Evaluation.Match(
+            Severity.WARNING, clients.size() > listed.size() ? evidence + "; and more" : evidence)
+        .withClients(listed.stream().map(MissingClient::address).toList());
   }
 
   /** All members have the same ephemeral znodes, so the leader's count is enough. */
