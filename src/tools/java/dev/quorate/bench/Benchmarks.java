@@ -14,7 +14,7 @@ public final class Benchmarks {
   static final Map<String, Supplier<Benchmark>> ALL =
       new TreeMap<>(
           Map.ofEntries(
-              Map.entry("encrypted-s3", () -> new HeadlineBench()::measureEncryptedS3),
+              Map.entry("cli", CliBench::new),
               Map.entry("failover", OperatorFailoverBench::new),
               Map.entry("fleet", FleetBench::new),
               Map.entry("growth", GrowthBench::new),

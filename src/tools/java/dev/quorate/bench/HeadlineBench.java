@@ -1,28 +1,19 @@
 package dev.quorate.bench;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.quorate.bench.PageRows.Figure;
 import dev.quorate.local.controllers.Directories;
 import dev.quorate.model.ServerMode;
 import dev.quorate.testing.S3TestServer;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.Callable;
 
-/**
- * Measures the headline figures on a real cluster. Each figure takes turns with its baseline, so
- * that both see the same machine. The rows are appended to a file, which {@code dev/benchmark}
- * copies to the performance page.
- */
+/** Measures the headline figures on a real cluster. */
 final class HeadlineBench {
-  private static final Path ROWS = Path.of("target/benchmark-rows.md");
   private static final int RUNS = Integer.getInteger("quorate.bench.runs", 5);
 
   /** A race between the votes doubles some elections, which moves the median of a few runs. */
@@ -40,7 +31,7 @@ final class HeadlineBench {
       "(sleep 1; for p in /proc/[0-9]*; do [[ $(<$p/comm) != java ]] || kill -KILL ${p##*/}; done)"
           + " &>/dev/null &";
 
-  private ResultTable table;
+  private PageRows rows;
   private InstalledCluster cluster;
   private QuorateEnsemble quorate;
   private PlainStatefulSet plain;
@@ -69,43 +60,17 @@ final class HeadlineBench {
         });
   }
 
-  /** Needs the three workers of the test node. */
+  /**
+   * Needs the three workers of the test node. One size suffices, because a timeout dominates the
+   * pause.
+   */
   void measureNodeLoss(ResultTable resultTable) throws Exception {
     withEnsembles(
         resultTable,
         () -> {
-          for (int size : SMALL_SIZES) {
-            growTo(size);
-            compareWritePause("the leader's node disappears", RUNS, this::disconnectLeader);
-          }
+          growTo(SMALL_SIZES.getLast());
+          compareWritePause("the leader's node disappears", RUNS, this::disconnectLeader);
         });
-  }
-
-  /** Compares encrypted backups in a real S3 server with unencrypted ones on a PVC. */
-  void measureEncryptedS3(ResultTable resultTable) throws Exception {
-    table = resultTable;
-    var folder = Files.createTempDirectory("bucket");
-    try (var installed = InstalledCluster.open();
-        var server = S3TestServer.start(folder, installed.nodeAddress())) {
-      cluster = installed;
-      quorate = new QuorateEnsemble(cluster, "quorate");
-      quorate.create(MEMORY_MEBIBYTES, INIT_LIMIT);
-      TreeFiller.fill(quorate.addresses().getFirst(), 0, MILLION);
-      znodes = MILLION;
-      var s3 = createEncryptedStorage(server);
-      var pvc = QuorateEnsemble.PVC_STORAGE;
-      var baseline = "unencrypted, on a PVC";
-      compare(
-          "Encrypted backup to S3", RUNS, () -> backupTime(s3), baseline, () -> backupTime(pvc));
-      compare(
-          "Downtime of an encrypted restore from S3",
-          RUNS,
-          () -> restoreDowntime("backup-1", s3),
-          baseline,
-          () -> restoreDowntime("backup-2", pvc));
-    } finally {
-      Directories.delete(folder);
-    }
   }
 
   /** Returns the storage as JSON. */
@@ -126,7 +91,7 @@ final class HeadlineBench {
   }
 
   private void withEnsembles(ResultTable resultTable, Step measurement) throws Exception {
-    table = resultTable;
+    rows = new PageRows(resultTable);
     try (var installed = InstalledCluster.open()) {
       cluster = installed;
       quorate = new QuorateEnsemble(cluster, "quorate");
@@ -148,69 +113,35 @@ final class HeadlineBench {
     for (int i = 0; i < WARM_UP_SNAPSHOTS; i++) {
       plain.timeSnapshot();
     }
-    compare(
-        "Backup to a PVC",
-        RUNS,
-        () -> backupTime(QuorateEnsemble.PVC_STORAGE),
-        "snapshot of a warm server",
-        plain::timeSnapshot);
-    plain.delete();
-    compare(
-        "Downtime of a restore",
-        RUNS,
-        () -> restoreDowntime("backup-1", QuorateEnsemble.PVC_STORAGE),
-        "restart of one member",
-        this::restartFollower);
+    var folder = Files.createTempDirectory("bucket");
+    try (var server = S3TestServer.start(folder, cluster.nodeAddress())) {
+      var pvc = QuorateEnsemble.PVC_STORAGE;
+      var s3 = createEncryptedStorage(server);
+      rows.compare(
+          znodes,
+          RUNS,
+          new Figure("snapshot of a warm server", plain::timeSnapshot),
+          new Figure("Backup to a PVC", () -> backupTime(pvc)),
+          new Figure("Encrypted backup to S3", () -> backupTime(s3)));
+      plain.delete();
+      rows.compare(
+          znodes,
+          RUNS,
+          new Figure("restart of one member", this::restartFollower),
+          new Figure("Downtime of a restore from a PVC", () -> restoreDowntime("backup-1", pvc)),
+          new Figure(
+              "Downtime of an encrypted restore from S3", () -> restoreDowntime("backup-2", s3)));
+    } finally {
+      Directories.delete(folder);
+    }
   }
 
   private void compareWritePause(String event, int runs, Disturbance disturbance) throws Exception {
-    compare(
-        "Write pause: " + event,
+    rows.compare(
+        znodes,
         runs,
-        () -> writePause(quorate, disturbance),
-        "plain StatefulSet",
-        () -> writePause(plain, disturbance));
-  }
-
-  private void compare(
-      String label,
-      int runs,
-      Callable<Duration> figure,
-      String baselineLabel,
-      Callable<Duration> baseline)
-      throws Exception {
-    List<Duration> figures = new ArrayList<>();
-    List<Duration> baselines = new ArrayList<>();
-    for (int run = 0; run < runs; run++) {
-      figures.add(figure.call());
-      baselines.add(baseline.call());
-    }
-    report(label, Samples.millis(figures), baselineLabel, Samples.millis(baselines));
-  }
-
-  private void report(String label, Samples figure, String baselineLabel, Samples baseline)
-      throws IOException {
-    table.addRow("%s, %d znodes".formatted(label, znodes), figure);
-    table.addRow("Baseline: " + baselineLabel, baseline);
-    var row =
-        String.format(
-            Locale.ROOT,
-            "| %s | %,d | %s | %s: %s | %.2f |%n",
-            label,
-            znodes,
-            seconds(figure),
-            baselineLabel,
-            seconds(baseline),
-            figure.median() / baseline.median());
-    Files.writeString(ROWS, row, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-  }
-
-  private static String seconds(Samples millis) {
-    return "%s s (%s to %s)"
-        .formatted(
-            ResultFormatter.format(millis.median() / 1000),
-            ResultFormatter.format(millis.min() / 1000),
-            ResultFormatter.format(millis.max() / 1000));
+        new Figure("plain StatefulSet", () -> writePause(plain, disturbance)),
+        new Figure("Write pause: " + event, () -> writePause(quorate, disturbance)));
   }
 
   private static Duration time(Step step) throws Exception {
