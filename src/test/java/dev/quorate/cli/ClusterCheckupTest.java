@@ -271,12 +271,13 @@ class ClusterCheckupTest {
                 "conditions",
 """
 - {type: DiagnosisClear, status: 'True'}
-- {type: SpecWarnings, status: 'True', reason: UnknownConfig, message: 'spec.config.maxClientCnxn: is ignored'}
+- {type: SpecWarnings, status: 'True', reason: UnknownConfig, message: 'spec.config.maxClientCnxn: a typo?'}
 """);
 
     assertThat(doctor(cluster))
         .startsWith("zk in ns: no problems, but the spec has warnings")
-        .contains("UnknownConfig", "spec.config.maxClientCnxn: is ignored");
+        .contains("UnknownConfig", "spec.config.maxClientCnxn: a typo?")
+        .doesNotContain("?.");
     assertThat(ClusterCheckup.of(cluster.facts(), HEALTHY_OPERATOR).isClear()).isTrue();
   }
 

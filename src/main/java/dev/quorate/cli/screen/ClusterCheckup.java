@@ -155,7 +155,10 @@ public record ClusterCheckup(
 
   static String toSentence(String text) {
     var message = Objects.toString(text, "");
-    return message.isEmpty() || message.endsWith(".") || ENDS_IN_COMMAND.matcher(message).find()
+    return message.isEmpty()
+            || message.endsWith(".")
+            || message.endsWith("?")
+            || ENDS_IN_COMMAND.matcher(message).find()
         ? message
         : message + ".";
   }
