@@ -67,10 +67,17 @@ public record SourceEnsemble(
     return committedConfig().map(QuorumConfig::servers).orElse(List.of());
   }
 
-  /** Without the server list, it is unknown whether dynamic reconfiguration is enabled. */
+  /**
+   * Returns whether {@code adopt prepare} must change the source before a migration. A prepared
+   * source allows dynamic reconfiguration and the commands {@code conf} and {@code mntr}, and has
+   * no groups or weights.
+   */
   public boolean needsPreparation() {
-    return membership().ifKnown().isPresent()
-        ? !servingMembers().allMatch(SourceServer::isPrepared) || isHierarchical()
-        : !servingMembers().allMatch(SourceServer::answersConfAndMntr);
+    if (membership().ifKnown().isEmpty()) {
+      // Only the server list shows whether dynamic reconfiguration is enabled. Without it,
+      // a rejected command is the only proof that the source is not prepared.
+      return servingMembers().anyMatch(server -> !server.answersConfAndMntr());
+    }
+    return isHierarchical() || servingMembers().anyMatch(server -> !server.isPrepared());
   }
 }

@@ -15,12 +15,15 @@ import java.util.Optional;
  * Tells the user what to do with the release that installed the source. A parent chart needs the
  * ensemble's address in the same upgrade that disables its own ZooKeeper.
  *
+ * @param owner what the labels and annotations of the source say about who installed it
+ * @param editedRecord Helm's newest record of the release, which was edited so that an uninstall
+ *     keeps the ensemble's objects; empty if no record was edited
  * @param service the Service that clients use, which stays
  */
 record OldReleaseAdvice(
     SourceOwner owner,
     Optional<FluxRelease> flux,
-    Optional<HelmRelease> release,
+    Optional<HelmRelease> editedRecord,
     Service service,
     int port) {
   private static final String EXTERNAL_SERVERS =
@@ -66,16 +69,18 @@ record OldReleaseAdvice(
   }
 
   private Optional<String> helmAdvice() {
-    return owner
-        .helmRelease()
-        .filter(_ -> release.isEmpty() || owner.parentChart().isEmpty())
-        .map(name ->
-            release.isEmpty()
-                ? "Helm's record was not changed, so never uninstall the release %s."
-                    .formatted(name)
-                : "You can uninstall the old release now: "
-                    + ShellLine.format(
-                        "helm uninstall %s -n %s", name, service.getMetadata().getNamespace()));
+    Optional<String> releaseName = owner.helmRelease();
+    if (editedRecord.isEmpty()) {
+      return releaseName.map(
+          "Helm's record was not changed, so never uninstall the release %s."::formatted);
+    }
+    if (owner.parentChart().isPresent()) {
+      return Optional.empty(); // the release also contains the application, so it stays
+    }
+    String namespace = service.getMetadata().getNamespace();
+    return releaseName.map(name ->
+        "You can uninstall the old release now: "
+            + ShellLine.format("helm uninstall %s -n %s", name, namespace));
   }
 
   private String address() {
@@ -133,7 +138,7 @@ record OldReleaseAdvice(
   }
 
   private JsonNode at(String pointer) {
-    return release
+    return editedRecord
         .map(revision -> revision.content().at(pointer))
         .orElse(MissingNode.getInstance());
   }

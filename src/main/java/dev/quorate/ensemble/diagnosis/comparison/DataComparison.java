@@ -77,14 +77,15 @@ public record DataComparison(
   public boolean hasOpenMismatch() {
     return isDisputed()
         || !divergent.isEmpty()
-        || progress.values().stream().anyMatch(p -> !p.explained());
+        || progress.values().stream().anyMatch(p -> !p.mismatchesJudged());
   }
 
   /** Whether one more transaction would decide about a member, and clients send none. */
   public boolean needsTransaction() {
     return progress.values().stream().allMatch(p -> p.step() == Step.IDLE && p.isComparable())
         && progress.entrySet().stream()
-            .anyMatch(p -> isDisputed() || !p.getValue().explained() || hasRestarted(p.getKey()));
+            .anyMatch(
+                p -> isDisputed() || !p.getValue().mismatchesJudged() || hasRestarted(p.getKey()));
   }
 
   /**
@@ -112,7 +113,7 @@ public record DataComparison(
     divergent.forEach((id, difference) -> evidence.put(id, difference.evidence()));
     return new DataComparisonResult(
         progress.keySet().stream()
-            .filter(id -> progress.get(id).explained() && !divergent.containsKey(id))
+            .filter(id -> progress.get(id).mismatchesJudged() && !divergent.containsKey(id))
             .collect(Collectors.toSet()),
         evidence,
         verdict(leader.ifKnown()));
@@ -187,7 +188,7 @@ public record DataComparison(
     Map<MemberId, Difference> differences = new HashMap<>(divergent);
     Map<MemberId, MemberDigestProgress> updatedProgress = new HashMap<>(progress);
     steps.forEach((id, step) -> {
-      updatedProgress.put(id, progress.get(id).markExplained());
+      updatedProgress.put(id, progress.get(id).withMismatchesJudged());
       long zxid = progress.get(id).reading().zxid();
       if (step != majorityValue.get()) {
         long applied = Math.max(1, zxid - before.progress.get(id).reading().zxid());

@@ -17,9 +17,12 @@ import java.util.OptionalDouble;
  * @param syncedAtZxid the newest zxid of the ensemble when this synchronization was first seen
  * @param step what happened between the previous sample (a periodic reading of the member) and this
  *     one
- * @param explained whether a comparison has shown what the counted mismatches mean
+ * @param mismatchesJudged whether the counter is zero, or a comparison with the majority has since
+ *     shown if the member really differs. Until then, the member counts as neither consistent nor
+ *     divergent. A new mismatch resets this
  */
-record MemberDigestProgress(Reading reading, long syncedAtZxid, Step step, boolean explained) {
+record MemberDigestProgress(
+    Reading reading, long syncedAtZxid, Step step, boolean mismatchesJudged) {
 
   /**
    * What a member reports in one sample.
@@ -77,15 +80,15 @@ record MemberDigestProgress(Reading reading, long syncedAtZxid, Step step, boole
   }
 
   MemberDigestProgress next(Reading now, long newestZxid) {
-    boolean stillExplained =
-        explained
+    boolean stillJudged =
+        mismatchesJudged
             && now.process().equals(reading.process())
             && now.mismatches() == reading.mismatches();
     if (now.continues(reading)) {
-      return new MemberDigestProgress(now, syncedAtZxid, classifyStep(now), stillExplained);
+      return new MemberDigestProgress(now, syncedAtZxid, classifyStep(now), stillJudged);
     }
     var first = first(now, newestZxid);
-    return stillExplained ? first.markExplained() : first;
+    return stillJudged ? first.withMismatchesJudged() : first;
   }
 
   private Step classifyStep(Reading now) {
@@ -108,7 +111,7 @@ record MemberDigestProgress(Reading reading, long syncedAtZxid, Step step, boole
     return reading.zxid() >= syncedAtZxid && step != Step.UNCLEAR && step != Step.DIFFERS;
   }
 
-  MemberDigestProgress markExplained() {
+  MemberDigestProgress withMismatchesJudged() {
     return new MemberDigestProgress(reading, syncedAtZxid, step, true);
   }
 }
