@@ -83,7 +83,7 @@ class ReleasedBackupsTest {
 
   /** Returns the znodes that ZooKeeper's own code loads from the restored files. */
   private List<String> restore(Path storage, Instant until) throws IOException {
-    var location = new StorageLocation(storage.toString(), ".", null, null, null);
+    var location = StorageLocation.onPvc(storage.toString(), ".");
     var key = storage.endsWith("plain") ? null : BackupKey.parse(KEY);
     new BackupReader(
             new RestoreParameters(location, "first", until, false),

@@ -10,6 +10,7 @@ import dev.quorate.ensemble.lookup.EnsembleLookup;
 import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.ensemble.state.DataComparisonResult.Verdict;
 import dev.quorate.model.ConditionValue;
+import dev.quorate.model.EmptyRecord;
 import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.job.BackupStep;
@@ -177,7 +178,7 @@ record BackupReconciler(
 
   private UpdateControl<ZookeeperBackup> report(
       ZookeeperBackup backup, ConditionValue condition, Context<ZookeeperBackup> context) {
-    var noDetails = new ZookeeperBackupStatus(null, null, null, null, null, null, null);
+    var noDetails = EmptyRecord.of(ZookeeperBackupStatus.class);
     return report(backup, noDetails, condition, context);
   }
 

@@ -9,6 +9,7 @@ import dev.quorate.ensemble.observe.JobPodStatus;
 import dev.quorate.ensemble.validation.rule.BackupStorageRules;
 import dev.quorate.model.ConditionValue;
 import dev.quorate.model.Conditions;
+import dev.quorate.model.EmptyRecord;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Timestamps;
 import dev.quorate.model.job.RestoreCheckResult;
@@ -53,7 +54,7 @@ record RestoreCheckScheduler(
   State reconcile(ZookeeperRestore restore, OwnedPods owned, Optional<ConditionValue> violation) {
     var check =
         Objects.requireNonNullElse(
-            restore.getSpec().check(), new RestoreCheckSpec(null, null, null, null, null));
+            restore.getSpec().check(), EmptyRecord.of(RestoreCheckSpec.class));
     int interval = Objects.requireNonNullElse(check.intervalMinutes(), DEFAULT_INTERVAL_MINUTES);
     int maxAge =
         Objects.requireNonNullElse(check.maxAgeMinutes(), 2 * interval + AGE_TOLERANCE_MINUTES);

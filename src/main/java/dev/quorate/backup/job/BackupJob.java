@@ -48,7 +48,7 @@ public record BackupJob(
             "backup {} already exists in the backup storage; it was taken at {}",
             task.name(),
             backupManifest.taken());
-        return new BackupResult(backupManifest, true, List.of(), null, null, null);
+        return BackupResult.alreadyStored(backupManifest);
       }
       deleteUnfinished(backupRepository);
       var pruningStorage =
@@ -94,12 +94,12 @@ public record BackupJob(
             task.schedule(),
             taken,
             MAX_ZXID,
-            0,
-            null,
-            0,
-            null,
-            null,
-            null);
+            /* nodes= */ 0,
+            /* version= */ null,
+            /* size= */ 0,
+            /* sha256= */ null,
+            /* key= */ null,
+            /* beginsLog= */ null);
     return new BackupPruner(backupRepository, BackupRetention.of(task))
         .pruneBeforeUpload(new StoredBackup(task.name(), next))
         .removed();

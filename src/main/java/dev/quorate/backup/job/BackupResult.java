@@ -33,4 +33,15 @@ public record BackupResult(
   public static BackupResult failed(List<String> removed, String failure) {
     return new BackupResult(null, false, removed, null, null, failure);
   }
+
+  /** Creates the result of a pod that has found its backup in the storage. */
+  static BackupResult alreadyStored(BackupManifest manifest) {
+    return new BackupResult(
+        manifest,
+        /* found= */ true,
+        List.of(),
+        /* undeleted= */ null,
+        /* warning= */ null,
+        /* failure= */ null);
+  }
 }

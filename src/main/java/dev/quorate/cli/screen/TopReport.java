@@ -41,7 +41,19 @@ public record TopReport(
       Long watches,
       Long ephemerals,
       Long znodes,
-      Long outstanding) {}
+      Long outstanding) {
+    static Member withUnknownLoad(String name) {
+      return new Member(
+          name,
+          /* requestsPerSecond= */ null,
+          /* connections= */ null,
+          /* sessions= */ null,
+          /* watches= */ null,
+          /* ephemerals= */ null,
+          /* znodes= */ null,
+          /* outstanding= */ null);
+    }
+  }
 
   /** One client connection. */
   public record Client(
@@ -63,7 +75,7 @@ public record TopReport(
               }
             }
             case Probed.Unknown<MemberLoad>(String reason) -> {
-              members.add(new Member(pod, null, null, null, null, null, null, null));
+              members.add(Member.withUnknownLoad(pod));
               answers.put(pod, Probed.unknown(reason));
             }
           }

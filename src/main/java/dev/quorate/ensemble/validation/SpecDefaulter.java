@@ -23,6 +23,7 @@ import dev.quorate.api.RolloutSpec;
 import dev.quorate.api.StorageSpec;
 import dev.quorate.api.StorageType;
 import dev.quorate.api.ZookeeperClusterSpec;
+import dev.quorate.model.EmptyRecord;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.List;
@@ -44,7 +45,7 @@ final class SpecDefaulter {
    * @param version the version to use if the spec has none
    */
   static ZookeeperClusterSpec applyDefaults(ZookeeperClusterSpec given, String version) {
-    var spec = orDefault(given, EMPTY);
+    var spec = orEmpty(given, ZookeeperClusterSpec.class);
     return copyWithDefaults(spec, version, spec.config(), spec.jvm());
   }
 
@@ -61,15 +62,15 @@ final class SpecDefaulter {
         orDefault(spec.version(), version),
         spec.image(),
         orDefault(spec.replicas(), 3),
-        observers(orDefault(spec.observers(), new ObserversSpec(null, null, null)), spec.storage()),
+        observers(orEmpty(spec.observers(), ObserversSpec.class), spec.storage()),
         config(config),
-        jvm(orDefault(jvm, new JvmSpec(null, null))),
-        logging(orDefault(spec.logging(), new LoggingSpec(null, null, null))),
+        jvm(orEmpty(jvm, JvmSpec.class)),
+        logging(orEmpty(spec.logging(), LoggingSpec.class)),
         storage(spec.storage(), RETAIN_ALL),
-        orDefault(spec.clientService(), new ClientServiceSpec(null, null, null)),
+        orEmpty(spec.clientService(), ClientServiceSpec.class),
         spec.tls(),
         spec.sasl(),
-        networkPolicy(orDefault(spec.networkPolicy(), new NetworkPolicySpec(null, null, null))),
+        networkPolicy(orEmpty(spec.networkPolicy(), NetworkPolicySpec.class)),
         new ApplicationsSpec(
             spec.applications() == null
                 ? List.of()
@@ -78,21 +79,17 @@ final class SpecDefaulter {
         spec.adopt(),
         spec.migrateFrom(),
         spec.firstServerId(),
-        pod(orDefault(spec.pod(), EMPTY_POD_SETTINGS)),
-        rollout(orDefault(spec.rollout(), new RolloutSpec(null, null, null, null, null))),
-        diagnosis(orDefault(spec.diagnosis(), new DiagnosisSpec(null, null))),
+        pod(orEmpty(spec.pod(), PodSettingsSpec.class)),
+        rollout(orEmpty(spec.rollout(), RolloutSpec.class)),
+        diagnosis(orEmpty(spec.diagnosis(), DiagnosisSpec.class)),
         orDefault(spec.paused(), false),
         orDefault(spec.stopped(), false),
         listOrEmpty(spec.unreadable()));
   }
 
-  private static final ZookeeperClusterSpec EMPTY =
-      new ZookeeperClusterSpec(
-          null, null, null, null, null, null, null, null, null, null, null, null, null, null);
-
-  private static final PodSettingsSpec EMPTY_POD_SETTINGS =
-      new PodSettingsSpec(
-          null, null, null, null, null, null, null, null, null, null, null, null, null);
+  private static <R extends Record> R orEmpty(R given, Class<R> type) {
+    return given == null ? EmptyRecord.of(type) : given;
+  }
 
   private static final RetentionSpec RETAIN_ALL =
       new RetentionSpec(RetentionPolicy.RETAIN, RetentionPolicy.RETAIN);
@@ -152,7 +149,7 @@ final class SpecDefaulter {
   }
 
   private static DiagnosisSpec diagnosis(DiagnosisSpec spec) {
-    var probe = orDefault(spec.performanceProbe(), new PerformanceProbeSpec(null, null));
+    var probe = orEmpty(spec.performanceProbe(), PerformanceProbeSpec.class);
     return new DiagnosisSpec(
         sortedMapOrEmpty(spec.thresholds()),
         new PerformanceProbeSpec(

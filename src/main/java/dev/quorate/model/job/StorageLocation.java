@@ -1,5 +1,7 @@
 package dev.quorate.model.job;
 
+import dev.quorate.model.BackupStorage;
+
 /**
  * The location of the backup storage as seen from inside a backup or restore pod. It is part of the
  * pod's JSON task.
@@ -23,9 +25,34 @@ public record StorageLocation(
     String secret,
     String kmsKeyId) {
 
-  /** Creates a location on a PVC, or in S3 with the pod's IAM role and the usual URL style. */
-  public StorageLocation(
-      String path, String folder, String bucket, String region, String endpoint) {
-    this(path, folder, bucket, region, endpoint, endpoint != null, null, null);
+  /** Returns a location on the PVC that is mounted at {@code folder}. */
+  public static StorageLocation onPvc(String path, String folder) {
+    return new StorageLocation(
+        path,
+        folder,
+        /* bucket= */ null,
+        /* region= */ null,
+        /* endpoint= */ null,
+        /* pathStyle= */ false,
+        /* secret= */ null,
+        /* kmsKeyId= */ null);
+  }
+
+  /**
+   * Returns a location in S3.
+   *
+   * @param secretMountPath where the container finds the bucket's Secret, if the bucket has one
+   */
+  public static StorageLocation inS3(
+      String path, BackupStorage.Bucket bucket, String secretMountPath) {
+    return new StorageLocation(
+        path,
+        /* folder= */ null,
+        bucket.name(),
+        bucket.region(),
+        bucket.endpoint().orElse(null),
+        bucket.pathStyle(),
+        bucket.secret().map(_ -> secretMountPath).orElse(null),
+        bucket.kmsKeyId().orElse(null));
   }
 }

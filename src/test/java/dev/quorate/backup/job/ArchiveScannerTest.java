@@ -67,7 +67,7 @@ class ArchiveScannerTest {
 
   private void assertCoverage(String history, long startZxid, boolean hasGap, Range... ranges)
       throws IOException {
-    var place = new StorageLocation("zk", folder.resolve("store").toString(), null, null, null);
+    var place = StorageLocation.onPvc("zk", folder.resolve("store").toString());
     var task =
         new BackupTask(
             "log", "ns/zk", "uid", history, null, List.of(), Map.of(), place, null, null);

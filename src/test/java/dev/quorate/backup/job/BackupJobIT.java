@@ -65,7 +65,7 @@ class BackupJobIT {
   }
 
   private StorageLocation storageLocation() {
-    return new StorageLocation("team/zk", folder.resolve("store").toString(), null, null, null);
+    return StorageLocation.onPvc("team/zk", folder.resolve("store").toString());
   }
 
   private BackupResult run(BackupTask task, String address, Optional<BackupKey> key)

@@ -62,7 +62,7 @@ class BackupWorkloadIT {
       try (var _ = new MixedWorkload(address, SEED)) {
         for (int i = 0; i < BACKUPS; i++) {
           var work = Files.createDirectory(folder.resolve("run"));
-          var storage = new StorageLocation("store", work.toString(), null, null, null);
+          var storage = StorageLocation.onPvc("store", work.toString());
           var manifest = backUp(leader.host(), storage, work, i % 3 == 2);
 
           replay(leader, expected, Long.parseUnsignedLong(manifest.zxid(), 16));

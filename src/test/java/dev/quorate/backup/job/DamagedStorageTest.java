@@ -106,7 +106,7 @@ class DamagedStorageTest {
   }
 
   private RestoreParameters parameters(String backup, Instant until) {
-    var location = new StorageLocation("store", folder.toString(), null, null, null);
+    var location = StorageLocation.onPvc("store", folder.toString());
     return new RestoreParameters(location, backup, until, false);
   }
 

@@ -105,7 +105,7 @@ class LogArchiveJobIT {
   }
 
   static StorageLocation storageLocation(Path folder) {
-    return new StorageLocation("ns/zk", folder.resolve("store").toString(), null, null, null);
+    return StorageLocation.onPvc("ns/zk", folder.resolve("store").toString());
   }
 
   @AfterEach

@@ -69,7 +69,7 @@ class RestoreGuardsTest {
   }
 
   private StorageLocation storageLocation() {
-    return new StorageLocation("store", folder.toString(), null, null, null);
+    return StorageLocation.onPvc("store", folder.toString());
   }
 
   private Set<String> read(String name, Instant until) throws IOException {

@@ -55,7 +55,7 @@ class RestoreJobTest {
   }
 
   private StorageLocation storageLocation() {
-    return new StorageLocation("store", folder.toString(), null, null, null);
+    return StorageLocation.onPvc("store", folder.toString());
   }
 
   private Set<String> read(RestoreParameters parameters) throws IOException {

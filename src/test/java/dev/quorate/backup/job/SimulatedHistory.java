@@ -314,7 +314,7 @@ final class SimulatedHistory {
   OfflineDatabase restore(Instant until) throws IOException {
     // The name identifies only the ensemble, not the base backup to replay from.
     var name = random.nextBoolean() ? null : firstBackup;
-    var place = new StorageLocation("store", folder.toString(), null, null, null);
+    var place = StorageLocation.onPvc("store", folder.toString());
     var later = InstantSource.fixed(now.plus(Duration.ofHours(1)));
     var scratch = newDirectory("restore");
     try {

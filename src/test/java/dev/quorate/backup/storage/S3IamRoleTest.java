@@ -90,7 +90,15 @@ class S3IamRoleTest {
   /** Returns the output file of the backup program. */
   private Path searchForBackup(StubS3Server s3, Map<String, String> injected) throws IOException {
     var location =
-        new StorageLocation("team/zk", null, "backups", "eu-west-1", s3.address().toString());
+        new StorageLocation(
+            "team/zk",
+            null,
+            "backups",
+            "eu-west-1",
+            s3.address().toString(),
+            /* pathStyle= */ true,
+            /* secret= */ null,
+            /* kmsKeyId= */ null);
     var request = new RestoreParameters(location, "nightly", null, false);
     return RestoreTrialProcess.run(request, folder, injected).output();
   }

@@ -53,7 +53,7 @@ final class ArchivedEnsemble implements AutoCloseable {
     this.folder = folder;
     this.maxBuffer = maxBuffer;
     store = Files.createDirectories(folder.resolve("store/zk"));
-    location = new StorageLocation("zk", store.getParent().toString(), null, null, null);
+    location = StorageLocation.onPvc("zk", store.getParent().toString());
     Files.writeString(
         Files.createDirectory(folder.resolve("secret")).resolve(ResourceKeys.PASSWORD), "unused");
     ensemble =

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the text in which a pod receives its task. */
 class TaskJsonTest {
   private static StorageLocation location(String path) {
-    return new StorageLocation(path, "/backups", null, null, null);
+    return StorageLocation.onPvc(path, "/backups");
   }
 
   /** A JVM decodes its environment, and encodes its output, according to the locale. */

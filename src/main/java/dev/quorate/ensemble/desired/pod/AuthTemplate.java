@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -23,6 +24,9 @@ public final class AuthTemplate {
   private static final String CREDENTIALS_VOLUME = "quorate-credentials";
   private static final String USERS_PATH = "/quorate/sasl-users";
   private static final String USERS_VOLUME = "quorate-sasl-users";
+
+  /** Stands for the CAs that the spec no longer names, while TLS is being disabled. */
+  private static final String REVISION_OF_REMOVED_CLIENT_CAS = "kept";
 
   private AuthTemplate() {}
 
@@ -77,16 +81,27 @@ public final class AuthTemplate {
     if (topology.auth().trustsPreviousCa()) {
       variables.put("QUORATE_PREVIOUS_CERTIFICATE", topology.auth().certificate().name());
     }
-    if (!ensemble.auth().clientCaSecrets().isEmpty()) {
-      variables.put("QUORATE_CLIENT_CAS", String.join(",", ensemble.auth().clientCaSecrets()));
-    } else if (topology.security().keepsClientCas()) {
-      // With any value, the start script loads all CAs in the Secret.
-      variables.put("QUORATE_CLIENT_CAS", "kept");
-    }
+    clientCaRevision(ensemble, topology)
+        .ifPresent(revision -> variables.put("QUORATE_CLIENT_CAS", revision));
     ensemble.auth().previousTlsPort().stream()
         .filter(port -> port != ServerLine.TLS_CLIENT_PORT)
         .forEach(port -> variables.put("QUORATE_SECOND_TLS_PORT", Integer.toString(port)));
     return variables;
+  }
+
+  /**
+   * Identifies the additional client CAs that members trust; empty if there are none. The start
+   * script only tests whether there is a value, and then loads all CAs of the credentials Secret.
+   * The value is part of the pod's revision, so a different one restarts the members.
+   */
+  private static Optional<String> clientCaRevision(Ensemble ensemble, Topology topology) {
+    var secrets = ensemble.auth().clientCaSecrets();
+    if (!secrets.isEmpty()) {
+      return Optional.of(String.join(",", secrets));
+    }
+    return topology.security().keepsClientCas()
+        ? Optional.of(REVISION_OF_REMOVED_CLIENT_CAS)
+        : Optional.empty();
   }
 
   static Volume credentialsVolume(ResourceNames resourceNames) {

@@ -47,17 +47,8 @@ public final class BackupStorageAccess {
   static StorageLocation location(BackupStorage storage) {
     return storage
         .bucket()
-        .map(bucket ->
-            new StorageLocation(
-                storage.path(),
-                null,
-                bucket.name(),
-                bucket.region(),
-                bucket.endpoint().orElse(null),
-                bucket.pathStyle(),
-                bucket.secret().map(_ -> SECRET_MOUNT_PATH).orElse(null),
-                bucket.kmsKeyId().orElse(null)))
-        .orElseGet(() -> new StorageLocation(storage.path(), MOUNT_PATH, null, null, null));
+        .map(bucket -> StorageLocation.inS3(storage.path(), bucket, SECRET_MOUNT_PATH))
+        .orElseGet(() -> StorageLocation.onPvc(storage.path(), MOUNT_PATH));
   }
 
   /** Returns the variables with the task and with the values from Secrets. */
