@@ -1,5 +1,6 @@
 package dev.quorate.model;
 
+import dev.quorate.model.Topology.Security;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.Optional;
@@ -29,7 +30,7 @@ public final class AdminServerAddress {
   public static boolean isLoopback(Ensemble ensemble, Topology topology) {
     return configuredAddress(ensemble)
         .map(LOOPBACK::equals)
-        .orElse(topology.security().adminOnLoopback());
+        .orElse(topology.security().has(Security.Flag.ADMIN_ON_LOOPBACK));
   }
 
   /**
@@ -38,7 +39,9 @@ public final class AdminServerAddress {
    */
   public static Optional<String> findOverride(Ensemble ensemble, Topology topology) {
     return configuredAddress(ensemble)
-        .filter(_ -> isLoopback(ensemble, topology) != topology.security().adminOnLoopback());
+        .filter(_ ->
+            isLoopback(ensemble, topology)
+                != topology.security().has(Security.Flag.ADMIN_ON_LOOPBACK));
   }
 
   private static Optional<String> configuredAddress(Ensemble ensemble) {

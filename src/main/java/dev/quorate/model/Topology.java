@@ -3,8 +3,10 @@ package dev.quorate.model;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The planner's decisions about the current step, such as replica counts, membership and the use of
@@ -43,23 +45,38 @@ public record Topology(
    * @param tls the step of the switch between plaintext and TLS that new pods run with
    * @param auth the SASL stage of new pods, and what they do with the credentials of adopted
    *     servers
-   * @param hasServerCertificate whether members present a separate certificate to clients
-   * @param usesTrustStore whether clients read trusted CAs from a PKCS12 trust store instead of a
-   *     PEM file
-   * @param adminOnLoopback whether the AdminServer binds to loopback unless the spec overrides it
-   * @param hasTlsOnlyMember whether an existing pod rejects plaintext clients
-   * @param keepsClientCas whether members still trust additional CAs while TLS is being disabled
    */
-  public record Security(
-      TlsStage tls,
-      AuthStage auth,
-      boolean hasServerCertificate,
-      boolean usesTrustStore,
-      boolean adminOnLoopback,
-      boolean hasTlsOnlyMember,
-      boolean keepsClientCas) {
-    public static final Security NONE =
-        new Security(TlsStage.PLAIN, AuthStage.NONE, false, false, false, false, false);
+  public record Security(TlsStage tls, AuthStage auth, Set<Flag> flags) {
+    public static final Security NONE = new Security(TlsStage.PLAIN, AuthStage.NONE, Set.of());
+
+    /** A property of the members or their clients. */
+    public enum Flag {
+      /** Members present a separate certificate to clients. */
+      SERVER_CERTIFICATE,
+      /** Clients read trusted CAs from a PKCS12 trust store instead of a PEM file. */
+      TRUST_STORE,
+      /** The AdminServer binds to loopback unless the spec overrides it. */
+      ADMIN_ON_LOOPBACK,
+      /** An existing pod rejects plaintext clients. */
+      TLS_ONLY_MEMBER,
+      /** Members still trust additional CAs while TLS is being disabled. */
+      KEEPS_CLIENT_CAS
+    }
+
+    public boolean has(Flag flag) {
+      return flags.contains(flag);
+    }
+
+    /** Returns a copy in which the flag is set or cleared. */
+    public Security with(Flag flag, boolean isSet) {
+      var changed = new TreeSet<>(flags);
+      if (isSet) {
+        changed.add(flag);
+      } else {
+        changed.remove(flag);
+      }
+      return new Security(tls, auth, Collections.unmodifiableSet(changed));
+    }
   }
 
   /**

@@ -29,6 +29,7 @@ import dev.quorate.model.Role;
 import dev.quorate.model.ServerIdMapping;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.Topology;
+import dev.quorate.model.Topology.Security;
 import dev.quorate.simulation.Member.Mode;
 import dev.quorate.simulation.SimState.Option;
 import dev.quorate.testing.Ensembles;
@@ -99,7 +100,7 @@ final class SimOperator {
           true,
           1,
           Collections.emptySortedMap(),
-          Topology.Security.NONE,
+          Security.NONE,
           Topology.StoredData.UNKNOWN,
           PodDnsMode.POD_ADDRESS);
 
@@ -200,14 +201,7 @@ final class SimOperator {
         ANY_TOPOLOGY.formed(),
         ANY_TOPOLOGY.maxUnavailable(),
         ANY_TOPOLOGY.addresses(),
-        new Topology.Security(
-            SimTemplate.tls(template),
-            SimTemplate.auth(template),
-            false,
-            false,
-            false,
-            false,
-            false),
+        new Security(SimTemplate.tls(template), SimTemplate.auth(template), Set.of()),
         Topology.StoredData.UNKNOWN,
         PodDnsMode.POD_ADDRESS);
   }
@@ -234,7 +228,7 @@ final class SimOperator {
         topology.formed(),
         topology.maxUnavailable(),
         Collections.emptySortedMap(),
-        Topology.Security.NONE,
+        Security.NONE,
         Topology.StoredData.UNKNOWN,
         PodDnsMode.POD_ADDRESS);
   }

@@ -5,6 +5,7 @@ import dev.quorate.ensemble.desired.ObserverResources;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Topology;
+import dev.quorate.model.Topology.Security;
 import dev.quorate.testing.Renderings;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
@@ -45,7 +46,7 @@ final class SimRenderer {
                 topology.auth(),
                 topology.formed(),
                 topology.data().restoring(),
-                topology.security().adminOnLoopback()));
+                topology.security().has(Security.Flag.ADMIN_ON_LOOPBACK)));
     var rest =
         cached(
             BY_MEMBERSHIP,

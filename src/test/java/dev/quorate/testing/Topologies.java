@@ -8,8 +8,10 @@ import dev.quorate.model.ServerLine;
 import dev.quorate.model.TlsSettings;
 import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
+import dev.quorate.model.Topology.Security;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Creates {@link Topology} values for tests. All desired voters are in the dynamic configuration.
@@ -28,7 +30,7 @@ public final class Topologies {
             false,
             0,
             Collections.emptySortedMap(),
-            Topology.Security.NONE,
+            Security.NONE,
             Topology.StoredData.UNKNOWN,
             PodDnsMode.POD_ADDRESS));
   }
@@ -42,14 +44,10 @@ public final class Topologies {
         true,
         1,
         Collections.emptySortedMap(),
-        new Topology.Security(
-            ensemble.tlsStage(),
-            saslStage(ensemble),
-            ensemble.tls().flatMap(TlsSettings::certificate).isPresent(),
-            false,
-            false,
-            false,
-            false),
+        new Security(ensemble.tlsStage(), saslStage(ensemble), Set.of())
+            .with(
+                Security.Flag.SERVER_CERTIFICATE,
+                ensemble.tls().flatMap(TlsSettings::certificate).isPresent()),
         Topology.StoredData.UNKNOWN,
         PodDnsMode.POD_ADDRESS);
   }
@@ -76,14 +74,7 @@ public final class Topologies {
         topology.formed(),
         topology.maxUnavailable(),
         topology.addresses(),
-        new Topology.Security(
-            tls,
-            topology.auth(),
-            topology.security().hasServerCertificate(),
-            topology.security().usesTrustStore(),
-            topology.security().adminOnLoopback(),
-            topology.security().hasTlsOnlyMember(),
-            false),
+        new Security(tls, topology.auth(), topology.security().flags()),
         topology.data(),
         PodDnsMode.POD_ADDRESS);
   }

@@ -10,6 +10,7 @@ import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
+import dev.quorate.model.Topology.Security;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.Comparator;
@@ -73,7 +74,8 @@ public final class ConnectionDetails {
    */
   public static SortedMap<String, String> entries(
       Ensemble ensemble, Topology topology, String chroot) {
-    return withTlsEntries(ensemble, topology, chroot, topology.security().hasTlsOnlyMember());
+    return withTlsEntries(
+        ensemble, topology, chroot, topology.security().has(Security.Flag.TLS_ONLY_MEMBER));
   }
 
   private static SortedMap<String, String> withTlsEntries(
@@ -195,7 +197,7 @@ public final class ConnectionDetails {
           "zookeeper.ssl.trustStore.location",
           CERTIFICATE_MOUNT_PATH
               + "/"
-              + (topology.security().usesTrustStore()
+              + (topology.security().has(Security.Flag.TRUST_STORE)
                   ? ResourceKeys.TRUST_STORE
                   : ResourceKeys.MEMBERS_CA));
     }

@@ -8,6 +8,7 @@ import dev.quorate.model.NetworkAccess;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.ServerPort;
 import dev.quorate.model.Topology;
+import dev.quorate.model.Topology.Security;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
@@ -85,7 +86,7 @@ final class MembersNetworkPolicy {
    */
   private static int[] operatorPorts(Ensemble ensemble, Topology topology) {
     boolean admin =
-        !topology.security().adminOnLoopback()
+        !topology.security().has(Security.Flag.ADMIN_ON_LOOPBACK)
             || !AdminServerAddress.isLoopback(ensemble, topology);
     return IntStream.concat(
             IntStream.of(

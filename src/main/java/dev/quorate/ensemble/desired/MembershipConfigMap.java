@@ -7,6 +7,7 @@ import dev.quorate.model.PodSecurityDefaults;
 import dev.quorate.model.QuorumConfig;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.Topology;
+import dev.quorate.model.Topology.Security;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.TreeMap;
@@ -36,7 +37,7 @@ final class MembershipConfigMap {
     if (topology.data().needsEmptyConfirmation()) {
       data.put(ResourceKeys.CONFIRM_EMPTY, "true");
     }
-    if (topology.security().adminOnLoopback()) {
+    if (topology.security().has(Security.Flag.ADMIN_ON_LOOPBACK)) {
       data.put(ResourceKeys.ADMIN_ADDRESS, AdminServerAddress.LOOPBACK);
     }
     if (ensemble

@@ -13,6 +13,7 @@ import dev.quorate.model.RevisionInputs;
 import dev.quorate.model.Timestamps;
 import dev.quorate.model.TlsSettings;
 import dev.quorate.model.Topology;
+import dev.quorate.model.Topology.Security;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -82,7 +83,9 @@ final class RevisionInputCollector {
     }
     add(RevisionInputs.TLS_STAGE, topology.tls().text());
     addIf("spec.tls.clients", TlsConfig.rejectsPlaintext(ensemble, topology.tls()));
-    addIf(RevisionInputs.SERVER_CERTIFICATE, topology.security().hasServerCertificate());
+    addIf(
+        RevisionInputs.SERVER_CERTIFICATE,
+        topology.security().has(Security.Flag.SERVER_CERTIFICATE));
     ensemble
         .tls()
         .map(TlsSettings::metrics)

@@ -7,6 +7,7 @@ import dev.quorate.model.AuthStage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.PodDnsMode;
 import dev.quorate.model.Topology;
+import dev.quorate.model.Topology.Security;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
@@ -38,14 +39,8 @@ class AdminServerAddressTest {
             formed.formed(),
             formed.maxUnavailable(),
             formed.addresses(),
-            new Topology.Security(
-                formed.tls(),
-                AuthStage.NONE,
-                formed.security().hasServerCertificate(),
-                formed.security().usesTrustStore(),
-                loopbackByDefault,
-                false,
-                false),
+            new Security(formed.tls(), AuthStage.NONE, formed.security().flags())
+                .with(Security.Flag.ADMIN_ON_LOOPBACK, loopbackByDefault),
             formed.data(),
             PodDnsMode.POD_ADDRESS),
         DesiredResourcesCase.SCRIPTS);

@@ -8,6 +8,7 @@ import dev.quorate.model.MemberId;
 import dev.quorate.model.MemberRecords;
 import dev.quorate.model.PodDnsMode;
 import dev.quorate.model.Topology;
+import dev.quorate.model.Topology.Security;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Topologies;
 import java.util.Collections;
@@ -48,14 +49,7 @@ class ConnectionAddressesTest {
         topology.formed(),
         topology.maxUnavailable(),
         Collections.unmodifiableSortedMap(addresses),
-        new Topology.Security(
-            topology.tls(),
-            AuthStage.NONE,
-            topology.security().hasServerCertificate(),
-            topology.security().usesTrustStore(),
-            topology.security().adminOnLoopback(),
-            topology.security().hasTlsOnlyMember(),
-            false),
+        new Security(topology.tls(), AuthStage.NONE, topology.security().flags()),
         new Topology.StoredData(
             Optional.empty(),
             false,

@@ -21,6 +21,7 @@ import dev.quorate.model.ServerLine;
 import dev.quorate.model.TlsSettings;
 import dev.quorate.model.TlsStage;
 import dev.quorate.model.Topology;
+import dev.quorate.model.Topology.Security;
 import dev.quorate.testing.GoldenFolder;
 import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
@@ -138,14 +139,16 @@ public record DesiredResourcesCase(Path folder) {
         Optional.ofNullable(read.addresses())
             .map(DesiredResourcesCase::addresses)
             .orElse(formed.addresses()),
-        new Topology.Security(
-            Optional.ofNullable(read.tls()).orElse(formed.tls()),
-            AuthStage.NONE,
-            ensemble().tls().flatMap(TlsSettings::certificate).isPresent(),
-            formed.security().usesTrustStore(),
-            Optional.ofNullable(read.adminOnLoopback()).orElse(false),
-            false,
-            false),
+        new Security(
+                Optional.ofNullable(read.tls()).orElse(formed.tls()),
+                AuthStage.NONE,
+                formed.security().flags())
+            .with(
+                Security.Flag.SERVER_CERTIFICATE,
+                ensemble().tls().flatMap(TlsSettings::certificate).isPresent())
+            .with(
+                Security.Flag.ADMIN_ON_LOOPBACK,
+                Optional.ofNullable(read.adminOnLoopback()).orElse(false)),
         new Topology.StoredData(
             Optional.empty(), false, formed.data().lastRunningVersion(), false, MemberRecords.NONE),
         PodDnsMode.POD_ADDRESS);

@@ -21,6 +21,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Reason;
 import dev.quorate.model.TlsSettings;
 import dev.quorate.model.TlsStage;
+import dev.quorate.model.Topology.Security;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.TlsFactsBuilder;
@@ -127,11 +128,11 @@ class CertificatesTest {
   void serverCertificateIsMountedOnlyOnceItExists() {
     var offered = TlsFactsBuilder.of(OPERATOR_CA).offered(usable("first", HOSTS));
     assertThat(issuesCertificates(steps.plan(EXTERNAL_CERT, members(offered)))).isTrue();
-    assertThat(steps.lastTopology().security().hasServerCertificate()).isFalse();
+    assertThat(steps.lastTopology().security().has(Security.Flag.SERVER_CERTIFICATE)).isFalse();
 
     var present = TlsFactsBuilder.certificate("first", HOSTS, NOW.plus(Duration.ofDays(60)));
     steps.plan(EXTERNAL_CERT, members(offered.server(present)));
-    assertThat(steps.lastTopology().security().hasServerCertificate()).isTrue();
+    assertThat(steps.lastTopology().security().has(Security.Flag.SERVER_CERTIFICATE)).isTrue();
   }
 
   @Test

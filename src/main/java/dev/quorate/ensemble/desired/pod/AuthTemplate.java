@@ -5,6 +5,7 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.Topology;
+import dev.quorate.model.Topology.Security;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -34,7 +35,7 @@ public final class AuthTemplate {
   public static boolean mountsCredentials(Ensemble ensemble, Topology topology) {
     return !ensemble.auth().sourceSecrets().isEmpty()
         || usesPreviousCredentials(topology)
-        || topology.security().keepsClientCas();
+        || topology.security().has(Security.Flag.KEEPS_CLIENT_CAS);
   }
 
   static boolean usesPreviousCredentials(Topology topology) {
@@ -99,7 +100,7 @@ public final class AuthTemplate {
     if (!secrets.isEmpty()) {
       return Optional.of(String.join(",", secrets));
     }
-    return topology.security().keepsClientCas()
+    return topology.security().has(Security.Flag.KEEPS_CLIENT_CAS)
         ? Optional.of(REVISION_OF_REMOVED_CLIENT_CAS)
         : Optional.empty();
   }

@@ -8,6 +8,7 @@ import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.ResourceNames;
 import dev.quorate.model.ServerPort;
 import dev.quorate.model.Topology;
+import dev.quorate.model.Topology.Security;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -46,7 +47,8 @@ final class TlsTemplate {
         .addToEnv(PodParts.envVar("QUORATE_TLS_DIR", MOUNT_PATH))
         .addToVolumeMounts(mount())
         .endContainer()
-        .addToVolumes(volume(ensemble.names(), topology.security().hasServerCertificate()))
+        .addToVolumes(
+            volume(ensemble.names(), topology.security().has(Security.Flag.SERVER_CERTIFICATE)))
         .endSpec()
         .build();
   }

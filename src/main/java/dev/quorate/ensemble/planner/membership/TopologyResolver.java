@@ -20,6 +20,7 @@ import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.TlsSettings;
 import dev.quorate.model.Topology;
+import dev.quorate.model.Topology.Security;
 import dev.quorate.model.ZooKeeperVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -90,14 +91,14 @@ public final class TopologyResolver {
         formationState.isFormed(),
         maxUnavailable(ensemble, state),
         addresses,
-        new Topology.Security(
-            tls,
-            NextAuthStage.of(ensemble, state),
-            hasServerCertificate(ensemble, state),
-            state.tls().clientSecret().requiresTrustStore(),
-            AdminAddressDefault.isLoopback(state),
-            state.hasTlsOnlyMember(),
-            ensemble.tls().isEmpty() && tls.servesTls() && state.auth().hasClientCas()),
+        new Security(tls, NextAuthStage.of(ensemble, state), Set.of())
+            .with(Security.Flag.SERVER_CERTIFICATE, hasServerCertificate(ensemble, state))
+            .with(Security.Flag.TRUST_STORE, state.tls().clientSecret().requiresTrustStore())
+            .with(Security.Flag.ADMIN_ON_LOOPBACK, AdminAddressDefault.isLoopback(state))
+            .with(Security.Flag.TLS_ONLY_MEMBER, state.hasTlsOnlyMember())
+            .with(
+                Security.Flag.KEEPS_CLIENT_CAS,
+                ensemble.tls().isEmpty() && tls.servesTls() && state.auth().hasClientCas()),
         new Topology.StoredData(
             // A member that bootstraps records no history, and would discard its data at its next
             // start.
