@@ -18,10 +18,7 @@ public record DataLayout(int firstServerId, boolean hasLogVolume, boolean adopte
 
   /** Returns the layout that the spec asks for. */
   public static DataLayout of(Ensemble ensemble) {
-    return of(
-        ensemble.names().origin(),
-        ensemble.storage() instanceof StorageSettings.Persistent persistent
-            && persistent.log().isPresent());
+    return of(ensemble.names().origin(), ensemble.storage().hasLogVolume());
   }
 
   /** Returns the layout of an ensemble with this origin. */

@@ -306,4 +306,10 @@ public record ResourceNames(
   public List<MemberId> firstVoterIds(int count) {
     return serverIdMapping().idsOfOrdinalRange(Role.VOTER, 0, count);
   }
+
+  /** Returns the command with which a user deletes all PVCs of the ensemble, and so its data. */
+  public String deletePvcsCommand() {
+    return ShellLine.format(
+        "kubectl delete pvc -l %s=%s -n %s", Labels.CLUSTER, cluster, namespace);
+  }
 }

@@ -31,6 +31,11 @@ public sealed interface StorageSettings {
       Optional<String> maxSize,
       PvcSettings settings) {}
 
+  /** Returns whether the transaction log has a separate volume. */
+  default boolean hasLogVolume() {
+    return this instanceof Persistent persistent && persistent.log().isPresent();
+  }
+
   /** Returns the limit for automatic expansion of the PVCs of a PVC template. */
   default Optional<String> maxSize(String template) {
     return switch (this) {

@@ -24,11 +24,6 @@ import java.util.TreeMap;
 public final class MemberVolumes {
   private MemberVolumes() {}
 
-  static boolean hasLogVolume(StorageSettings storageSettings) {
-    return storageSettings instanceof StorageSettings.Persistent persistent
-        && persistent.log().isPresent();
-  }
-
   /**
    * Returns the templates from which each member gets its PVCs. Kubernetes does not allow changing
    * them later.
@@ -90,7 +85,7 @@ public final class MemberVolumes {
   static List<VolumeMount> volumeMounts(Ensemble ensemble) {
     var mounts = new ArrayList<VolumeMount>();
     for (var memberMount : MemberMount.values()) {
-      if (memberMount != MemberMount.DATALOG || hasLogVolume(ensemble.storage())) {
+      if (memberMount != MemberMount.DATALOG || ensemble.storage().hasLogVolume()) {
         mounts.add(
             memberMount == MemberMount.DATA ? dataMount(ensemble) : memberMount.toVolumeMount());
       }

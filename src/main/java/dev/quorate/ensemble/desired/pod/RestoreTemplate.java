@@ -95,7 +95,7 @@ final class RestoreTemplate {
       ServerLine firstMember,
       RestoreSource restoreSource,
       Optional<String> history) {
-    boolean hasLog = MemberVolumes.hasLogVolume(ensemble.storage());
+    boolean hasLog = ensemble.storage().hasLogVolume();
     var task =
         new RestoreTask(
             restoreParameters(ensemble, restoreSource),

@@ -40,7 +40,7 @@ final class ServerEnvironment {
     env.add(envVar("QUORATE_DOMAIN", ensemble.names().membersDomain()));
     env.add(envVar("QUORATE_CLIENT_PORT", Integer.toString(ServerLine.CLIENT_PORT)));
     env.add(envVar("QUORATE_DATA_DIR", MemberMount.DATA.path()));
-    if (MemberVolumes.hasLogVolume(ensemble.storage())) {
+    if (ensemble.storage().hasLogVolume()) {
       env.add(envVar("QUORATE_DATA_LOG_DIR", MemberMount.DATALOG.path()));
     }
     env.add(envVar("QUORATE_CONFIG_DIR", MemberMount.CONFIG.path()));

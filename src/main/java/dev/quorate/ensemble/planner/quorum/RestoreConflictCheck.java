@@ -13,7 +13,6 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.NewHistoryRequest;
 import dev.quorate.model.Reason;
-import dev.quorate.model.ShellLine;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -41,11 +40,7 @@ public final class RestoreConflictCheck {
           ("the operator does not apply spec.restoreFrom and starts no member, because an"
                   + " earlier ensemble of this name has left data%s. To restore the backup, delete those"
                   + " PVCs (%s); to keep the existing data, remove spec.restoreFrom")
-              .formatted(
-                  describePvcs(state.dataPvcs()),
-                  ShellLine.format(
-                      "kubectl delete pvc -l %s=%s -n %s",
-                      Labels.CLUSTER, ensemble.owner().name(), ensemble.names().namespace())));
+              .formatted(describePvcs(state.dataPvcs()), ensemble.names().deletePvcsCommand()));
     }
     return ensemble.requests().newHistory().flatMap(NewHistoryRequest::backup).isEmpty()
         ? List.of()

@@ -4,7 +4,6 @@ import dev.quorate.ensemble.desired.config.ConfigFiles;
 import dev.quorate.ensemble.desired.config.ZooCfg;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.StatefulSetFacts;
-import dev.quorate.model.DataLayout;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.MemberMount;
 import dev.quorate.model.Role;
@@ -27,7 +26,7 @@ public final class LogFileSizes {
   }
 
   private static boolean hasSmallVolume(Ensemble ensemble, StatefulSetFacts set) {
-    var mount = DataLayout.of(ensemble).hasLogVolume() ? MemberMount.DATALOG : MemberMount.DATA;
+    var mount = ensemble.storage().hasLogVolume() ? MemberMount.DATALOG : MemberMount.DATA;
     return set.volumes().stream()
         .filter(volume -> volume.template().equals(mount.volume()))
         .flatMap(volume -> volume.capacity().stream())

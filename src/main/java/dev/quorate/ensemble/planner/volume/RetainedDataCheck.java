@@ -3,7 +3,6 @@ package dev.quorate.ensemble.planner.volume;
 import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.PlanInput;
 import dev.quorate.model.DataLayout;
-import dev.quorate.model.Labels;
 import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
 import dev.quorate.model.ShellLine;
@@ -81,14 +80,12 @@ public final class RetainedDataCheck {
             ShellLine.format("kubectl delete zkc %s -n %s", names.cluster(), names.namespace()),
             String.join(" and ", needed),
             describeDoubt(input, retained),
-            ShellLine.format(
-                "kubectl delete pvc -l %s=%s -n %s",
-                Labels.CLUSTER, names.cluster(), names.namespace()));
+            names.deletePvcsCommand());
   }
 
   /** Without a record, only the presence of log PVCs shows whether the data has a log volume. */
   private static String describeDoubt(PlanInput input, RetainedPvcs retained) {
-    boolean desired = DataLayout.of(input.ensemble()).hasLogVolume();
+    boolean desired = input.ensemble().storage().hasLogVolume();
     return retained.recorded(DataLayout::hasLogVolume).isEmpty()
             && findDifferent(desired, retained.hasLogVolume()).isPresent()
         ? " If the log PVCs are lost or were never used, see docs/how-to/delete.md."

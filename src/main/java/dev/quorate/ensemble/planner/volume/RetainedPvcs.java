@@ -45,7 +45,7 @@ record RetainedPvcs(List<DataPvcFacts> data, List<LiveObject> logs, ServerIdMapp
             .flatMap(id -> findLogPvc(input, id).stream())
             .toList();
     boolean hasUnusedLogs =
-        !DataLayout.of(input.ensemble()).hasLogVolume() && servesWithoutLogVolume(input);
+        !input.ensemble().storage().hasLogVolume() && servesWithoutLogVolume(input);
     return new RetainedPvcs(
         data, hasUnusedLogs ? List.of() : logs, input.names().serverIdMapping());
   }
