@@ -54,7 +54,7 @@ public final class ClusterWriterFactory {
       BiFunction<String, String, Optional<HasMetadata>> live,
       Context<?> context) {
     return new KubernetesWriter(
-        new KubernetesWriter.Observation(ensemble, state, live, clock),
+        new KubernetesWriter.PlanBasis(ensemble, state, live, clock),
         membership,
         votersCheck,
         applier,

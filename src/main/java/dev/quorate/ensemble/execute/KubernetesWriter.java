@@ -6,58 +6,33 @@ import dev.quorate.ensemble.execute.apply.ManualEditReverter;
 import dev.quorate.ensemble.execute.apply.ObjectAdopter;
 import dev.quorate.ensemble.execute.voters.RemainingVotersCheck;
 import dev.quorate.ensemble.plan.Action;
-import dev.quorate.ensemble.plan.AdmissionRemedies;
 import dev.quorate.ensemble.plan.WriteResult;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.MergePatch;
 import dev.quorate.model.Reason;
-import dev.quorate.runtime.write.ApiRejection;
 import dev.quorate.runtime.write.ObjectWriter;
 import dev.quorate.zookeeper.ClientCertificate;
 import dev.quorate.zookeeper.Login;
-import io.fabric8.kubernetes.api.Pluralize;
-import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
-import io.fabric8.kubernetes.client.utils.ApiVersionUtil;
-import java.net.HttpURLConnection;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * The {@link ClusterWriter} that writes to the Kubernetes API and to ZooKeeper. An instance serves
- * one reconciliation of one ensemble, and checks that the observed state is still current before a
- * disruptive write.
+ * one reconciliation of one ensemble, and maps each action to its request. {@link FreshnessCheck}
+ * checks the observed state before a disruptive write, and {@link WriteAttempts} translates errors.
  */
-public final class KubernetesWriter implements ClusterWriter {
-  private static final int HTTP_TOO_MANY_REQUESTS = 429;
-  private static final String DELETED = "the ZookeeperCluster was deleted";
-
-  /**
-   * How long the observed state of the members is valid. A follower that hears nothing stays with
-   * its leader for this long (syncLimit x tickTime with the defaults), so within this time no
-   * member can follow a different leader without a change in pod readiness.
-   */
-  public static final Duration OBSERVATION_VALIDITY = Duration.ofSeconds(10);
-
+final class KubernetesWriter implements ClusterWriter {
   private final Ensemble ensemble;
   private final ObservedState state;
   private final ResourceApplier applier;
@@ -68,43 +43,43 @@ public final class KubernetesWriter implements ClusterWriter {
   private final ResourceApplier.Matcher matcher;
   private final MembershipWriter membership;
   private final RemainingVotersCheck votersCheck;
+  private final FreshnessCheck freshness;
   private final DisruptiveRequestSender disruptive;
-
-  /** The membership ConfigMap and the StatefulSets that this reconciliation has applied. */
-  private final List<HasMetadata> applied = new ArrayList<>();
+  private final WriteAttempts attempts;
 
   /**
-   * What the reconciliation observed.
+   * The spec and the observed state on which the plan is based.
    *
    * @param live looks up a cached object by kind and name
    * @param clock the clock that timed the queries to the members
    */
-  record Observation(
+  record PlanBasis(
       Ensemble ensemble,
       ObservedState state,
       BiFunction<String, String, Optional<HasMetadata>> live,
       InstantSource clock) {}
 
   KubernetesWriter(
-      Observation observation,
+      PlanBasis basis,
       MembershipWriter membership,
       RemainingVotersCheck votersCheck,
       ResourceApplier applier,
       Supplier<String> passwords,
       KubernetesClient client,
       ResourceApplier.Matcher matcher) {
-    this.ensemble = observation.ensemble();
-    this.state = observation.state();
-    this.live = observation.live();
-    this.clock = observation.clock();
+    this.ensemble = basis.ensemble();
+    this.state = basis.state();
+    this.live = basis.live();
+    this.clock = basis.clock();
     this.membership = membership;
     this.votersCheck = votersCheck;
     this.applier = applier;
     this.passwords = passwords;
     this.client = client;
     this.matcher = matcher;
-    disruptive =
-        new DisruptiveRequestSender(client, () -> OBSERVATION_VALIDITY.minus(observationAge()));
+    freshness = new FreshnessCheck(ensemble, state, clock, client);
+    disruptive = new DisruptiveRequestSender(client, freshness::remainingValidity);
+    attempts = new WriteAttempts(freshness, disruptive);
   }
 
   @Override
@@ -118,9 +93,11 @@ public final class KubernetesWriter implements ClusterWriter {
           return current.equals(live(object)) ? outcome : WriteResult.changed();
         };
     var result =
-        getsNewOwner(object) ? attemptUnlessDeleted(action, write) : attempt(action, write);
-    if (definesMembership(object) && !(result instanceof WriteResult.Failed)) {
-      applied.add(object);
+        getsNewOwner(object)
+            ? attempts.runUnlessDeleted(action, write)
+            : attempts.run(action, write);
+    if (!(result instanceof WriteResult.Failed)) {
+      freshness.recordApplied(object);
     }
     return result;
   }
@@ -155,16 +132,10 @@ public final class KubernetesWriter implements ClusterWriter {
             annotatePod(pod.name(), pod.uid(), Labels.REVISION, revision + Labels.EDITED_SUFFIX));
   }
 
-  private boolean definesMembership(HasMetadata object) {
-    String name = object.getMetadata().getName();
-    return (object instanceof ConfigMap && name.equals(ensemble.names().membershipConfigMap()))
-        || object instanceof StatefulSet;
-  }
-
   @Override
   public WriteResult createSuperuser(Action.CreateSuperuser action) {
     var secret = SuperuserSecret.of(ensemble, passwords.get());
-    return attemptChange(action, () -> client.resource(secret).create());
+    return attempts.runChange(action, () -> client.resource(secret).create());
   }
 
   @Override
@@ -180,11 +151,11 @@ public final class KubernetesWriter implements ClusterWriter {
   @Override
   public WriteResult copyCredentials(Action.CopyCredentials action) {
     var secret = AuthSecrets.credentials(ensemble, state.auth().credentials().data());
-    return attemptChange(action, () -> new ObjectWriter(client).apply(secret));
+    return attempts.runChange(action, () -> new ObjectWriter(client).apply(secret));
   }
 
   private WriteResult sign(Action action, CertificateWriter.SigningOperation operation) {
-    return attempt(
+    return attempts.run(
         action,
         () ->
             new CertificateWriter(ensemble, name -> live.apply("Secret", name), client)
@@ -193,23 +164,24 @@ public final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public WriteResult annotatePvc(Action.AnnotatePvc action) {
-    return attempt(action, () -> new VolumeWriter(client, namespace()).annotate(action));
+    return attempts.run(action, () -> new VolumeWriter(client, namespace()).annotate(action));
   }
 
   @Override
   public WriteResult updatePvc(Action.UpdatePvc action) {
-    return attempt(action, () -> new VolumeWriter(client, namespace()).update(action));
+    return attempts.run(action, () -> new VolumeWriter(client, namespace()).update(action));
   }
 
   @Override
   public WriteResult saveForRollback(Action.SaveForRollback action) {
-    return attempt(
+    return attempts.run(
         action, () -> new RollbackSecretWriter(client, ensemble).save(action.statefulSetUid()));
   }
 
   @Override
   public WriteResult adopt(Action.AdoptObject action) {
-    return attemptUnlessDeleted(action, () -> new ObjectAdopter(client, ensemble).adopt(action));
+    return attempts.runUnlessDeleted(
+        action, () -> new ObjectAdopter(client, ensemble).adopt(action));
   }
 
   /**
@@ -218,10 +190,10 @@ public final class KubernetesWriter implements ClusterWriter {
    */
   @Override
   public WriteResult answerBootstrap(Action.AnswerBootstrap action) {
-    return attempt(
+    return attempts.run(
         action,
         () -> {
-          if (action.allowed() && !comparePods().hasSameUids()) {
+          if (action.allowed() && !freshness.comparePods().hasSameUids()) {
             return ActionDescription.skipped(action, "the member pods have changed");
           }
           String allowed = Boolean.toString(action.allowed());
@@ -232,14 +204,14 @@ public final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public WriteResult retryStart(Action.RetryStart action) {
-    return attemptChange(
+    return attempts.runChange(
         action,
         () -> annotatePod(action.pod(), action.uid(), Labels.START_WAIT_TIME, action.elapsed()));
   }
 
   @Override
   public WriteResult prune(Action.Prune action) {
-    return attempt(
+    return attempts.run(
         action, () -> ConditionalDelete.of(action.uid(), null).send(client, path(action)));
   }
 
@@ -257,13 +229,13 @@ public final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public WriteResult deletePod(Action.DeletePod action) {
-    return attempt(
+    return attempts.run(
         action, () -> delete("pods", action.pod(), action.uid(), action.resourceVersion()));
   }
 
   @Override
   public WriteResult evictPod(Action.EvictPod action) {
-    return attempt(
+    return attempts.run(
         action,
         () ->
             action.alreadyUnavailable()
@@ -298,7 +270,7 @@ public final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public WriteResult replaceVolumes(Action.ReplaceVolumes action) {
-    return attempt(
+    return attempts.run(
         action,
         () -> {
           action
@@ -310,7 +282,7 @@ public final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public WriteResult deleteUnboundPvcs(Action.RecreateUnboundPvcs action) {
-    return attemptChange(
+    return attempts.runChange(
         action,
         () ->
             action
@@ -322,17 +294,17 @@ public final class KubernetesWriter implements ClusterWriter {
   @Override
   public WriteResult scaleStatefulSet(Action action, StatefulSet set) {
     var current = live(set);
-    return attemptOnce(action, once -> applier.apply(set, current, once, matcher));
+    return attempts.runOnce(action, once -> applier.apply(set, current, once, matcher));
   }
 
   @Override
   public WriteResult expandPvc(Action.GrowClaim action) {
-    return attemptOnce(action, once -> new VolumeWriter(once, namespace()).expand(action));
+    return attempts.runOnce(action, once -> new VolumeWriter(once, namespace()).expand(action));
   }
 
   @Override
   public WriteResult orphanPods(Action.OrphanPods action) {
-    return attemptOnce(action, once -> new VolumeWriter(once, namespace()).orphanPods(action));
+    return attempts.runOnce(action, once -> new VolumeWriter(once, namespace()).orphanPods(action));
   }
 
   private Optional<HasMetadata> live(HasMetadata object) {
@@ -353,101 +325,12 @@ public final class KubernetesWriter implements ClusterWriter {
 
   @Override
   public Optional<String> findChangeSincePlan() {
-    return findChange(PodComparison::isUnchanged);
+    return freshness.findChange(PodComparison::isUnchanged);
   }
 
   @Override
   public Optional<String> findChangeBeforeJoin() {
-    return findChange(PodComparison::allowsJoin);
-  }
-
-  private Optional<String> findChange(Predicate<PodComparison> podsAreAsPlanned) {
-    var resource = readResource().orElse(null);
-    if (resource == null) {
-      return Optional.of(DELETED);
-    }
-    if (!Objects.equals(resource.getMetadata().getGeneration(), ensemble.owner().generation())) {
-      return Optional.of("the spec has changed");
-    }
-    // A changed annotation does not change the generation. It cancels no history that has begun.
-    var annotations = resource.getMetadata().getAnnotations();
-    if (ensemble
-        .requests()
-        .newHistory()
-        .filter(request -> !state.history().equals(Optional.of(request.marker())))
-        .filter(request -> !request.isMadeBy(annotations))
-        .isPresent()) {
-      return Optional.of("the restore or recovery was canceled");
-    }
-    return podsAreAsPlanned.test(comparePods())
-        ? findChangedObject().or(this::findExpiredObservation)
-        : Optional.of("the member pods have changed");
-  }
-
-  /**
-   * Detects that the members' responses are too old, for example after a long pause of this process
-   * or of the API server.
-   */
-  private Optional<String> findExpiredObservation() {
-    return observationAge().compareTo(OBSERVATION_VALIDITY) >= 0
-        ? Optional.of(observationAgeMessage())
-        : Optional.empty();
-  }
-
-  private Duration observationAge() {
-    return Duration.between(state.now(), clock.instant());
-  }
-
-  private String observationAgeMessage() {
-    return "the observed state of the members is %d s old".formatted(observationAge().toSeconds());
-  }
-
-  /**
-   * Detects an apply that was skipped because a stale cache showed the desired members or replica
-   * count, although an earlier reconciliation had already changed them.
-   */
-  private Optional<String> findChangedObject() {
-    return applied.stream()
-        .filter(object -> !matchesLiveObject(object))
-        .map(o -> "%s %s has changed".formatted(o.getKind(), o.getMetadata().getName()))
-        .findFirst();
-  }
-
-  private boolean matchesLiveObject(HasMetadata object) {
-    return switch (object) {
-      case ConfigMap expected -> {
-        ConfigMap current = client.resource(expected).get();
-        yield current != null && Objects.equals(expected.getData(), current.getData());
-      }
-      case StatefulSet expected -> {
-        StatefulSet current = client.resource(expected).get();
-        yield current != null
-            && Objects.equals(expected.getSpec().getReplicas(), current.getSpec().getReplicas());
-      }
-      default -> true;
-    };
-  }
-
-  private static ResourceDefinitionContext resourceDefinition(Ensemble.Owner owner) {
-    return new ResourceDefinitionContext.Builder()
-        .withGroup(ApiVersionUtil.trimGroup(owner.apiVersion()))
-        .withVersion(ApiVersionUtil.trimVersion(owner.apiVersion()))
-        .withKind(owner.kind())
-        .withPlural(Pluralize.toPlural(owner.kind().toLowerCase(Locale.ROOT)))
-        .withNamespaced(true)
-        .build();
-  }
-
-  private PodComparison comparePods() {
-    return PodComparison.of(
-        state,
-        client
-            .pods()
-            .inNamespace(namespace())
-            .withLabels(Labels.clusterSelector(ensemble.names().cluster()))
-            .withLabel(Labels.ROLE)
-            .list()
-            .getItems());
+    return freshness.findChange(PodComparison::allowsJoin);
   }
 
   private WriteResult delete(String plural, String name, String uid, String resourceVersion) {
@@ -458,92 +341,8 @@ public final class KubernetesWriter implements ClusterWriter {
     return "/api/v1/namespaces/%s/%s/%s".formatted(namespace(), plural, name);
   }
 
-  private WriteResult attempt(Action action, Supplier<WriteResult> write) {
-    try {
-      return write.get();
-    } catch (KubernetesClientException e) {
-      ApiRejection.rethrowIfNamespaceTerminating(e);
-      return rejectionResult(action, e);
-    } catch (DisruptiveRequestSender.StaleObservationException _) {
-      return ActionDescription.skipped(action, observationAgeMessage());
-    }
-  }
-
-  /**
-   * After {@code kubectl delete --cascade=orphan}, the caches can show an object without its owner
-   * before they show the deletion. A new owner reference would get the object deleted after all.
-   */
-  private WriteResult attemptUnlessDeleted(Action action, Supplier<WriteResult> write) {
-    return attempt(
-        action,
-        () ->
-            readResource().isPresent() ? write.get() : ActionDescription.skipped(action, DELETED));
-  }
-
-  /** Reads the ZookeeperCluster from the API server; empty if it is deleted or being deleted. */
-  private Optional<GenericKubernetesResource> readResource() {
-    var owner = ensemble.owner();
-    return Optional.ofNullable(
-            client
-                .genericKubernetesResources(resourceDefinition(owner))
-                .inNamespace(namespace())
-                .withName(owner.name())
-                .get())
-        .filter(resource -> owner.uid().equals(resource.getMetadata().getUid()))
-        .filter(resource -> !resource.isMarkedForDeletion());
-  }
-
-  private WriteResult attemptChange(Action action, Runnable write) {
-    return attempt(
-        action,
-        () -> {
-          write.run();
-          return WriteResult.changed();
-        });
-  }
-
-  /** Gives the write a client that does not retry. */
-  private WriteResult attemptOnce(Action action, Function<KubernetesClient, WriteResult> write) {
-    return attempt(action, () -> disruptive.send(write));
-  }
-
   private String namespace() {
     return ensemble.names().namespace();
-  }
-
-  /** Translates a rejection by the API server into the result of the action. */
-  private static WriteResult rejectionResult(Action action, KubernetesClientException e) {
-    if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND && action instanceof Action.Prune) {
-      return WriteResult.unchanged();
-    }
-    if (e.getCode() == HTTP_TOO_MANY_REQUESTS && action instanceof Action.EvictPod) {
-      return new WriteResult.Failed(
-          Reason.EVICTION_REFUSED,
-          "%s: %s".formatted(ActionDescription.of(action), ApiRejection.message(e)));
-    }
-    // The client retries all other requests, so their failure is more than a single timeout.
-    if (action.isDisruptive() && e.getCode() <= 0) {
-      return new WriteResult.Failed(
-          Reason.SITUATION_CHANGED,
-          "%s: the Kubernetes API did not respond, so the operator will read the state and plan again; %s"
-              .formatted(ActionDescription.of(action), ApiRejection.message(e)));
-    }
-    boolean hasObjectChanged = hasObjectChanged(e);
-    return new WriteResult.Failed(
-        hasObjectChanged ? Reason.SITUATION_CHANGED : Reason.API_REFUSED,
-        "%s: %s%s%s"
-            .formatted(
-                ActionDescription.of(action),
-                hasObjectChanged
-                    ? "the object changed concurrently, so the operator will plan again; "
-                    : "",
-                ApiRejection.message(e),
-                AdmissionRemedies.messageSuffix(action, ApiRejection.message(e))));
-  }
-
-  private static boolean hasObjectChanged(KubernetesClientException e) {
-    return e.getCode() == HttpURLConnection.HTTP_CONFLICT
-        || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
   }
 
   /** A changed annotation also makes the kubelet sync the pod. */

@@ -1,6 +1,6 @@
 package dev.quorate.ensemble.reconcile;
 
-import dev.quorate.ensemble.execute.KubernetesWriter;
+import dev.quorate.ensemble.execute.FreshnessCheck;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.ExecutionResult;
 import dev.quorate.ensemble.state.LiveObject;
@@ -87,7 +87,7 @@ final class RepeatedActionTracker {
   private static Map<Action, Boolean> attemptedActions(
       ExecutionResult executionResult, Duration elapsed) {
     // A slow reconciliation skips its step although nothing has changed.
-    boolean wasInTime = elapsed.compareTo(KubernetesWriter.OBSERVATION_VALIDITY) < 0;
+    boolean wasInTime = elapsed.compareTo(FreshnessCheck.OBSERVATION_VALIDITY) < 0;
     Map<Action, Boolean> attempted = new HashMap<>();
     executionResult.done().forEach(action -> attempted.put(action, true));
     executionResult

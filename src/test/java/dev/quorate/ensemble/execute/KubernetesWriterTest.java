@@ -51,7 +51,7 @@ class KubernetesWriterTest extends ApiServerTestBase {
       Ensemble desiredEnsemble, Supplier<Optional<HasMetadata>> live, boolean isUpToDate) {
     ObservedState state = ObservedStates.justCreated(3).build();
     return new KubernetesWriter(
-        new KubernetesWriter.Observation(desiredEnsemble, state, (_, _) -> live.get(), () -> now),
+        new KubernetesWriter.PlanBasis(desiredEnsemble, state, (_, _) -> live.get(), () -> now),
         new MembershipWriter((_, _) -> {
           throw new IllegalStateException("no session is opened here");
         }),
