@@ -12,38 +12,66 @@ import java.util.TreeSet;
  * The validated form of a {@code ZookeeperCluster} spec, with all defaults applied. Planning and
  * the rendering of Kubernetes objects read the spec through this record.
  *
- * @param image the full image reference
  * @param voters the number of voters; odd, 1 to 9
- * @param config the zoo.cfg keys that the user set; never contains a key that the operator manages
  * @param tls the TLS settings; empty for plaintext only
- * @param approval whether planned steps need manual approval
  * @param auth SASL, additional CAs, and the credentials of adopted servers
  */
 public record Ensemble(
     ResourceNames names,
     Owner owner,
-    ZooKeeperVersion version,
-    String image,
+    Server server,
     int voters,
     Observers observers,
-    SortedMap<String, String> config,
-    JvmSettings jvm,
-    LoggingSettings logging,
     StorageSettings storage,
     Access access,
     Optional<TlsSettings> tls,
     Requests requests,
     PodSettings pod,
-    Rollout rollout,
+    ChangeControl changeControl,
     Diagnosis diagnosis,
-    boolean paused,
-    ApprovalSettings approval,
     AuthSettings auth) {
   public static final int MAX_VOTERS = 9;
   public static final String ALL_NAMESPACES = "*";
 
   /** The resource that owns all Kubernetes objects of the cluster. */
   public record Owner(String apiVersion, String kind, String name, String uid, long generation) {}
+
+  /**
+   * The ZooKeeper server that every member runs.
+   *
+   * @param image the full image reference
+   * @param config the zoo.cfg keys that the user set; never contains a key that the operator
+   *     manages
+   */
+  public record Server(
+      ZooKeeperVersion version,
+      String image,
+      SortedMap<String, String> config,
+      JvmSettings jvm,
+      LoggingSettings logging) {
+    Server withConfig(SortedMap<String, String> newConfig) {
+      return new Server(version, image, newConfig, jvm, logging);
+    }
+  }
+
+  /**
+   * The settings that can delay a change.
+   *
+   * @param paused whether reconciliation is paused
+   * @param approval whether planned steps need manual approval
+   */
+  public record ChangeControl(Rollout rollout, boolean paused, ApprovalSettings approval) {
+    ChangeControl withoutDelays() {
+      var immediate =
+          new Rollout(
+              /* paused= */ false,
+              /* canarySoakSeconds= */ 0,
+              rollout.progressDeadlineSeconds(),
+              MaintenanceWindows.ALWAYS,
+              rollout.spreadVoters());
+      return new ChangeControl(immediate, /* paused= */ false, ApprovalSettings.NOT_REQUIRED);
+    }
+  }
 
   /**
    * The settings of the observers. Empty storage or pod settings mean that those of the voters
@@ -96,6 +124,38 @@ public record Ensemble(
       MaintenanceWindows windows,
       boolean spreadVoters) {}
 
+  public ZooKeeperVersion version() {
+    return server.version();
+  }
+
+  public String image() {
+    return server.image();
+  }
+
+  public SortedMap<String, String> config() {
+    return server.config();
+  }
+
+  public JvmSettings jvm() {
+    return server.jvm();
+  }
+
+  public LoggingSettings logging() {
+    return server.logging();
+  }
+
+  public Rollout rollout() {
+    return changeControl.rollout();
+  }
+
+  public boolean paused() {
+    return changeControl.paused();
+  }
+
+  public ApprovalSettings approval() {
+    return changeControl.approval();
+  }
+
   /**
    * Returns how many voter ordinals get a Service with a stable address. The count covers the next
    * larger ensemble size, because a pod receives these addresses only once, when it is created.
@@ -136,25 +196,35 @@ public record Ensemble(
     return role == Role.VOTER
         ? this
         : copyWith(
-            voters, config, observers.storage().orElse(storage), observers.pod().orElse(pod));
+            voters, server, observers.storage().orElse(storage), observers.pod().orElse(pod));
   }
 
   public Ensemble withVoters(int voterCount) {
-    return copyWith(voterCount, config, storage, pod);
+    return copyWith(voterCount, server, storage, pod);
   }
 
   /** Returns a copy that has these zoo.cfg keys, unless the user has set them. */
   public Ensemble withConfigDefaults(Map<String, String> defaults) {
     var merged = new TreeMap<>(defaults);
-    merged.putAll(config);
-    return copyWith(voters, merged, storage, pod);
+    merged.putAll(config());
+    return copyWith(voters, server.withConfig(merged), storage, pod);
   }
 
-  private Ensemble copyWith(
-      int voters, SortedMap<String, String> config, StorageSettings storage, PodSettings pod) {
+  private Ensemble copyWith(int voters, Server server, StorageSettings storage, PodSettings pod) {
     return new Ensemble(
-        names, owner, version, image, voters, observers, config, jvm, logging, storage, access, tls,
-        requests, pod, rollout, diagnosis, paused, approval, auth);
+        names,
+        owner,
+        server,
+        voters,
+        observers,
+        storage,
+        access,
+        tls,
+        requests,
+        pod,
+        changeControl,
+        diagnosis,
+        auth);
   }
 
   /**
@@ -165,27 +235,16 @@ public record Ensemble(
     return new Ensemble(
         names,
         owner,
-        version,
-        image,
+        server,
         voters,
         observers,
-        config,
-        jvm,
-        logging,
         storage,
         access,
         tls.map(TlsSettings::withoutDelays),
         requests,
         pod,
-        new Rollout(
-            false,
-            0,
-            rollout.progressDeadlineSeconds(),
-            MaintenanceWindows.ALWAYS,
-            rollout.spreadVoters()),
+        changeControl.withoutDelays(),
         diagnosis,
-        false,
-        ApprovalSettings.NOT_REQUIRED,
         auth.withoutDelays());
   }
 

@@ -278,11 +278,13 @@ record SimStateCollector(
     var clock = objects.clock();
     var status = pod.status();
     return new PodFacts(
-        resourceNames.namespace(),
-        resourceNames.pod(id),
-        Integer.toString(pod.uid()),
-        "1",
-        isVoter ? clock.createdAt(ordinal) : clock.instant(),
+        new PodFacts.Metadata(
+            resourceNames.namespace(),
+            resourceNames.pod(id),
+            Integer.toString(pod.uid()),
+            "1",
+            isVoter ? clock.createdAt(ordinal) : clock.instant(),
+            pod.terminating()),
         new PodFacts.StartDelay(
             Optional.empty(),
             Optional.empty(),
@@ -293,7 +295,6 @@ record SimStateCollector(
             Optional.of(clock.instant().minusSeconds(600)).filter(_ -> isElectingTooLong(ordinal)),
             clock.readySince(ordinal),
             readinessIssue(pod)),
-        pod.terminating(),
         new PodFacts.Settings(
             Optional.of(revision),
             Optional.of(resourceNames.revisionConfigMap(revision)),

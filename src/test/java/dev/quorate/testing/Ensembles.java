@@ -283,22 +283,21 @@ public final class Ensembles {
     return new Ensemble(
         new ResourceNames(namespace, name, "cluster.local", ensembleOrigin),
         new Ensemble.Owner("zookeeper.quorate.dev/v1alpha1", "ZookeeperCluster", name, uid, 1),
-        version,
-        image.orElse("docker.io/library/zookeeper:" + version),
+        new Ensemble.Server(
+            version,
+            image.orElse("docker.io/library/zookeeper:" + version),
+            config,
+            jvmSettings,
+            loggingSettings),
         voters,
         new Ensemble.Observers(observers, Optional.empty(), Optional.empty()),
-        config,
-        jvmSettings,
-        loggingSettings,
         storageSettings,
         new Ensemble.Access(clientServiceSettings, access, allowedNamespaces),
         tlsSettings,
         new Ensemble.Requests(stopped, restartAt, restoreSource, newHistoryRequest),
         pod,
-        rollout,
+        new Ensemble.ChangeControl(rollout, paused, approvalSettings),
         new Ensemble.Diagnosis(thresholds, probeInterval),
-        paused,
-        approvalSettings,
         auth);
   }
 

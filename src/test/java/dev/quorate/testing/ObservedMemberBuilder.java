@@ -261,11 +261,8 @@ public final class ObservedMemberBuilder {
     return hasPod
         ? Optional.of(
             new PodFacts(
-                "default",
-                name,
-                "uid-of-" + name + podUidSuffix,
-                "100",
-                created,
+                new PodFacts.Metadata(
+                    "default", name, "uid-of-" + name + podUidSuffix, "100", created, terminating),
                 new PodFacts.StartDelay(startAwaited, injectedInitContainer, problem),
                 phase,
                 new PodFacts.Readiness(
@@ -274,7 +271,6 @@ public final class ObservedMemberBuilder {
                     unreadySince,
                     readySince,
                     podReadinessIssue),
-                terminating,
                 new PodFacts.Settings(revision, configMap, tls, auth),
                 ip,
                 new Placement(Optional.ofNullable(node), zone),

@@ -62,11 +62,13 @@ final class PodReader {
     var meta = pod.getMetadata();
     Optional<ContainerStatus> container = serverContainerStatus(pod);
     return new PodFacts(
-        meta.getNamespace(),
-        meta.getName(),
-        meta.getUid(),
-        meta.getResourceVersion(),
-        Instant.parse(meta.getCreationTimestamp()),
+        new PodFacts.Metadata(
+            meta.getNamespace(),
+            meta.getName(),
+            meta.getUid(),
+            meta.getResourceVersion(),
+            Instant.parse(meta.getCreationTimestamp()),
+            meta.getDeletionTimestamp() != null),
         new PodFacts.StartDelay(
             annotation(pod, Labels.START_WAIT_TIME),
             InjectedInitContainer.findUnfinished(pod, statefulSet),
@@ -77,7 +79,6 @@ final class PodReader {
             unreadySince(pod),
             conditionSince(pod, "Ready", "True"),
             PodReadinessIssueFinder.find(pod)),
-        meta.getDeletionTimestamp() != null,
         new PodFacts.Settings(
             annotation(pod, Labels.REVISION)
                 .map(revision ->

@@ -21,15 +21,10 @@ import java.util.Set;
  * @param userRequests the actions that the user requested for this pod: restart or replace
  */
 public record PodFacts(
-    String namespace,
-    String name,
-    String uid,
-    String resourceVersion,
-    Instant createdAt,
+    Metadata metadata,
     StartDelay startDelay,
     Phase phase,
     Readiness readiness,
-    boolean terminating,
     Settings settings,
     Optional<String> ip,
     Placement placement,
@@ -40,6 +35,7 @@ public record PodFacts(
     Set<Flag> flags) {
   /** The node's clock sets the time of readiness. If it is behind, waits must not end early. */
   public PodFacts {
+    Instant createdAt = metadata.createdAt();
     readiness =
         new Readiness(
             readiness.ready(),
@@ -47,6 +43,15 @@ public record PodFacts(
             readiness.readySince().map(time -> time.isBefore(createdAt) ? createdAt : time),
             readiness.readinessIssue());
   }
+
+  /** What identifies the pod, and whether it is being deleted. */
+  public record Metadata(
+      String namespace,
+      String name,
+      String uid,
+      String resourceVersion,
+      Instant createdAt,
+      boolean terminating) {}
 
   /**
    * What the server was started with.
@@ -153,6 +158,30 @@ public record PodFacts(
     REJECTS_PLAINTEXT,
     /** The AdminServer listens only on the loopback interface. */
     ADMIN_ON_LOOPBACK
+  }
+
+  public String namespace() {
+    return metadata.namespace();
+  }
+
+  public String name() {
+    return metadata.name();
+  }
+
+  public String uid() {
+    return metadata.uid();
+  }
+
+  public String resourceVersion() {
+    return metadata.resourceVersion();
+  }
+
+  public Instant createdAt() {
+    return metadata.createdAt();
+  }
+
+  public boolean terminating() {
+    return metadata.terminating();
   }
 
   public boolean ready() {

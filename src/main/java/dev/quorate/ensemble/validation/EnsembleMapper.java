@@ -63,13 +63,14 @@ final class EnsembleMapper {
     return new Ensemble(
         resourceNames,
         owner(input.metadata()),
-        version,
-        SpecValues.orDefault(spec.image(), defaults.image(version)),
+        new Ensemble.Server(
+            version,
+            SpecValues.orDefault(spec.image(), defaults.image(version)),
+            config(input),
+            new JvmSettings(memory.heapMebibytes(), spec.jvm().options()),
+            loggingSettings(spec.logging())),
         spec.replicas(),
         observers(spec.observers(), memory, userAssigned),
-        config(input),
-        new JvmSettings(memory.heapMebibytes(), spec.jvm().options()),
-        loggingSettings(spec.logging()),
         storageSettings(spec.storage()),
         new Ensemble.Access(
             new ClientServiceMapper(spec.clientService(), resourceNames, context.services())
@@ -86,20 +87,21 @@ final class EnsembleMapper {
                 .map(restore -> restoreSource(restore, defaults, resourceNames)),
             newHistoryRequest(input, resourceNames)),
         podSettings(spec.pod(), memory, userAssigned),
-        new Ensemble.Rollout(
-            spec.rollout().paused(),
-            spec.rollout().canarySoakSeconds(),
-            spec.rollout().progressDeadlineSeconds(),
-            MaintenanceWindowRules.toMaintenanceWindows(spec.rollout().windows()),
-            spec.rollout().spreadVoters()),
+        new Ensemble.ChangeControl(
+            new Ensemble.Rollout(
+                spec.rollout().paused(),
+                spec.rollout().canarySoakSeconds(),
+                spec.rollout().progressDeadlineSeconds(),
+                MaintenanceWindowRules.toMaintenanceWindows(spec.rollout().windows()),
+                spec.rollout().spreadVoters()),
+            spec.paused(),
+            new ApprovalSettings(
+                spec.rollout().approval() == ApprovalMode.MANUAL
+                    || annotation(input, Labels.PLAN).filter("true"::equals).isPresent(),
+                annotation(input, Labels.APPROVE))),
         new Ensemble.Diagnosis(
             new TreeMap<>(spec.diagnosis().thresholds()),
             probeInterval(spec.diagnosis().performanceProbe())),
-        spec.paused(),
-        new ApprovalSettings(
-            spec.rollout().approval() == ApprovalMode.MANUAL
-                || annotation(input, Labels.PLAN).filter("true"::equals).isPresent(),
-            annotation(input, Labels.APPROVE)),
         AuthMapper.toAuth(spec, input.metadata()));
   }
 

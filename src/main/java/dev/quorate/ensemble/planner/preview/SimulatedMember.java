@@ -88,16 +88,17 @@ record SimulatedMember(PlanInput input, ObservedMember member) {
       PodFacts.UserRequests requests,
       Set<PodFacts.Flag> flags) {
     return new PodFacts(
-        input.names().namespace(),
-        input.podName(member.id()),
-        uid,
-        resourceVersion,
-        Instant.EPOCH,
+        new PodFacts.Metadata(
+            input.names().namespace(),
+            input.podName(member.id()),
+            uid,
+            resourceVersion,
+            Instant.EPOCH,
+            /* terminating= */ false),
         PodFacts.StartDelay.NONE,
         PodFacts.Phase.RUNNING,
         new PodFacts.Readiness(
             true, Optional.empty(), Optional.of(Instant.EPOCH), Optional.empty()),
-        false,
         settings,
         ip,
         PodFacts.Placement.UNKNOWN,
