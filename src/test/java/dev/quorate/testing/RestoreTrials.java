@@ -11,7 +11,6 @@ import dev.quorate.model.RestoreSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 
 /**
  * Fixtures for an in-place restore: an ensemble that requests it, and the trial pod that checks the
@@ -59,26 +58,17 @@ public final class RestoreTrials {
       Ensemble ensemble, boolean passed, Optional<String> problem, OptionalLong size) {
     var backup = ensemble.requests().newHistory().orElseThrow().backup().orElseThrow();
     var meta = RestoreTrialPod.of(ensemble, backup).getMetadata();
-    return new LiveObject(
-        "Pod",
-        meta.getName(),
-        "uid-of-trial",
-        "7",
-        true,
-        Optional.empty(),
-        Optional.empty(),
-        false,
-        Optional.empty(),
-        Optional.of(
-            new RestoreTrialFacts(
-                meta.getAnnotations().get(Labels.REVISION),
-                passed,
-                problem,
-                true,
-                size,
-                Optional.empty())),
-        Optional.empty(),
-        Set.of(),
-        Optional.empty());
+    return new LiveObjectBuilder("Pod", meta.getName())
+        .uid("uid-of-trial")
+        .restoreTrial(
+            Optional.of(
+                new RestoreTrialFacts(
+                    meta.getAnnotations().get(Labels.REVISION),
+                    passed,
+                    problem,
+                    true,
+                    size,
+                    Optional.empty())))
+        .build();
   }
 }

@@ -4,7 +4,6 @@ import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.model.Ensemble;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Fixtures for the TLS Secrets of the ensemble {@code zk}. */
@@ -38,19 +37,11 @@ public final class TlsSecrets {
   }
 
   private static LiveObject secret(String name) {
-    return new LiveObject(
-        "Secret",
-        name,
-        "uid of " + name,
-        "1",
-        true,
-        Optional.of(Ensembles.UID),
-        Optional.of("zk"),
-        false,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Set.of(),
-        Optional.empty());
+    return new LiveObjectBuilder("Secret", name)
+        .uid("uid of " + name)
+        .resourceVersion("1")
+        .controllerUid(Optional.of(Ensembles.UID))
+        .controllerName(Optional.of("zk"))
+        .build();
   }
 }

@@ -17,6 +17,7 @@ import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import dev.quorate.model.Topology;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.RecordedMemberships;
 import dev.quorate.testing.Renderings;
@@ -24,7 +25,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -91,20 +91,11 @@ class PlannerTest {
   }
 
   private static LiveObject object(String kind, String name, boolean managed, String... owner) {
-    return new LiveObject(
-        kind,
-        name,
-        "uid-of-" + name,
-        "7",
-        managed,
-        owner.length == 0 ? Optional.empty() : Optional.of(owner[0]),
-        owner.length == 0 ? Optional.empty() : Optional.of(owner[1]),
-        false,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Set.of(),
-        Optional.empty());
+    return new LiveObjectBuilder(kind, name)
+        .managed(managed)
+        .controllerUid(owner.length == 0 ? Optional.empty() : Optional.of(owner[0]))
+        .controllerName(owner.length == 0 ? Optional.empty() : Optional.of(owner[1]))
+        .build();
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.quorate.ensemble.state.LiveObject.Flag;
 import dev.quorate.model.Labels;
 import dev.quorate.model.StorageSettings;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;
 import java.util.Map;
@@ -29,20 +30,7 @@ class ScaledDownPvcsTest {
   }
 
   private static LiveObject object(String kind, String name, Flag... flags) {
-    return new LiveObject(
-        kind,
-        name,
-        "uid-" + name,
-        "7",
-        true,
-        Optional.empty(),
-        Optional.empty(),
-        false,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Set.of(flags),
-        Optional.empty());
+    return new LiveObjectBuilder(kind, name).uid("uid-" + name).flags(Set.of(flags)).build();
   }
 
   private static ObservedStates withPvcs(ObservedStates states, String pod) {

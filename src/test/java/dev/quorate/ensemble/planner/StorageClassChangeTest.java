@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.ensemble.desired.config.MemberScripts;
 import dev.quorate.ensemble.desired.pod.MemberVolumes;
 import dev.quorate.ensemble.plan.Action;
-import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.ObservedState;
 import dev.quorate.ensemble.state.PodFacts;
 import dev.quorate.ensemble.state.StatefulSetFacts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.Role;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Renderings;
 import dev.quorate.testing.VolumeStateBuilder;
@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -195,20 +194,11 @@ class StorageClassChangeTest {
   @Test
   void mismatchDoesNotPreventPruningOrTheIdleInterval() {
     var old =
-        new LiveObject(
-            "ConfigMap",
-            "zk-config-old",
-            "u",
-            "7",
-            true,
-            Optional.of(Ensembles.UID),
-            Optional.of("zk"),
-            false,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Set.of(),
-            Optional.empty());
+        new LiveObjectBuilder("ConfigMap", "zk-config-old")
+            .uid("u")
+            .controllerUid(Optional.of(Ensembles.UID))
+            .controllerName(Optional.of("zk"))
+            .build();
     var states = ObservedStates.healthy(3).object(old);
     var plan = planner.plan(FAST, standard(states).templatesOf(FAST).build());
     assertThat(plan.actions())

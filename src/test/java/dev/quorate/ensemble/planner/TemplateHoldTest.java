@@ -22,6 +22,7 @@ import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
 import dev.quorate.model.TlsStage;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Renderings;
 import dev.quorate.testing.RestoreTrials;
@@ -33,7 +34,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -394,20 +394,11 @@ class TemplateHoldTest {
   }
 
   private static LiveObject liveObject(String kind, String name, Optional<String> clusterIp) {
-    return new LiveObject(
-        kind,
-        name,
-        "uid-of-" + name,
-        "7",
-        true,
-        Optional.of(Ensembles.UID),
-        Optional.of("zk"),
-        false,
-        clusterIp,
-        Optional.empty(),
-        Optional.empty(),
-        Set.of(),
-        Optional.empty());
+    return new LiveObjectBuilder(kind, name)
+        .controllerUid(Optional.of(Ensembles.UID))
+        .controllerName(Optional.of("zk"))
+        .clusterIp(clusterIp)
+        .build();
   }
 
   @Test

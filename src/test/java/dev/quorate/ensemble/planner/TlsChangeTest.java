@@ -8,20 +8,18 @@ import dev.quorate.ensemble.desired.CertificateHostNames;
 import dev.quorate.ensemble.desired.ConnectionDetails;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.plan.Plan;
-import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.ensemble.state.TlsFacts;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.TlsStage;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.TlsFactsBuilder;
 import dev.quorate.testing.TlsSecrets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import org.junit.jupiter.api.Test;
 
@@ -255,20 +253,11 @@ class TlsChangeTest {
   @Test
   void unmanagedSecretWithTheSameNameBlocksThePlan() {
     var unmanaged =
-        new LiveObject(
-            "Secret",
-            "zk-tls",
-            "u",
-            "1",
-            false,
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Set.of(),
-            Optional.empty());
+        new LiveObjectBuilder("Secret", "zk-tls")
+            .uid("u")
+            .resourceVersion("1")
+            .managed(false)
+            .build();
     var plan = steps.plan(ENCRYPTED, members(TlsStage.PLAIN).object(unmanaged));
 
     assertThat(plan.actions()).isEmpty();

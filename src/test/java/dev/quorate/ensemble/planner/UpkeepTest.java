@@ -9,7 +9,6 @@ import dev.quorate.ensemble.plan.Blocker;
 import dev.quorate.ensemble.plan.Plan;
 import dev.quorate.ensemble.plan.RecentObservations;
 import dev.quorate.ensemble.state.CaFacts;
-import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.PvcSettings;
 import dev.quorate.model.Reason;
@@ -17,6 +16,7 @@ import dev.quorate.model.Role;
 import dev.quorate.model.StorageSettings;
 import dev.quorate.model.TlsStage;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Renderings;
 import dev.quorate.testing.TlsFactsBuilder;
@@ -26,7 +26,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the planner does for the last accepted spec while an edit is rejected. */
@@ -46,20 +45,12 @@ class UpkeepTest {
 
   private static ObservedStates owned(ObservedStates states, String ownerUid) {
     return states.object(
-        new LiveObject(
-            "ConfigMap",
-            "zk-membership",
-            "uid",
-            "1",
-            true,
-            Optional.of(ownerUid),
-            Optional.of("zk"),
-            false,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Set.of(),
-            Optional.empty()));
+        new LiveObjectBuilder("ConfigMap", "zk-membership")
+            .uid("uid")
+            .resourceVersion("1")
+            .controllerUid(Optional.of(ownerUid))
+            .controllerName(Optional.of("zk"))
+            .build());
   }
 
   private static ObservedStates members(TlsFactsBuilder certificates) {

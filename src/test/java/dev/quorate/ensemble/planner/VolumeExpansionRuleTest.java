@@ -17,6 +17,7 @@ import dev.quorate.model.Reason;
 import dev.quorate.model.Role;
 import dev.quorate.model.StorageSettings;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.Renderings;
 import dev.quorate.testing.Topologies;
@@ -26,7 +27,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -360,20 +360,10 @@ class VolumeExpansionRuleTest {
 
   private static LiveObject pod(String name, String owner) {
     var controller = Optional.of(owner).filter(uid -> !uid.isEmpty());
-    return new LiveObject(
-        "Pod",
-        name,
-        "uid-of-" + name,
-        "7",
-        true,
-        controller,
-        controller,
-        false,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Set.of(),
-        Optional.empty());
+    return new LiveObjectBuilder("Pod", name)
+        .controllerUid(controller)
+        .controllerName(controller)
+        .build();
   }
 
   @Test

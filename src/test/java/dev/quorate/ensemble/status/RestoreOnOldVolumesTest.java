@@ -8,17 +8,16 @@ import dev.quorate.api.ZookeeperClusterStatus;
 import dev.quorate.ensemble.desired.RestoreFromAnnotation;
 import dev.quorate.ensemble.plan.Action;
 import dev.quorate.ensemble.planner.PlannerFixture;
-import dev.quorate.ensemble.state.LiveObject;
 import dev.quorate.model.BackupStorage;
 import dev.quorate.model.Ensemble;
 import dev.quorate.model.JobImage;
 import dev.quorate.model.Labels;
 import dev.quorate.model.RestoreSource;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -88,20 +87,11 @@ class RestoreOnOldVolumesTest {
   @Test
   void configMapOfTheDeletedResourceDoesNotLiftTheBlock() {
     var leftOver =
-        new LiveObject(
-            "ConfigMap",
-            DESIRED.names().membershipConfigMap(),
-            "uid-of-membership",
-            "7",
-            true,
-            Optional.of("earlier"),
-            Optional.of("zk"),
-            false,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Set.of(),
-            Optional.empty());
+        new LiveObjectBuilder("ConfigMap", DESIRED.names().membershipConfigMap())
+            .uid("uid-of-membership")
+            .controllerUid(Optional.of("earlier"))
+            .controllerName(Optional.of("zk"))
+            .build();
 
     assertThat(blockedReasons(DESIRED, ObservedStates.healthy(3).object(leftOver)))
         .containsExactly("RestoreRefused");

@@ -12,10 +12,10 @@ import dev.quorate.model.Ensemble;
 import dev.quorate.model.Labels;
 import dev.quorate.model.StorageSettings;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -174,20 +174,10 @@ class RetainedDataTest {
   }
 
   private static LiveObject logPvc(int ordinal) {
-    return new LiveObject(
-        "PersistentVolumeClaim",
-        "datalog-zk-" + ordinal,
-        "uid-of-log-" + ordinal,
-        "7",
-        true,
-        Optional.empty(),
-        Optional.empty(),
-        false,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Set.of(),
-        Optional.of(new Quantity("2Gi")));
+    return new LiveObjectBuilder("PersistentVolumeClaim", "datalog-zk-" + ordinal)
+        .uid("uid-of-log-" + ordinal)
+        .storageRequest(Optional.of(new Quantity("2Gi")))
+        .build();
   }
 
   private static ZookeeperClusterStatus status(Ensemble ensemble, ObservedStates states) {

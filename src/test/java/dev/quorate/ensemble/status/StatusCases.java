@@ -29,11 +29,11 @@ import dev.quorate.testing.ArgoHealth;
 import dev.quorate.testing.Ensembles;
 import dev.quorate.testing.Kstatus;
 import dev.quorate.testing.KubectlWait;
+import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.RestoreTrials;
 import dev.quorate.testing.VolumeStateBuilder;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The status cases for every state that the operator can distinguish. */
@@ -413,20 +413,12 @@ final class StatusCases {
   }
 
   private static LiveObject statefulSet(boolean managed, String ownerUid, String owner) {
-    return new LiveObject(
-        "StatefulSet",
-        "zk",
-        "uid",
-        "7",
-        managed,
-        Optional.of(ownerUid),
-        Optional.of(owner),
-        false,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Set.of(),
-        Optional.empty());
+    return new LiveObjectBuilder("StatefulSet", "zk")
+        .uid("uid")
+        .managed(managed)
+        .controllerUid(Optional.of(ownerUid))
+        .controllerName(Optional.of(owner))
+        .build();
   }
 
   private static Stream<StatusCase> drift() {

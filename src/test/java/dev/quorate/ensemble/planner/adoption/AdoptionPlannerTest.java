@@ -15,6 +15,7 @@ import dev.quorate.model.ResourceKeys;
 import dev.quorate.model.Role;
 import dev.quorate.model.ServerLine;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
 import dev.quorate.testing.RecordedMemberships;
 import dev.quorate.testing.VolumeStateBuilder;
@@ -60,20 +61,13 @@ class AdoptionPlannerTest {
 
   private static LiveObject object(
       String kind, String name, boolean managed, Optional<String> owner) {
-    return new LiveObject(
-        kind,
-        name,
-        kind.equals("StatefulSet") ? "uid-of-set-of-voters" : "uid-of-" + name,
-        "200",
-        managed,
-        owner,
-        owner.map(_ -> "zk"),
-        false,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Set.of(),
-        Optional.empty());
+    return new LiveObjectBuilder(kind, name)
+        .uid(kind.equals("StatefulSet") ? "uid-of-set-of-voters" : "uid-of-" + name)
+        .resourceVersion("200")
+        .managed(managed)
+        .controllerUid(owner)
+        .controllerName(owner.map(_ -> "zk"))
+        .build();
   }
 
   private Plan plan(Progress progress, ObservedStates states) {
@@ -150,23 +144,14 @@ class AdoptionPlannerTest {
 
   @Test
   void ordinalsThatDoNotStartAtZeroBlockTheAdoption() {
-    var none = Optional.<String>empty();
     var flags = Set.of(LiveObject.Flag.SKIPS_ORDINALS);
     var set =
-        new LiveObject(
-            "StatefulSet",
-            "zk",
-            "uid",
-            "1",
-            false,
-            none,
-            none,
-            false,
-            none,
-            Optional.empty(),
-            Optional.empty(),
-            flags,
-            Optional.empty());
+        new LiveObjectBuilder("StatefulSet", "zk")
+            .uid("uid")
+            .resourceVersion("1")
+            .managed(false)
+            .flags(flags)
+            .build();
     var states = ObservedStates.formedByOtherOperator(3).object(set);
 
     assertBlocked(

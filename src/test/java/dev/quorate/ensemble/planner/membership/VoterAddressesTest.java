@@ -10,6 +10,7 @@ import dev.quorate.ensemble.state.ServerFacts.Load;
 import dev.quorate.ensemble.state.StableAddressFacts;
 import dev.quorate.model.Labels;
 import dev.quorate.testing.Ensembles;
+import dev.quorate.testing.LiveObjectBuilder;
 import dev.quorate.testing.ObservedStates;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.HostAlias;
@@ -20,7 +21,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -59,20 +59,11 @@ class VoterAddressesTest {
   @Test
   void unmanagedServiceIsNeitherUsedNorChanged() {
     var other =
-        new LiveObject(
-            "Service",
-            "zk-member-1",
-            "uid",
-            "7",
-            false,
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            Optional.of("10.96.0.12"),
-            Optional.empty(),
-            Optional.empty(),
-            Set.of(),
-            Optional.empty());
+        new LiveObjectBuilder("Service", "zk-member-1")
+            .uid("uid")
+            .managed(false)
+            .clusterIp(Optional.of("10.96.0.12"))
+            .build();
     var states = ObservedStates.healthy(3).object(other);
     assertThat(applied(states, StatefulSet.class).flatMap(VoterAddressesTest::aliases)).isEmpty();
     assertAllButOne(applied(states, Service.class));
@@ -181,19 +172,11 @@ class VoterAddressesTest {
 
   private static LiveObject service(String name, String address) {
     var owner = Optional.of(Ensembles.three().owner().uid());
-    return new LiveObject(
-        "Service",
-        name,
-        "uid",
-        "7",
-        true,
-        owner,
-        Optional.of("zk"),
-        false,
-        Optional.of(address),
-        Optional.empty(),
-        Optional.empty(),
-        Set.of(),
-        Optional.empty());
+    return new LiveObjectBuilder("Service", name)
+        .uid("uid")
+        .controllerUid(owner)
+        .controllerName(Optional.of("zk"))
+        .clusterIp(Optional.of(address))
+        .build();
   }
 }
