@@ -7,19 +7,25 @@ serves_sasl() {
 
 # Prints the path of a file of the credentials Secret.
 require_credential() {
-  [[ -s $QUORATE_CREDENTIALS_DIR/$1 ]] || refuse "$BAD_CONFIGURATION" "$QUORATE_CREDENTIALS_DIR/$1 is missing." \
-    "The status of the ZookeeperCluster names the Secret that is needed." >&2
+  if [[ ! -s $QUORATE_CREDENTIALS_DIR/$1 ]]; then
+    refuse "$BAD_CONFIGURATION" "$QUORATE_CREDENTIALS_DIR/$1 is missing." \
+      "The status of the ZookeeperCluster names the Secret that is needed." >&2
+  fi
   printf '%s' "$QUORATE_CREDENTIALS_DIR/$1"
 }
 
 # A JVM reads one JAAS file. The section for clients has no secrets; the sections for other servers have a password.
 prepare_jaas() {
   local files=() jaas=$QUORATE_RUN_DIR/quorate-jaas.conf
-  ! serves_sasl || files+=("$QUORATE_CONFIG_DIR/jaas.conf")
+  if serves_sasl; then
+    files+=("$QUORATE_CONFIG_DIR/jaas.conf")
+  fi
   if grep -q '^quorum\.auth\.enableSasl=true' "$QUORATE_CONFIG_DIR/zoo.cfg"; then
     files+=("$(require_credential previous-login.conf)") || exit
   fi
-  ((${#files[@]} > 0)) || return 0
+  if ((${#files[@]} == 0)); then
+    return 0
+  fi
   (umask 077 && cat "${files[@]}" | write_atomically "$jaas")
   SERVER_JVMFLAGS="-Djava.security.auth.login.config=$jaas ${SERVER_JVMFLAGS:-}"
 }
@@ -58,6 +64,8 @@ log_sasl_sessions() {
 
 prepare_authentication() {
   prepare_jaas
-  ! serves_sasl || prepare_sasl
+  if serves_sasl; then
+    prepare_sasl
+  fi
   export SERVER_JVMFLAGS
 }

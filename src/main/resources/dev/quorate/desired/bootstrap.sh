@@ -13,10 +13,14 @@ report_volume_state() {
   local folder
   read_environment
   for folder in "${volumes[@]}"; do
-    is_readable "$folder" || refuse "$WRITE_FAILED" "$folder cannot be read; check its owner and spec.pod.securityContext"
+    if ! is_readable "$folder"; then
+      refuse "$WRITE_FAILED" "$folder cannot be read; check its owner and spec.pod.securityContext"
+    fi
   done
   for folder in "$conf" "$data/version-2" "$log/version-2"; do
-    [[ ! -e $folder ]] || is_readable "$folder" || refuse "$WRITE_FAILED" "$folder cannot be read; check its owner and spec.pod.securityContext"
+    if [[ -e $folder ]] && ! is_readable "$folder"; then
+      refuse "$WRITE_FAILED" "$folder cannot be read; check its owner and spec.pod.securityContext"
+    fi
   done
   if [[ -n $(list_versions) ]] || { has_transactions && [[ $(recorded_state) != bootstrap ]]; }; then
     printf 'data\n'
@@ -41,7 +45,9 @@ answer() {
 }
 
 wait_for_answer() {
-  [[ ${QUORATE_BOOTSTRAP:-} == true && -z $(answer) && $(first_word "$QUORATE_MEMBERSHIP_DIR/formed") != true ]] || return 0
+  if [[ ${QUORATE_BOOTSTRAP:-} != true || -n $(answer) || $(first_word "$QUORATE_MEMBERSHIP_DIR/formed") == true ]]; then
+    return 0
+  fi
   say "waiting for every member to report whether its volumes contain data; an empty database is allowed only if none does"
   while [[ -z $(answer) && $(first_word "$QUORATE_MEMBERSHIP_DIR/formed") != true ]]; do
     sleep 0.2
@@ -62,14 +68,18 @@ is_empty() {
 
 # Call this only while no server runs.
 confirm_empty_if_asked() {
-  is_asked_to_confirm && is_empty || return 0
+  if ! is_asked_to_confirm || ! is_empty; then
+    return 0
+  fi
   say "server.$id confirms that it has no data, and does not start while the operator asks for that confirmation"
   exit "$CONFIRMED_EMPTY"
 }
 
 kill_empty_server_when_asked() {
   while is_empty && kill -0 "$1" 2>/dev/null; do
-    ! is_asked_to_confirm || kill -KILL "$1" 2>/dev/null || true
+    if is_asked_to_confirm; then
+      kill -KILL "$1" 2>/dev/null || true
+    fi
     sleep 1
   done
 }
@@ -80,7 +90,9 @@ kill_empty_server_when_asked() {
 # that return with older volumes could elect a leader among themselves, so each volume records the history that it belongs to.
 first_line() {
   local line=
-  [[ ! -r $1 ]] || IFS= read -r line <"$1" || true
+  if [[ -r $1 ]]; then
+    IFS= read -r line <"$1" || true
+  fi
   printf '%s' "$line"
 }
 
@@ -93,8 +105,12 @@ desired_history() {
 wait_for_current_history() {
   local expected checked=$QUORATE_RUN_DIR/quorate-history-checked deadline=$((SECONDS + 180))
   IFS= read -r expected <<<"${QUORATE_HISTORY:-}"
-  [[ -n $expected && ! -e $checked ]] || return 0
-  [[ $(desired_history) == "$expected" ]] || say "waiting for the kubelet to update the membership list for '$expected'"
+  if [[ -z $expected || -e $checked ]]; then
+    return 0
+  fi
+  if [[ $(desired_history) != "$expected" ]]; then
+    say "waiting for the kubelet to update the membership list for '$expected'"
+  fi
   while [[ $(desired_history) != "$expected" ]] && ((SECONDS < deadline)); do
     sleep 0.5
   done
@@ -110,7 +126,9 @@ is_of_another_history() {
 write_history() {
   local desired
   desired=$(desired_history)
-  [[ -z $desired ]] || write_durably "$conf/history" <<<"$desired"
+  if [[ -n $desired ]]; then
+    write_durably "$conf/history" <<<"$desired"
+  fi
 }
 
 # The ID of a history is the user's request: "restore BACKUP ...", "POD ..." or "POD set-aside-TIME ...". The container that
@@ -118,10 +136,13 @@ write_history() {
 select_requested_data() {
   local subject source
   read -r subject source _ <<<"$(desired_history)"
-  [[ $subject != restore ]] ||
+  if [[ $subject == restore ]]; then
     refuse "$NOBODY_TO_JOIN" "the backup $source has not been restored to this volume. Nothing was changed." \
       "Request the restore again or, to continue without the backup, run kubectl zk recover."
-  [[ $source != set-aside-* ]] || use_set_aside_database "$source"
+  fi
+  if [[ $source == set-aside-* ]]; then
+    use_set_aside_database "$source"
+  fi
 }
 
 # Applies only if this member is the only one in the membership list. Its epoch must be higher than any epoch that clients may
@@ -129,10 +150,14 @@ select_requested_data() {
 # minute. The history is recorded last, so that an interrupted attempt is repeated.
 begin_history() {
   local epoch accepted replaced minutes folder lists
-  has_only_this_member "$membership" && ! is_empty || return 0
+  if ! has_only_this_member "$membership" || is_empty; then
+    return 0
+  fi
   replaced=$(first_word "$data/version-2/acceptedEpoch" | tr -dc 0-9)
   select_requested_data
-  has_database || return 0
+  if ! has_database; then
+    return 0
+  fi
   mark_as_not_served
   epoch=$(first_word "$data/version-2/currentEpoch")
   accepted=$(first_word "$data/version-2/acceptedEpoch")
@@ -173,12 +198,16 @@ take_up_backup() {
       mv "$uploaded" "$taken" # from here on, an interrupted restore resumes at the next start
     fi
   fi
-  [[ -d $taken ]] || return 0
+  if [[ ! -d $taken ]]; then
+    return 0
+  fi
   mark_as_not_served
   for volume in "${volumes[@]}"; do
     set_aside_database "$volume"
   done
-  [[ $log == "$data" ]] || mkdir "$log/version-2"
+  if [[ $log != "$data" ]]; then
+    mkdir "$log/version-2"
+  fi
   mv "$taken" "$data/version-2"
   say "server.$id starts from the uploaded backup; its previous data is set aside and will be deleted after $KEPT_DAYS days"
 }
@@ -204,15 +233,23 @@ has_only_this_member() {
 # member cannot join as an observer, because a leader with a static configuration cannot make it a voter again. Instead it
 # starts with the membership list, as it did with the chart's list, until ZooKeeper has written a dynamic configuration.
 is_adopted_volume() {
-  [[ ${QUORATE_ADOPTED:-} == true && $recorded_id == "$id" && -z $foreign && -z $(list_versions) ]] || return 1
-  [[ ! -e $record || $(recorded_state) == adopted ]] || return 1
+  if [[ ${QUORATE_ADOPTED:-} != true || $recorded_id != "$id" || -n $foreign || -n $(list_versions) ]]; then
+    return 1
+  fi
+  if [[ -e $record && $(recorded_state) != adopted ]]; then
+    return 1
+  fi
   has_database && ! is_of_another_history && grep -q "^server\.$id=.*:participant;" "$membership"
 }
 
 # A standalone server ignores myid, so the file may be missing or have any value.
 give_id_to_standalone_volume() {
-  [[ ${QUORATE_ADOPTED:-} == true && ! -e $record && -z $(list_versions) ]] || return 0
-  ! has_only_this_member "$membership" || ! has_database || write_identity
+  if [[ ${QUORATE_ADOPTED:-} != true || -e $record || -n $(list_versions) ]]; then
+    return 0
+  fi
+  if has_only_this_member "$membership" && has_database; then
+    write_identity
+  fi
 }
 
 take_up_adopted_volume() {
@@ -232,17 +269,25 @@ check_access() {
   local volume item
   for volume in "${volumes[@]}"; do
     for item in "$volume" "$volume"/{myid,version-2,conf,conf/started-as,conf/zoo.cfg.dynamic.*}; do
-      [[ ! -e $item || -O $item ]] || { [[ -r $item ]] && [[ ! -d $item || -x $item ]]; } || refuse_wrong_owner "$item" read
+      if [[ -e $item && ! -O $item ]] && [[ ! -r $item || (-d $item && ! -x $item) ]]; then
+        refuse_wrong_owner "$item" read
+      fi
     done
     check_writable "$volume/version-2"
-    [[ $volume != "$data" ]] || check_writable "$conf"
+    if [[ $volume == "$data" ]]; then
+      check_writable "$conf"
+    fi
   done
 }
 
 check_writable() {
   local folder=$1
-  [[ -e $folder ]] || folder=$volume
-  [[ -w $folder || -O $folder ]] || is_read_only "$volume" || refuse_wrong_owner "$folder" write
+  if [[ ! -e $folder ]]; then
+    folder=$volume
+  fi
+  if [[ ! -w $folder && ! -O $folder ]] && ! is_read_only "$volume"; then
+    refuse_wrong_owner "$folder" write
+  fi
 }
 
 # On a read-only mount, the owner is not the reason why a folder cannot be written.
@@ -258,19 +303,33 @@ refuse_wrong_owner() {
 # ---- cluster UID and cluster domain ----------------------------------------------------------------------------------
 
 # The volume may be left over from a deleted ZookeeperCluster that had the same name but different data.
-cluster_uid() { first_word "$QUORATE_MEMBERSHIP_DIR/cluster-uid"; }
-recorded_uid() { [[ ! -r $record ]] || sed -n "s/^cluster-uid=//p" "$record"; }
-copied_from_this_cluster() { [[ -n $(cluster_uid) && $(recorded_uid) == "$(cluster_uid)" ]]; }
+cluster_uid() {
+  first_word "$QUORATE_MEMBERSHIP_DIR/cluster-uid"
+}
+
+recorded_uid() {
+  if [[ -r $record ]]; then
+    sed -n "s/^cluster-uid=//p" "$record"
+  fi
+}
+
+copied_from_this_cluster() {
+  [[ -n $(cluster_uid) && $(recorded_uid) == "$(cluster_uid)" ]]
+}
+
 write_cluster_uid() {
-  copied_from_this_cluster ||
+  if ! copied_from_this_cluster; then
     printf "%s\n" state=joiner "cluster-uid=$(cluster_uid)" | write_durably "$record"
+  fi
 }
 
 # The kubelet writes the pod's fully qualified name, which includes the cluster domain, into the pod's hosts file.
 check_domain() {
   local full=
   read -r _ full _ < <(getent hosts "$POD_NAME") || true
-  [[ $full != "$own_name" && $full == "${own_name%%.svc.*}.svc."* ]] || return 0
+  if [[ $full == "$own_name" || $full != "${own_name%%.svc.*}.svc."* ]]; then
+    return 0
+  fi
   refuse "$NAME_UNRESOLVED" "the DNS domain of this Kubernetes cluster is '${full#*.svc.}', but the operator uses '${own_name#*.svc.}'. Set QUORATE_CLUSTER_DOMAIN (Helm value operator.clusterDomain)."
 }
 
@@ -282,5 +341,7 @@ if [[ ${1:-} == tell-volumes ]]; then
   exit 0
 fi
 
-# shellcheck source-path=SCRIPTDIR
-! speaks_tls || source "${BASH_SOURCE[0]%/*}/certificates.sh"
+if speaks_tls; then
+  # shellcheck source-path=SCRIPTDIR
+  source "${BASH_SOURCE[0]%/*}/certificates.sh"
+fi

@@ -9,8 +9,16 @@ tls_copy_dir=$QUORATE_RUN_DIR/quorate-tls
 read_certificate() {
   local files=("$QUORATE_TLS_DIR/$1")
   case $1 in
-    ca.pem) [[ -z ${QUORATE_PREVIOUS_CERTIFICATE:-} ]] || files+=("$QUORATE_CREDENTIALS_DIR/previous-ca.pem") ;;
-    clients-ca.pem) [[ -z ${QUORATE_CLIENT_CAS:-} ]] || files+=("$QUORATE_CREDENTIALS_DIR"/client-ca.*) ;;
+    ca.pem)
+      if [[ -n ${QUORATE_PREVIOUS_CERTIFICATE:-} ]]; then
+        files+=("$QUORATE_CREDENTIALS_DIR/previous-ca.pem")
+      fi
+      ;;
+    clients-ca.pem)
+      if [[ -n ${QUORATE_CLIENT_CAS:-} ]]; then
+        files+=("$QUORATE_CREDENTIALS_DIR"/client-ca.*)
+      fi
+      ;;
     previous-member.pem) files=("$QUORATE_CREDENTIALS_DIR/$1") ;;
   esac
   cat "${files[@]}"
@@ -23,12 +31,20 @@ presents_previous_certificate() {
 # The CA certificates are copied first. A key and its certificate share one file, so that they always match.
 copy_certificates() {
   local file text
-  [[ -d $tls_copy_dir ]] || mkdir -m 700 "$tls_copy_dir"
+  if [[ ! -d $tls_copy_dir ]]; then
+    mkdir -m 700 "$tls_copy_dir"
+  fi
   for file in ca.pem clients-ca.pem member.pem previous-member.pem server.pem; do
-    [[ $file != previous-member.pem ]] || presents_previous_certificate || continue
-    [[ $file != server.pem || -e $QUORATE_TLS_DIR/$file ]] || continue
+    if [[ $file == previous-member.pem ]] && ! presents_previous_certificate; then
+      continue
+    fi
+    if [[ $file == server.pem && ! -e $QUORATE_TLS_DIR/$file ]]; then
+      continue
+    fi
     text=$(read_certificate "$file") || return 1
-    [[ -r $tls_copy_dir/$file && $text == "$(<"$tls_copy_dir/$file")" ]] || (umask 077 && write_atomically "$tls_copy_dir/$file" <<<"$text")
+    if [[ ! -r $tls_copy_dir/$file || $text != "$(<"$tls_copy_dir/$file")" ]]; then
+      (umask 077 && write_atomically "$tls_copy_dir/$file" <<<"$text")
+    fi
   done
 }
 
@@ -59,10 +75,16 @@ list_session_security() {
 log_sessions_at_risk() {
   local sessions skip=${was_interrupted-yes}
   was_interrupted=
-  [[ $(first_word "$QUORATE_MEMBERSHIP_DIR/count-plaintext") == true ]] || return 0
-  can_load_extension && ! refuses_plaintext || return 0
+  if [[ $(first_word "$QUORATE_MEMBERSHIP_DIR/count-plaintext") != true ]]; then
+    return 0
+  fi
+  if ! can_load_extension || refuses_plaintext; then
+    return 0
+  fi
   sessions=$(list_session_security) || was_interrupted=yes
-  [[ -z $skip$was_interrupted ]] || return 0
+  if [[ -n $skip$was_interrupted ]]; then
+    return 0
+  fi
   if grep -q '^sslQuorum=false$' "$QUORATE_CONFIG_DIR/zoo.cfg"; then # the last stage before TLS is off
     say "sessions with TLS: $(grep '"tls" :' <<<"$sessions" | grep -cvE '"(none|CN=quorate)"')"
   else
@@ -73,23 +95,33 @@ log_sessions_at_risk() {
 prepare_certificates() {
   copy_certificates || refuse "$BAD_CONFIGURATION" "the certificates in $QUORATE_TLS_DIR are missing." \
     "Check that the Secret <cluster>-tls exists and is complete."
-  [[ -z ${QUORATE_SECOND_TLS_PORT:-} ]] || can_load_extension ||
+  if [[ -n ${QUORATE_SECOND_TLS_PORT:-} ]] && ! can_load_extension; then
     refuse "$BAD_ENVIRONMENT" "the image has Java 8, but spec.adopt.tlsClientPort needs Java 11." "Use an image with a newer Java."
+  fi
   poll_certificates &
 }
 
 # The certificate for clients is in a separate file, server.pem, if it was not issued by the operator.
 tls_configuration() {
   local server=$tls_copy_dir/server.pem member=$tls_copy_dir/member.pem
-  ! presents_previous_certificate || member=$tls_copy_dir/previous-member.pem
-  [[ -e $server ]] || server=$tls_copy_dir/member.pem
-  ! can_load_extension || printf '%s\n' serverCnxnFactory=org.apache.zookeeper.server.QuorateCnxnFactory
-  [[ -z $address ]] || printf '%s\n' "secureClientPortAddress=$address"
+  if presents_previous_certificate; then
+    member=$tls_copy_dir/previous-member.pem
+  fi
+  if [[ ! -e $server ]]; then
+    server=$tls_copy_dir/member.pem
+  fi
+  if can_load_extension; then
+    printf '%s\n' serverCnxnFactory=org.apache.zookeeper.server.QuorateCnxnFactory
+  fi
+  if [[ -n $address ]]; then
+    printf '%s\n' "secureClientPortAddress=$address"
+  fi
   printf '%s\n' "ssl.keyStore.location=$server" "ssl.trustStore.location=$tls_copy_dir/clients-ca.pem" \
     "ssl.quorum.keyStore.location=$member" "ssl.quorum.trustStore.location=$tls_copy_dir/ca.pem"
   # Monitoring connects with names that only the member certificate contains. The server does not start without a trust store,
   # although none is needed here, or without the empty passwords.
-  ! grep -q '^metricsProvider\.httpsPort=' "$QUORATE_CONFIG_DIR/zoo.cfg" ||
+  if grep -q '^metricsProvider\.httpsPort=' "$QUORATE_CONFIG_DIR/zoo.cfg"; then
     printf '%s\n' "metricsProvider.ssl.keyStore.location=$tls_copy_dir/member.pem" "metricsProvider.ssl.keyStore.password=" \
       "metricsProvider.ssl.trustStore.location=$tls_copy_dir/ca.pem" "metricsProvider.ssl.trustStore.password="
+  fi
 }

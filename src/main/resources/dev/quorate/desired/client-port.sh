@@ -14,7 +14,9 @@ may_lack_client_ports() {
 # A member that is not configured yet gets a client port only if the other members have one. ZooKeeper would stop the server
 # if a later reconfiguration removed the port from its line.
 unlisted_client_port() {
-  grep -q "\.$QUORATE_DOMAIN:.*;$" "$membership" || printf '%s' "$own_name:$QUORATE_CLIENT_PORT"
+  if ! grep -q "\.$QUORATE_DOMAIN:.*;$" "$membership"; then
+    printf '%s' "$own_name:$QUORATE_CLIENT_PORT"
+  fi
 }
 
 refuses_plaintext() {
@@ -24,13 +26,17 @@ refuses_plaintext() {
 # Prints the client port settings for zoo.cfg. Without a plaintext port, it creates a marker file that the probes check.
 client_port_configuration() {
   local marker=$QUORATE_RUN_DIR/quorate-tls-alone
-  [[ ! -e $marker ]] || rm "$marker"
+  if [[ -e $marker ]]; then
+    rm "$marker"
+  fi
   # The lines may belong to the source ensemble of a migration. They leave the membership list before they leave the dynamic
   # configuration on this volume.
   if [[ ! -e $conf/no-client-ports ]] && grep -qxE "server\.[0-9]+=[^;]*;?" "$list"; then
     write_durably "$conf/no-client-ports" </dev/null
   fi
-  grep -qxE "server\.$id=[^;]*;?" "$list" || return 0
+  if ! grep -qxE "server\.$id=[^;]*;?" "$list"; then
+    return 0
+  fi
   if refuses_plaintext; then
     : >"$marker"
   else

@@ -19,14 +19,21 @@ count_sessions_by_address() {
   local address is_complete_response='' entries=()
   local -A sessions=()
   while read -r address; do
-    [[ $address != complete ]] || { is_complete_response=yes && continue; }
+    if [[ $address == complete ]]; then
+      is_complete_response=yes
+      continue
+    fi
     sessions[$address]=$((${sessions[$address]:-0} + 1))
   done < <(list_session_addresses)
-  [[ -n $is_complete_response ]] || return 1
+  if [[ -z $is_complete_response ]]; then
+    return 1
+  fi
   for address in "${!sessions[@]}"; do
     entries+=("$address=${sessions[$address]}")
   done
-  ((${#entries[@]} <= MAX_ADDRESSES)) || entries=("more than $MAX_ADDRESSES")
+  if ((${#entries[@]} > MAX_ADDRESSES)); then
+    entries=("more than $MAX_ADDRESSES")
+  fi
   clients=${entries[*]:-none}
 }
 

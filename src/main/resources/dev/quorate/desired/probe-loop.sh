@@ -13,7 +13,9 @@ record_ready_time() {
 recently_reported_ready() {
   local reported_at='' now
   printf -v now '%(%s)T' -1
-  [[ ! -r $reported ]] || read -r reported_at <"$reported" || true
+  if [[ -r $reported ]]; then
+    read -r reported_at <"$reported" || true
+  fi
   [[ $reported_at =~ ^[0-9]+$ ]] && ((now - reported_at <= 5))
 }
 
@@ -24,7 +26,9 @@ is_first_readiness_probe() {
 # The kubelet reports a probe that dies with its container as an Unhealthy event without a reason. So the probe of a ready
 # member ends when the container has at most three seconds left, which is less than it needs to report a failure.
 end_if_container_exits() {
-  [[ -e $QUORATE_RUN_DIR/quorate-exiting ]] || return 0
+  if [[ ! -e $QUORATE_RUN_DIR/quorate-exiting ]]; then
+    return 0
+  fi
   record_ready_time "$(printf '%(%s)T' -1)"
   exit 0
 }
@@ -40,7 +44,9 @@ sleep_unless_container_exits() {
 # From now on, the start script may delete the data that the current data has replaced.
 record_that_data_has_served() {
   local marker=$QUORATE_DATA_DIR/conf/not-served-yet
-  [[ ! -e $marker ]] || rm -f "$marker" 2>/dev/null || true
+  if [[ -e $marker ]]; then
+    rm -f "$marker" 2>/dev/null || true
+  fi
 }
 
 run_check() {
@@ -55,7 +61,9 @@ poll() {
   while true; do
     if message=$(run_check "$check"); then
       failures=0
-      ((SECONDS < min_seconds)) || return 0
+      if ((SECONDS >= min_seconds)); then
+        return 0
+      fi
     else
       failures=$((failures + 1))
       if ((failures >= max_failures)); then

@@ -35,16 +35,24 @@ admin_server_responds() {
 # Bash does not support TLS, so a member without a plaintext port is also checked for readiness through its admin server.
 check_ready_over_http() {
   local text=
-  admin_server_responds isro "$TIMEOUT_SECONDS" || fail "not ready: the member has no plaintext port, and its admin server does not respond"
+  if ! admin_server_responds isro "$TIMEOUT_SECONDS"; then
+    fail "not ready: the member has no plaintext port, and its admin server does not respond"
+  fi
   IFS= read -r -d '' -t "$TIMEOUT_SECONDS" -u 4 text 2>/dev/null || true
-  [[ $text != *'"read_only" : true'* ]] || fail "not ready: the member has no quorum and is in read-only mode"
-  [[ $text == *'"read_only" : false'* ]] || fail "not ready: the admin server reports that the member is not serving requests"
+  if [[ $text == *'"read_only" : true'* ]]; then
+    fail "not ready: the member has no quorum and is in read-only mode"
+  fi
+  if [[ $text != *'"read_only" : false'* ]]; then
+    fail "not ready: the admin server reports that the member is not serving requests"
+  fi
 }
 
 # A manual reconfig can tell the server to listen on all addresses. It cannot do so while the relay on localhost has the port,
 # and it does not try again. After a restart, the relay leaves the port to the server.
 has_lost_client_port() {
-  [[ -e ${QUORATE_RUN_DIR:-}/quorate-relays-client-port ]] || return 1
+  if [[ ! -e ${QUORATE_RUN_DIR:-}/quorate-relays-client-port ]]; then
+    return 1
+  fi
   grep -qsE "=$POD_NAME\.$QUORATE_DOMAIN:[^;]*;(0\.0\.0\.0|\[[0:]+\]):$QUORATE_CLIENT_PORT(;|$)" \
     "$(sed -n 's/^dynamicConfigFile=//p' "$QUORATE_DATA_DIR/conf/zoo.cfg")"
 }
@@ -52,17 +60,32 @@ has_lost_client_port() {
 check=${1:-}
 case $check in
   alive)
-    ! has_lost_client_port || fail "not alive: a reconfiguration moved the client port to all addresses, which needs a restart"
-    ! admin_server_responds ruok 1 || exit 0
+    if has_lost_client_port; then
+      fail "not alive: a reconfiguration moved the client port to all addresses, which needs a restart"
+    fi
+    if admin_server_responds ruok 1; then
+      exit 0
+    fi
     send_four_letter_word ruok
-    [[ $answer == imok* ]] || fail "not alive: the response to ruok was '${answer%$'\n'}'"
+    if [[ $answer != imok* ]]; then
+      fail "not alive: the response to ruok was '${answer%$'\n'}'"
+    fi
     ;;
   ready)
-    [[ ! -e ${QUORATE_RUN_DIR:-}/quorate-quarantined ]] || fail "not ready: the member is quarantined because of divergent data"
-    [[ ! -e ${QUORATE_RUN_DIR:-}/quorate-tls-alone ]] || { check_ready_over_http; exit; }
+    if [[ -e ${QUORATE_RUN_DIR:-}/quorate-quarantined ]]; then
+      fail "not ready: the member is quarantined because of divergent data"
+    fi
+    if [[ -e ${QUORATE_RUN_DIR:-}/quorate-tls-alone ]]; then
+      check_ready_over_http
+      exit
+    fi
     send_four_letter_word srvr
-    [[ $answer != *"Mode: read-only"* ]] || fail "not ready: the member has no quorum and is in read-only mode"
-    [[ $'\n'$answer == *$'\n'"Mode: "* ]] || fail "not ready: the response to srvr was '${answer%$'\n'}'"
+    if [[ $answer == *"Mode: read-only"* ]]; then
+      fail "not ready: the member has no quorum and is in read-only mode"
+    fi
+    if [[ $'\n'$answer != *$'\n'"Mode: "* ]]; then
+      fail "not ready: the response to srvr was '${answer%$'\n'}'"
+    fi
     ;;
   *)
     fail "usage: probe.sh alive|ready"

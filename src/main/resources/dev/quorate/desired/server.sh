@@ -23,10 +23,14 @@ count_quorum_connections() {
 # Returns true if a follower is still connected after 1.5 s. In a restore all followers stop, but one with a large heap needs
 # about a second to disconnect, because Linux frees the memory of a killed process before it closes its sockets.
 keeps_followers() {
-  (($(count_quorum_connections) > 0)) || return 0 # assumes followers if the container runtime lists no sockets
+  if (($(count_quorum_connections) == 0)); then
+    return 0 # assumes followers if the container runtime lists no sockets
+  fi
   for _ in {1..15}; do
     sleep 0.1
-    (($(count_quorum_connections) > 1)) || return 1
+    if (($(count_quorum_connections) <= 1)); then
+      return 1
+    fi
   done
 }
 
@@ -65,7 +69,9 @@ repeat_snapshot_problem() {
 name_full_volumes() {
   local volume
   for volume in "${volumes[@]}"; do
-    (($(free_percent "$volume") >= 5)) || say "$volume is full"
+    if (($(free_percent "$volume") < 5)); then
+      say "$volume is full"
+    fi
   done
 }
 
@@ -104,7 +110,9 @@ sync_configuration() {
 # gets SIGKILL. Process 1 cannot be killed from inside its container, so the server runs as a child of this script.
 run_server() {
   local server code dumped signal=KILL
-  ! needs_graceful_exit || signal=TERM
+  if needs_graceful_exit; then
+    signal=TERM
+  fi
   rm -f "$QUORATE_RUN_DIR/quorate-exiting"
   trap 'stop_server "$signal"' TERM INT HUP
   keep_newest_heap_dump || true
@@ -117,7 +125,9 @@ run_server() {
   while true; do
     code=0 dumped=
     wait "$server" 2>/dev/null || code=$?
-    [[ -n $dumped ]] || break
+    if [[ -z $dumped ]]; then
+      break
+    fi
   done
   confirm_empty_if_asked
   case $code in
@@ -125,6 +135,8 @@ run_server() {
     1) repeat_snapshot_problem ;;
     *) wait_for_election ;;
   esac
-  ((code == 0)) || name_full_volumes
+  if ((code != 0)); then
+    name_full_volumes
+  fi
   exit "$code"
 }

@@ -23,7 +23,9 @@ set_aside() {
   for volume in "${volumes[@]}"; do
     moved=()
     for item in version-2 conf ${foreign:+myid}; do
-      [[ ! -e $volume/$item ]] || moved+=("$volume/$item")
+      if [[ -e $volume/$item ]]; then
+        moved+=("$volume/$item")
+      fi
     done
     if ((${#moved[@]} > 0)); then
       folder=$(set_aside_folder "$volume")
@@ -37,15 +39,21 @@ set_aside() {
 # membership list with further members proves that the operator has seen the new history serve.
 wait_until_replacement_serves() {
   local server history
-  is_of_another_history && has_transactions || return 0
+  if ! is_of_another_history || ! has_transactions; then
+    return 0
+  fi
   server=$(<"$membership")
   history=$(desired_history)
-  [[ $server != *$'\n'* ]] || return 0
+  if [[ $server == *$'\n'* ]]; then
+    return 0
+  fi
   say "server.$id keeps its data until ${server%%=*} serves the restored or recovered data"
   write_atomically "$QUORATE_RUN_DIR/quorate-awaited-history" <<<"$history" # `kubectl zk recover` reads this
   until serves "$server"; do
     sleep 0.5
-    [[ $(<"$membership") == "$server" && $(desired_history) == "$history" ]] || exec "$BASH" "$0"
+    if [[ $(<"$membership") != "$server" || $(desired_history) != "$history" ]]; then
+      exec "$BASH" "$0"
+    fi
   done
 }
 
@@ -54,7 +62,9 @@ wait_until_replacement_serves() {
 serves() {
   local name=${1#*=} host
   read -r host _ <<<"$(resolve_addresses "${name%%:*}")"
-  [[ -n $host ]] || return 1
+  if [[ -z $host ]]; then
+    return 1
+  fi
   if [[ $1 == *';' ]]; then
     timeout 5 "$BASH" -c ": <>/dev/tcp/$host/2888" 2>/dev/null
   else
@@ -73,7 +83,9 @@ has_snapshot() {
 list_set_aside_databases() {
   local folder
   for folder in "$data"/set-aside-*; do
-    ! has_snapshot "$folder" || printf '%s\n' "${folder##*/}"
+    if has_snapshot "$folder"; then
+      printf '%s\n' "${folder##*/}"
+    fi
   done | paste -sd' '
 }
 
@@ -107,21 +119,27 @@ use_set_aside_database() {
     write_durably "$folder/used-by" <<<"$(desired_history)"
   fi
   set_aside_time=$(date -u -r "$folder/used-by" +%Y%m%dT%H%M%SZ)
-  [[ -z $log_folder ]] || swap_database "$log_folder"
+  if [[ -n $log_folder ]]; then
+    swap_database "$log_folder"
+  fi
   swap_database "$folder"
   say "server.$id uses the data from $folder"
 }
 
 swap_database() {
   local volume=${1%/*}
-  [[ -d $1/version-2 ]] || return 0
+  if [[ ! -d $1/version-2 ]]; then
+    return 0
+  fi
   set_aside_database "$volume"
   mv "$1/version-2" "$volume/"
 }
 
 set_aside_database() {
   local folder
-  [[ -e $1/version-2 ]] || return 0
+  if [[ ! -e $1/version-2 ]]; then
+    return 0
+  fi
   folder=$(set_aside_folder "$1")
   mv "$1/version-2" "$folder/"
 }
@@ -154,11 +172,15 @@ free_percent() {
 
 prune_set_aside_folders() {
   local volume folder now
-  has_served || return 0
+  if ! has_served; then
+    return 0
+  fi
   printf -v now '%(%s)T' -1
   for volume in "${volumes[@]}"; do
     for folder in "$volume"/set-aside-*; do # sorted by name, so the oldest comes first
-      [[ -w $folder ]] || continue
+      if [[ ! -w $folder ]]; then
+        continue
+      fi
       if ((now - $(stat -c %Y "$folder") > KEPT_DAYS * 86400)); then
         say "$folder is older than $KEPT_DAYS days; deleting it"
       elif (($(free_percent "$volume") < MIN_FREE_PERCENT)); then
@@ -175,14 +197,20 @@ prune_set_aside_folders() {
 # it first deletes earlier set-aside folders, and then old snapshots. That is safe because the current data is complete.
 make_room_for_history() {
   local folder needed
-  is_of_another_history && has_served || return 0
+  if ! is_of_another_history || ! has_served; then
+    return 0
+  fi
   needed=$(du -sk "$data/version-2" | tr -dc '0-9\t' | cut -f 1)
   for folder in "$data"/set-aside-*; do # sorted by name, so the oldest comes first
-    lacks_kibibytes "$needed" || return 0
+    if ! lacks_kibibytes "$needed"; then
+      return 0
+    fi
     say "deleting $folder to free disk space for the restored or recovered data"
     rm -rf "$folder"
   done
-  ! lacks_kibibytes "$needed" || delete_old_snapshots_and_logs
+  if lacks_kibibytes "$needed"; then
+    delete_old_snapshots_and_logs
+  fi
 }
 
 lacks_kibibytes() {
@@ -214,7 +242,9 @@ delete_before_zxid() {
   local file zxid
   for file in "${@:2}"; do
     zxid=$(zxid_of "$file")
-    ((zxid >= 0 && zxid < $1)) || continue
+    if ((zxid < 0 || zxid >= $1)); then
+      continue
+    fi
     say "deleting $file to free disk space for the restored or recovered data"
     rm -f "$file"
   done

@@ -43,13 +43,16 @@ read_environment() {
   local name
   for name in POD_NAME QUORATE_DOMAIN QUORATE_ID_OFFSET QUORATE_CLIENT_PORT QUORATE_DATA_DIR \
     QUORATE_CONFIG_DIR QUORATE_MEMBERSHIP_DIR QUORATE_SUPERUSER_DIR QUORATE_RUN_DIR; do
-    [[ -n ${!name:-} ]] || refuse "$BAD_ENVIRONMENT" "the environment variable $name is not set. The operator sets it in the pod template;" \
-      "remove the override from spec.pod.template."
+    if [[ -z ${!name:-} ]]; then
+      refuse "$BAD_ENVIRONMENT" "the environment variable $name is not set. The operator sets it in the pod template;" \
+        "remove the override from spec.pod.template."
+    fi
   done
   dns_deadline=${QUORATE_DNS_DEADLINE:-120}
-  [[ $QUORATE_ID_OFFSET =~ ^[0-9]+$ && $dns_deadline =~ ^[0-9]+$ && $POD_NAME =~ -([0-9]+)$ ]] ||
+  if ! [[ $QUORATE_ID_OFFSET =~ ^[0-9]+$ && $dns_deadline =~ ^[0-9]+$ && $POD_NAME =~ -([0-9]+)$ ]]; then
     refuse "$BAD_ENVIRONMENT" "the pod name '$POD_NAME' does not end in an ordinal, or QUORATE_ID_OFFSET or QUORATE_DNS_DEADLINE is not a number." \
       "Remove any override of these values from spec.pod.template."
+  fi
   id=$((10#${BASH_REMATCH[1]} + 10#$QUORATE_ID_OFFSET))
   address=${POD_IP:-}
   own_name=$POD_NAME.$QUORATE_DOMAIN
@@ -64,21 +67,31 @@ read_environment() {
   set_aside_time=$(date -u +%Y%m%dT%H%M%SZ)
   foreign=
   volumes=("$data")
-  [[ $log == "$data" ]] || volumes+=("$log")
+  if [[ $log != "$data" ]]; then
+    volumes+=("$log")
+  fi
 }
 
 check_mounts() {
   local file
   for file in zoo.cfg logback.xml; do
-    [[ -s $QUORATE_CONFIG_DIR/$file ]] || refuse "$BAD_CONFIGURATION" "$QUORATE_CONFIG_DIR/$file is missing or empty." \
-      "Check that the pod's config ConfigMap exists, and that spec.pod.template does not hide its mount."
+    if [[ ! -s $QUORATE_CONFIG_DIR/$file ]]; then
+      refuse "$BAD_CONFIGURATION" "$QUORATE_CONFIG_DIR/$file is missing or empty." \
+        "Check that the pod's config ConfigMap exists, and that spec.pod.template does not hide its mount."
+    fi
   done
   digest=
-  [[ ! -r $QUORATE_SUPERUSER_DIR/digest ]] || digest=$(<"$QUORATE_SUPERUSER_DIR/digest")
-  [[ $digest =~ ^[^:[:space:]]+:[A-Za-z0-9+/=]+$ ]] || refuse "$BAD_CONFIGURATION" "$QUORATE_SUPERUSER_DIR/digest is missing or is not 'user:digest'." \
-    "If the Secret <cluster>-superuser is damaged, delete it; the operator creates a new one."
-  is_complete "$membership" || refuse "$BAD_MEMBERSHIP" "the membership list $membership is missing or incomplete." \
-    "Delete the ConfigMap <cluster>-membership; the operator recreates it."
+  if [[ -r $QUORATE_SUPERUSER_DIR/digest ]]; then
+    digest=$(<"$QUORATE_SUPERUSER_DIR/digest")
+  fi
+  if [[ ! $digest =~ ^[^:[:space:]]+:[A-Za-z0-9+/=]+$ ]]; then
+    refuse "$BAD_CONFIGURATION" "$QUORATE_SUPERUSER_DIR/digest is missing or is not 'user:digest'." \
+      "If the Secret <cluster>-superuser is damaged, delete it; the operator creates a new one."
+  fi
+  if ! is_complete "$membership"; then
+    refuse "$BAD_MEMBERSHIP" "the membership list $membership is missing or incomplete." \
+      "Delete the ConfigMap <cluster>-membership; the operator recreates it."
+  fi
 }
 
 # ---- identity --------------------------------------------------------------------------------------------------------
@@ -86,7 +99,9 @@ check_mounts() {
 write_identity() {
   local volume
   for volume in "${volumes[@]}"; do
-    [[ $(first_word "$volume/myid") == "$id" ]] || write_durably "$volume/myid" <<<"$id"
+    if [[ $(first_word "$volume/myid") != "$id" ]]; then
+      write_durably "$volume/myid" <<<"$id"
+    fi
   done
 }
 
@@ -94,7 +109,9 @@ write_identity() {
 
 first_word() {
   local word=
-  [[ ! -r $1 ]] || read -r word _ <"$1" || true
+  if [[ -r $1 ]]; then
+    read -r word _ <"$1" || true
+  fi
   printf '%s' "$word"
 }
 
@@ -112,11 +129,15 @@ write_durably() {
 }
 
 recorded_state() {
-  [[ ! -r $record ]] || sed -n "s/^state=//p" "$record"
+  if [[ -r $record ]]; then
+    sed -n "s/^state=//p" "$record"
+  fi
 }
 
 write_record() {
-  [[ $(recorded_state) == "$1" ]] || printf 'state=%s\n' "$1" | write_durably "$record"
+  if [[ $(recorded_state) != "$1" ]]; then
+    printf 'state=%s\n' "$1" | write_durably "$record"
+  fi
 }
 
 forget_marker() {
@@ -135,7 +156,9 @@ readonly CLIENT_PORTS=';([^;[:space:]]*;)?([^;[:space:]]+:)?[0-9]{4,5}'
 
 is_complete() {
   local line=$SERVER$CLIENT_PORTS
-  ! may_lack_client_ports || line+="|$SERVER;?"
+  if may_lack_client_ports; then
+    line+="|$SERVER;?"
+  fi
   [[ -r $1 ]] && ! grep -aqvxE "$line" "$1" && grep -aqE ':participant(;|$)' "$1"
 }
 
@@ -173,8 +196,12 @@ newest_complete_list() {
 set_aside_incomplete_configs() {
   local version folder=
   for version in $(list_versions); do
-    [[ $conf/zoo.cfg.dynamic.$version != "$list" ]] || break
-    [[ -n $folder ]] || folder=$(set_aside_folder "$data")
+    if [[ $conf/zoo.cfg.dynamic.$version == "$list" ]]; then
+      break
+    fi
+    if [[ -z $folder ]]; then
+      folder=$(set_aside_folder "$data")
+    fi
     mv "$conf/zoo.cfg.dynamic.$version" "$folder/"
     say "the dynamic configuration zoo.cfg.dynamic.$version is incomplete; moved it to $folder"
   done
@@ -184,7 +211,9 @@ prune_dynamic_configs() {
   local version kept=0
   for version in $(list_versions); do
     kept=$((kept + 1))
-    ((kept <= KEPT_DYNAMIC_CONFIGS)) || rm -f "$conf/zoo.cfg.dynamic.$version"
+    if ((kept > KEPT_DYNAMIC_CONFIGS)); then
+      rm -f "$conf/zoo.cfg.dynamic.$version"
+    fi
   done
 }
 
@@ -207,14 +236,18 @@ find_volume_problem() {
     volume_problem=$foreign
   elif [[ ! -e $data/version-2 && ! -e $log/version-2 && ! -e $conf ]]; then
     volume_problem="the volume is empty"
-    is_empty || volume_problem="the volume has only set-aside data"
+    if ! is_empty; then
+      volume_problem="the volume has only set-aside data"
+    fi
     wiped=yes
   elif [[ -z $recorded_id ]]; then
     volume_problem="the volume has no myid file"
     wiped=yes
   elif is_of_another_history; then
     volume_problem="the volume's data is from before a restore or recovery of the ensemble"
-    has_database || volume_problem="the volume has no database"
+    if ! has_database; then
+      volume_problem="the volume has no database"
+    fi
   elif [[ -z $list ]]; then
     volume_problem="the volume has no complete dynamic configuration"
   elif ! names_me "$list"; then
@@ -247,14 +280,20 @@ find_bootstrap_blocker() {
 
 choose_dynamic_config() {
   take_up_backup
-  ! is_of_another_history || begin_history
+  if is_of_another_history; then
+    begin_history
+  fi
   list=$(newest_complete_list)
-  [[ -z $list ]] || check_own_name_on_volume "$list"
+  if [[ -n $list ]]; then
+    check_own_name_on_volume "$list"
+  fi
   if is_adopted_volume; then
     take_up_adopted_volume
     return
   fi
-  ! find_volume_problem || wait_for_answer
+  if find_volume_problem; then
+    wait_for_answer
+  fi
   if ! find_volume_problem; then
     restart_member
   elif ! find_bootstrap_blocker; then
@@ -267,7 +306,9 @@ choose_dynamic_config() {
 # ZooKeeper purges old snapshots and logs when it starts, but on a full volume this script cannot write the files for that start.
 purge_if_full() {
   local settings=$QUORATE_CONFIG_DIR/zoo.cfg kept
-  grep -q '^autopurge\.purgeInterval=[1-9]' "$settings" && (($(free_percent "$data") == 0)) || return 0
+  if ! grep -q '^autopurge\.purgeInterval=[1-9]' "$settings" || (($(free_percent "$data") != 0)); then
+    return 0
+  fi
   kept=$(sed -n 's/^autopurge\.snapRetainCount=//p' "$settings")
   say "$data is full; purging all but the newest $kept snapshots and their transaction logs"
   ZOOCFGDIR=$conf JVMFLAGS=-Xmx64m zkCleanup.sh -n "$kept" || say "the purge has failed"
@@ -287,7 +328,9 @@ restart_member() {
 # of all. A member never follows a leader with a lower epoch, so the wiped members must not start again from epoch 0.
 set_aside_but_keep_accepted_epoch() {
   local epoch=
-  ! copied_from_this_cluster || epoch=$(first_word "$data/version-2/acceptedEpoch")
+  if copied_from_this_cluster; then
+    epoch=$(first_word "$data/version-2/acceptedEpoch")
+  fi
   set_aside
   if [[ $epoch =~ ^[0-9]+$ ]]; then
     mkdir "$data/version-2"
@@ -328,7 +371,9 @@ refuse_without_other_voter() {
 }
 
 join() {
-  grep -v "^server\.$id=" "$membership" | grep -q ':participant;' || refuse_without_other_voter
+  if ! grep -v "^server\.$id=" "$membership" | grep -q ':participant;'; then
+    refuse_without_other_voter
+  fi
   confirm_empty_if_asked
   report_wipe_once
   wait_until_replacement_serves
@@ -338,7 +383,9 @@ join() {
   if can_resume_join; then
     say "keeping the data that was already copied, and rebuilding the dynamic configuration"
     prune_set_aside_folders
-    [[ ! -e $conf/zoo.cfg.dynamic.next ]] || names_me "$conf/zoo.cfg.dynamic.next" || rm -f "$conf/zoo.cfg.dynamic.next"
+    if [[ -e $conf/zoo.cfg.dynamic.next ]] && ! names_me "$conf/zoo.cfg.dynamic.next"; then
+      rm -f "$conf/zoo.cfg.dynamic.next"
+    fi
   else
     set_aside
     mark_as_not_served
@@ -356,8 +403,12 @@ join() {
 # Reports a wiped disk through the exit code, which Kubernetes records and the operator reads. The four-letter word commands
 # of a server that waits for a leader do not show that its disk was wiped.
 report_wipe_once() {
-  [[ -n $wiped ]] && grep -q "^server\.$id=.*:participant;" "$membership" || return 0
-  [[ $(first_word "$QUORATE_MEMBERSHIP_DIR/formed") == true || -e $bootstrapped_marker ]] || return 0
+  if [[ -z $wiped ]] || ! grep -q "^server\.$id=.*:participant;" "$membership"; then
+    return 0
+  fi
+  if [[ $(first_word "$QUORATE_MEMBERSHIP_DIR/formed") != true && ! -e $bootstrapped_marker ]]; then
+    return 0
+  fi
   if is_late_for_bootstrap; then
     : >"$bootstrapped_marker" # so that a later wipe is reported
     return
@@ -380,11 +431,19 @@ is_late_for_bootstrap() {
 # A joining member keeps the data that it has copied as long as both of its volumes still have their part. The membership list
 # has it as an observer only after a leader has confirmed that it has all data, whatever its earlier role was.
 can_resume_join() {
-  [[ $recorded_id == "$id" && -z $foreign ]] || return 1
-  ! is_of_another_history || return 1
-  copied_from_this_cluster || grep -q "^server\.$id=.*:observer;" "$membership" || return 1
-  [[ $(recorded_state) == joiner ]] || grep -q "^server\.$id=.*:observer;" "$membership" || return 1
-  [[ -d $data/version-2 && -d $log/version-2 ]] || [[ ! -d $data/version-2 && ! -d $log/version-2 ]]
+  if [[ $recorded_id != "$id" || -n $foreign ]]; then
+    return 1
+  fi
+  if is_of_another_history; then
+    return 1
+  fi
+  if ! copied_from_this_cluster && ! grep -q "^server\.$id=.*:observer;" "$membership"; then
+    return 1
+  fi
+  if [[ $(recorded_state) != joiner ]] && ! grep -q "^server\.$id=.*:observer;" "$membership"; then
+    return 1
+  fi
+  [[ (-d $data/version-2 && -d $log/version-2) || (! -d $data/version-2 && ! -d $log/version-2) ]]
 }
 
 joiner_dynamic_config() {
@@ -404,14 +463,18 @@ joiner_dynamic_config() {
 # The operator lists the members whose data differs from that of the majority. A joining member has new data.
 check_quarantine() {
   rm -f "$quarantine_marker"
-  [[ $(recorded_state) != joiner ]] && grep -qs "^$id=" "$QUORATE_MEMBERSHIP_DIR/quarantine" || return 0
+  if [[ $(recorded_state) == joiner ]] || ! grep -qs "^$id=" "$QUORATE_MEMBERSHIP_DIR/quarantine"; then
+    return 0
+  fi
   : >"$quarantine_marker"
   say "server.$id is quarantined and rejects all clients, because its data differs from that of the majority"
 }
 
 # The superuser's digest is written only to the file. In arguments or the environment, other processes could read it.
 write_configuration() {
-  [[ ! -O $conf ]] || chmod 700 "$conf"
+  if [[ -O $conf ]]; then
+    chmod 700 "$conf"
+  fi
   rm -f "$conf/zoo.cfg.tmp"
   (
     umask 077
@@ -422,14 +485,24 @@ write_configuration() {
         cat "$QUORATE_CONFIG_DIR/zoo.cfg"
       fi
       printf '\n%s\n' "dataDir=$data"
-      [[ $log == "$data" ]] || printf '%s\n' "dataLogDir=$log"
-      [[ -z $address ]] || printf '%s\n' "admin.serverAddress=$address" "metricsProvider.httpHost=$address"
-      [[ -z ${QUORATE_ADMIN_ADDRESS:-} ]] || printf '%s\n' "admin.serverAddress=$QUORATE_ADMIN_ADDRESS"
-      ! speaks_tls || tls_configuration
+      if [[ $log != "$data" ]]; then
+        printf '%s\n' "dataLogDir=$log"
+      fi
+      if [[ -n $address ]]; then
+        printf '%s\n' "admin.serverAddress=$address" "metricsProvider.httpHost=$address"
+      fi
+      if [[ -n ${QUORATE_ADMIN_ADDRESS:-} ]]; then
+        printf '%s\n' "admin.serverAddress=$QUORATE_ADMIN_ADDRESS"
+      fi
+      if speaks_tls; then
+        tls_configuration
+      fi
       client_port_configuration
       sync_configuration
       # With a negative number of tokens, the server rejects every session, but still votes and answers four-letter words.
-      [[ ! -e $quarantine_marker ]] || printf '%s\n' connection_throttle_tokens=-1 quorate.quarantined=true
+      if [[ -e $quarantine_marker ]]; then
+        printf '%s\n' connection_throttle_tokens=-1 quorate.quarantined=true
+      fi
       printf '%s\n' "DigestAuthenticationProvider.superDigest=$digest"
       printf '%s\n' "dynamicConfigFile=$list" # last line: the previous operator expects it there if an adoption is rolled back
     } | write_atomically "$conf/zoo.cfg"
@@ -449,9 +522,13 @@ wait_for_own_name() {
     if [[ -n $found && (-z $address || " $found " == *" $address "*) ]]; then
       return
     fi
-    ((SECONDS * 4 < dns_deadline)) || check_domain
-    ((SECONDS < dns_deadline)) || refuse "$NAME_UNRESOLVED" "$own_name ${found:+points to $found and }does not resolve to ${address:-any address} after $dns_deadline s." \
-      "Check cluster DNS, and that the headless Service ${QUORATE_DOMAIN%%.*} exists with publishNotReadyAddresses."
+    if ! ((SECONDS * 4 < dns_deadline)); then
+      check_domain
+    fi
+    if ! ((SECONDS < dns_deadline)); then
+      refuse "$NAME_UNRESOLVED" "$own_name ${found:+points to $found and }does not resolve to ${address:-any address} after $dns_deadline s." \
+        "Check cluster DNS, and that the headless Service ${QUORATE_DOMAIN%%.*} exists with publishNotReadyAddresses."
+    fi
     if ((SECONDS >= next)); then
       say "waiting until $own_name resolves to ${address:-an address} (now ${found:-nothing}; $((dns_deadline - SECONDS)) s left)"
       next=$((SECONDS + 10))
@@ -476,13 +553,17 @@ main() {
   write_identity
   prune_dynamic_configs
   check_quarantine
-  ! speaks_tls || prepare_certificates
+  if speaks_tls; then
+    prepare_certificates
+  fi
   prepare_extension
   prepare_authentication
   write_configuration
   # The other members connect to the pod's IPv6 address. If the pod also has an IPv4 address, Java would listen on that one by
   # default.
-  [[ $address != *:* ]] || export SERVER_JVMFLAGS="-Djava.net.preferIPv6Addresses=true ${SERVER_JVMFLAGS:-}"
+  if [[ $address == *:* ]]; then
+    export SERVER_JVMFLAGS="-Djava.net.preferIPv6Addresses=true ${SERVER_JVMFLAGS:-}"
+  fi
   if [[ -n ${QUORATE_ADMIN_ADDRESS:-} ]]; then tell_clients & fi
   prepare_tool_configuration || say "zkServer.sh status will not work, because $QUORATE_RUN_DIR cannot be written"
   relay_from_localhost
@@ -505,6 +586,8 @@ source "${BASH_SOURCE[0]%/*}/server.sh"
 source "${BASH_SOURCE[0]%/*}/auth.sh"
 # shellcheck source-path=SCRIPTDIR
 source "${BASH_SOURCE[0]%/*}/tools.sh"
-# shellcheck source-path=SCRIPTDIR
-[[ -z ${QUORATE_ADMIN_ADDRESS:-} ]] || source "${BASH_SOURCE[0]%/*}/clients.sh"
+if [[ -n ${QUORATE_ADMIN_ADDRESS:-} ]]; then
+  # shellcheck source-path=SCRIPTDIR
+  source "${BASH_SOURCE[0]%/*}/clients.sh"
+fi
 main

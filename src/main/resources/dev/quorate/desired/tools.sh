@@ -22,20 +22,28 @@ may_listen_on_all_addresses() {
 
 # Prints the ports that the server opens on the pod's address for clients and monitoring, one per line.
 list_ports_to_relay() {
-  [[ -e $QUORATE_RUN_DIR/quorate-tls-alone ]] || may_listen_on_all_addresses || printf '%s\n' "$QUORATE_CLIENT_PORT"
-  [[ -n ${QUORATE_ADMIN_ADDRESS:-} ]] || printf '%s\n' 8080
+  if [[ ! -e $QUORATE_RUN_DIR/quorate-tls-alone ]] && ! may_listen_on_all_addresses; then
+    printf '%s\n' "$QUORATE_CLIENT_PORT"
+  fi
+  if [[ -z ${QUORATE_ADMIN_ADDRESS:-} ]]; then
+    printf '%s\n' 8080
+  fi
   sed -nE 's/^(secureClientPort|metricsProvider\.https?Port)=([0-9]+)$/\2/p' "$conf/zoo.cfg" | sort -u
 }
 
 relay_from_localhost() {
   local ports marker=$QUORATE_RUN_DIR/quorate-relays-client-port
   rm -f "$marker"
-  [[ -n $address && $address != 127.* ]] || return 0
+  if [[ -z $address || $address == 127.* ]]; then
+    return 0
+  fi
   if ! command -v perl >/dev/null; then
     say "the image has no perl, so the server is not reachable on localhost or through kubectl port-forward"
     return
   fi
   mapfile -t ports < <(list_ports_to_relay)
-  [[ " ${ports[*]} " != *" $QUORATE_CLIENT_PORT "* ]] || : >"$marker" || true # for probe.sh
+  if [[ " ${ports[*]} " == *" $QUORATE_CLIENT_PORT "* ]]; then
+    : >"$marker" || true # for probe.sh
+  fi
   LC_ALL=C perl "${BASH_SOURCE[0]%/*}/relay.pl" "$address" "${ports[@]}" &
 }

@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2012,SC2015
+# shellcheck shell=bash disable=SC2012
 # Sends the two newest snapshots, and then the transaction logs, which therefore cover the time during which the snapshots were
 # written. The newest snapshot may be incomplete; in that case the previous one is used. $0 is the directory on the data volume.
 set -euo pipefail
@@ -9,8 +9,10 @@ if [[ $0 == . || $log == "$data" ]]; then
   log=$log/$0
 else
   # shellcheck source=/dev/null
-  source "$QUORATE_CONFIG_DIR/set-aside.sh" 2>/dev/null && log=$(find_log_folder "$0") && [[ -n $log ]] ||
-    { echo "cannot find the transaction logs of $0" >&2; exit 1; }
+  if ! source "$QUORATE_CONFIG_DIR/set-aside.sh" 2>/dev/null || ! log=$(find_log_folder "$0") || [[ -z $log ]]; then
+    echo "cannot find the transaction logs of $0" >&2
+    exit 1
+  fi
 fi
 data=$data/$0/version-2
 log=$log/version-2
@@ -31,6 +33,8 @@ fi
   mapfile -t newest < <(ls -t "${snapshots[@]}" | head -n 2)
   send "${newest[@]}"
   send "$log"/log.*
-  [[ ! -e $data/currentEpoch ]] || send "$data/currentEpoch"
+  if [[ -e $data/currentEpoch ]]; then
+    send "$data/currentEpoch"
+  fi
   echo 0 end
 } | gzip -1
